@@ -61,9 +61,10 @@ public final class ConsulCatalog {
         return new EventEndpoints(events, reads, registrar, new Agents(settings.sharedAgent(), troubles));
     }
 
-    PreparedQueries preparedQueries(StoredQueries stored, RemoteInstances remote, RandomGenerator random) {
+    PreparedQueries preparedQueries(StoredQueries stored, RemoteInstances remote, RandomGenerator random,
+            Function<Caller, ProtocolReads.Recorder> reads) {
         return new PreparedQueries(settings.namespace(), stored,
-                new QueryRunner(settings.namespace(), settings.datacenter(), remote), index, troubles, random);
+                new QueryRunner(settings.namespace(), settings.datacenter(), remote), index, troubles, random, reads);
     }
 
     NodeCheckInstances nodeChecks() {

@@ -4,9 +4,9 @@ import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
-import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.kv.consul.StoredQueries;
 import dev.roster.server.kv.consul.UserEvents;
+import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.consul.BlockingReads;
 import dev.roster.server.protocol.consul.ConsulProperties;
@@ -56,8 +56,8 @@ class ConsulCatalogConfiguration {
 
     @Bean
     PreparedQueries consulPreparedQueries(ConsulCatalog catalog, StoredQueries stored, RemoteInstances remote,
-            SecureRandom random) {
-        return catalog.preparedQueries(stored, remote, new Random(random.nextLong()));
+            SecureRandom random, CallPipelines gates) {
+        return catalog.preparedQueries(stored, remote, new Random(random.nextLong()), gates.of(Protocol.CONSUL)::reads);
     }
 
     @Bean

@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.consul.catalog;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.kv.consul.StoredQueries;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.consul.BlockingReads;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ObjectNode;
@@ -44,18 +46,20 @@ final class PreparedQueries implements NamedQueries {
     private final RegistryIndex index;
     private final OperatorWarnings troubles;
     private final RandomGenerator random;
+    private final Function<Caller, ProtocolReads.Recorder> readers;
 
     private record Executed(String service, List<Wire.HealthEntry> nodes, PreparedQuery.Dns dns, String datacenter,
             int failovers) {}
 
     PreparedQueries(NamespaceName namespace, StoredQueries stored, QueryRunner runner, RegistryIndex index,
-            OperatorWarnings troubles, RandomGenerator random) {
+            OperatorWarnings troubles, RandomGenerator random, Function<Caller, ProtocolReads.Recorder> readers) {
         this.namespace = namespace;
         this.stored = stored;
         this.runner = runner;
         this.index = index;
         this.troubles = troubles;
         this.random = random;
+        this.readers = readers;
     }
 
     List<Endpoint> endpoints(Queries queries, BlockingReads reads) {
@@ -137,6 +141,7 @@ final class PreparedQueries implements NamedQueries {
         }
         QueryRunner.Result result = runner.run(caller, seen, query.service());
         List<RegisteredInstance> instances = new ArrayList<>(result.instances());
+        instances.stream().findFirst().ifPresent(one -> readers.apply(caller).read(one.key().service().place()));
         Collections.shuffle(instances, random);
         String near = request.text("near").isEmpty() ? query.service().near() : request.text("near");
         String node = near.equals("_agent") || near.equals("_ip") ? ConsulTraits.nodeOf(caller.address()) : near;
