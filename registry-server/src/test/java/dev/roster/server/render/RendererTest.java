@@ -112,6 +112,14 @@ class RendererTest extends ServerTest {
         await().atMost(PATIENCE).until(() -> renderer.reports().getFirst().text().contains("consulKey"));
     }
 
+    @Test
+    void anEmptyTemplateIsReported() throws Exception {
+        folder.define("f", "");
+
+        assertThat(Renderer.preview(folder.path(), admin, PATIENCE).getFirst().report().text())
+                .contains("writes nothing");
+    }
+
     private void put(Protocol protocol, String path, String body) {
         var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port(protocol) + path));
         assertThat(send(json(withToken(request, adminToken()), "PUT", body)).statusCode()).isBetween(200, 201);

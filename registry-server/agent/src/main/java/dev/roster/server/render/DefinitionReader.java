@@ -2,6 +2,7 @@ package dev.roster.server.render;
 
 import dev.roster.server.platform.DecodedText;
 import dev.roster.server.platform.MalformedTextException;
+import dev.roster.server.platform.TypingHints;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -124,7 +125,12 @@ final class DefinitionReader {
 
     private FileDefinition read(String name) throws IOException {
         requireProtected(file);
-        parse();
+        String source = decode(file);
+        try {
+            parse(source);
+        } catch (InvalidDefinitionException e) {
+            throw new InvalidDefinitionException(String.valueOf(e.getMessage()).strip() + TypingHints.of(source));
+        }
         Duration timeout = time("timeout", Duration.ofSeconds(30));
         if (timeout.isZero()) {
             throw invalid("timeout", "a time above 0, such as 30s");
@@ -145,10 +151,10 @@ final class DefinitionReader {
                 whenEmpty.equals("keep"));
     }
 
-    private void parse() throws IOException {
+    private void parse(String source) {
         Node root;
         try {
-            root = new Yaml().compose(new StringReader(decode(file)));
+            root = new Yaml().compose(new StringReader(source));
         } catch (YAMLException e) {
             throw new InvalidDefinitionException(file + " is no YAML: " + e.getMessage());
         }

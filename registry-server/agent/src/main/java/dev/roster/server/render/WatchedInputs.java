@@ -120,6 +120,9 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         dropUnread(configs, configsRead.keySet(), Watched::close);
         dropUnread(services, servicesRead.keySet(), Watched::close);
         lastCallable.keySet().retainAll(services.keySet());
+        if (content.isEmpty() && services.isEmpty() && configs.isEmpty() && keys.isEmpty()) {
+            warnings.add("its template reads and writes nothing");
+        }
         return content;
     }
 

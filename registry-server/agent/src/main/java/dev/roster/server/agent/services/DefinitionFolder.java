@@ -4,6 +4,7 @@ import dev.roster.server.agent.FailureSource;
 import dev.roster.server.agent.services.DefinitionReader.Found;
 import dev.roster.server.platform.DecodedText;
 import dev.roster.server.platform.MalformedTextException;
+import dev.roster.server.platform.TypingHints;
 import dev.roster.server.registry.InstanceKey;
 import java.io.IOException;
 import java.io.InputStream;
@@ -127,7 +128,8 @@ public final class DefinitionFolder implements FailureSource {
                 refuseDoubles(found, file);
                 good.put(file, found);
             } catch (DefinitionException e) {
-                flaws.add(file + ", line " + e.line() + ": " + e.getMessage() + unchanged);
+                flaws.add(
+                        file + ", line " + e.line() + ": " + e.getMessage() + TypingHints.of(content.text) + unchanged);
             }
         });
         return flaws;

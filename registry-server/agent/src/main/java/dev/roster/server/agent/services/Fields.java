@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -72,7 +73,7 @@ final class Fields {
     }
 
     Optional<Boolean> flag(String name) {
-        return value(name).map(value -> switch (text(name, value)) {
+        return value(name).map(value -> switch (text(name, value).toLowerCase(Locale.ROOT)) {
             case "true" -> true;
             case "false" -> false;
             default -> throw wrong(name, value, "true or false");
@@ -84,7 +85,7 @@ final class Fields {
     }
 
     Optional<Fields> fields(String name, String... names) {
-        return value(name).map(value -> new Fields(name, value, names));
+        return Optional.ofNullable(values.get(name)).map(value -> new Fields(name, value, names));
     }
 
     List<Node> list(String name) {
@@ -104,7 +105,8 @@ final class Fields {
     <T> Map<String, T> map(String name, BiFunction<Fields, String, Optional<T>> reader) {
         Map<String, T> all = new LinkedHashMap<>();
         fields(name).ifPresent(
-                inner -> inner.values.keySet().forEach(key -> all.put(key, reader.apply(inner, key).orElseThrow())));
+                inner -> inner.values.keySet()
+                        .forEach(key -> reader.apply(inner, key).ifPresent(value -> all.put(key, value))));
         return all;
     }
 
@@ -134,8 +136,10 @@ final class Fields {
         });
     }
 
+    /** A spelled-out null, which generators of JSON write for unset fields, counts as absent. */
     private Optional<Node> value(String name) {
-        return Optional.ofNullable(values.get(name));
+        return Optional.ofNullable(values.get(name)).filter(value -> !(value instanceof ScalarNode scalar
+                && scalar.getTag().equals(Tag.NULL) && !scalar.getValue().isEmpty()));
     }
 
     private static String text(String name, Node value) {

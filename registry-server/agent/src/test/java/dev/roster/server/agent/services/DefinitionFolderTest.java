@@ -144,4 +144,22 @@ class DefinitionFolderTest {
         assertThat(told).flatMap(one -> one.traits().tags()).containsExactly("Büro");
         assertThat(folder.troubles()).singleElement().asString().contains("b.yaml", "not UTF-8", "line 3");
     }
+
+    @Test
+    void readsNullAsAbsentAndBooleansInAnyCase() throws IOException {
+        write("a.yaml", "{service: db, port: 1, host: null, secure: True, metadata: {a: null, b: 'null'}}");
+
+        assertThat(instances()).containsExactly("db 10.0.0.7:1");
+        assertThat(told.getFirst().endpoint().secure()).isTrue();
+        assertThat(told.getFirst().traits().metadata()).isEqualTo(Map.of("b", "null"));
+    }
+
+    @Test
+    void namesMistakesThatAreHardToSee() throws IOException {
+        write("a.yaml", "service:\u00a0db\nport: 1");
+        write("b.json", "// old\n{\n\"service\": \"db\"}");
+
+        assertThat(folder.troubles()).satisfiesExactly(one -> assertThat(one).contains("line 1 has a no-break"),
+                one -> assertThat(one).contains("line 1 looks like a comment"));
+    }
 }

@@ -96,7 +96,7 @@ public final class Fields {
 
     /** Reads a whole number. */
     public long number(String name, long absent) {
-        Predicate<JsonNode> fits = node -> node.isIntegralNumber() && node.canConvertToLong();
+        Predicate<JsonNode> fits = node -> node.canConvertToExactIntegral() && node.canConvertToLong();
         return has(name) ? checked(name, node(name), fits, "a whole number").longValue() : absent;
     }
 

@@ -17,6 +17,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -157,5 +158,17 @@ class DefinitionFolderTest extends CatalogServerTest {
         consul.definitions(folder).apply();
 
         assertThat(each("catalog/service/$", "/ServiceTags/0")).containsExactly("Büro");
+    }
+
+    @Test
+    void acceptsWhatConsulAcceptsWithWarnings() throws IOException {
+        write("a.json", "{'datacenter':'dc1','service':{'name':'db ','address':'127.0.0.1','port':80.0}}");
+
+        DefinitionSet set = new DefinitionSet(List.of(folder.resolve("a.json")), List.of(),
+                new CheckReader(Duration.ZERO, false));
+
+        assertThat(set.services()).map(service -> service.declared().port()).containsExactly(80);
+        assertThat(set.warnings()).containsExactly("a.json has unknown keys, which are ignored: [datacenter]",
+                "a.json: 'db ' has surrounding spaces or invisible characters");
     }
 }

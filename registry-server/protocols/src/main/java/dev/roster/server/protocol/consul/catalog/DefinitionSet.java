@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The services that a folder's files define together. A rejected file contributes what the registry has from it, which
@@ -21,6 +23,7 @@ import java.util.stream.Collectors;
 final class DefinitionSet {
     /** Begins the detail that names the file of a check which is defined outside its service. */
     private static final String CHECK_FILE = "checkFile.";
+    private static final Pattern INVISIBLE = Pattern.compile("^\\p{Z}|\\p{Z}$|\\p{C}");
 
     private final CheckReader reader;
     private final Map<List<String>, DeclaredService> registered = new LinkedHashMap<>();
@@ -54,10 +57,15 @@ final class DefinitionSet {
                 .map(file -> file.getKey() + " is rejected and changes nothing. " + file.getValue()).toList();
     }
 
-    /** Returns a message for each accepted file with unknown keys. */
+    /** Returns a message for each accepted file with unknown keys, and for each name that is probably mistyped. */
     List<String> warnings() {
-        return files.stream().filter(file -> !file.ignored().isEmpty())
-                .map(file -> file.name() + " has unknown keys, which are ignored: " + file.ignored()).toList();
+        Stream<String> keys = files.stream().filter(file -> !file.ignored().isEmpty())
+                .map(file -> file.name() + " has unknown keys, which are ignored: " + file.ignored());
+        Stream<String> names = services.values().stream().flatMap(service -> Stream
+                .of(service.declared().service(), service.id(), service.declared().host())
+                .distinct().filter(INVISIBLE.asPredicate())
+                .map(name -> fileOf(service) + ": '" + name + "' has surrounding spaces or invisible characters"));
+        return Stream.concat(keys, names).toList();
     }
 
     /** Returns false as soon as it rejects a file. */
