@@ -392,7 +392,7 @@ paths:
     get:
       operationId: listSubscribers
       tags: [registry]
-      summary: Who follows a service by a stream
+      summary: List the streams and protocol clients that subscribe to a service
       description: |
         At any member, whether or not the service exists yet; and up to which revision each says to have taken everything in.
         All members are asked; those that do not answer within two seconds are named. Role reader.
@@ -4161,6 +4161,39 @@ paths:
                 unused: 1
                 labels: [{key: team, value: shop, items: 4}]
                 complete: true
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/configs/{item}/protocol-clients:
+    get:
+      operationId: listItemProtocolClients
+      tags: [configuration]
+      summary: List the clients of other protocols that read an item
+      description: |
+        Clients of Nacos, Apollo and Spring Cloud Config at all members, with the version that each has or was sent. Whether the
+        application uses it is unknown. Members that do not respond within two seconds are named. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/item'
+        - {name: contains, in: query, description: 'Text in protocol, caller, address or application, in any case', schema: {type: string, maxLength: 200}}
+        - {name: offset, in: query, description: How many clients to skip, schema: {type: integer, minimum: 0, default: 0}}
+        - {name: limit, in: query, description: Maximum number of clients, schema: {type: integer, minimum: 0, maximum: 1000, default: 100}}
+      responses:
+        '200':
+          description: A page of the clients
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ItemProtocolClients'}
+              example:
+                total: 1
+                clients:
+                  - {protocol: nacos, caller: orders, address: 10.0.0.9, application: orders, member: member-1, version: 4, reported: true, lastSeen: '2026-01-31T12:00:00Z'}
+                complete: true
+                unheardMembers: []
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -8719,8 +8752,11 @@ components:
         caller: {type: string}
         address: {type: string}
         since: {type: string, format: date-time}
-        connected: {type: boolean, description: 'One that has just ended is remembered for some seconds'}
+        connected: {type: boolean, description: 'One that has just ended is remembered for some seconds. For a protocol client, whether it has a watch open'}
         acknowledged: {type: integer, format: int64, description: 'Revision up to which everything is taken in, 0 for none'}
+        protocol: {type: string, description: 'The protocol of the client, absent for a stream of Roster''s API'}
+        application: {type: string, description: 'The name that a protocol client declares, or absent'}
+        lastSeen: {type: string, format: date-time, description: 'When a protocol client last asked for the service; absent for a stream'}
     ServiceSubscribers:
       type: object
       required: [namespace, service, revision, acknowledging, silent, subscribers, unheardMembers]
@@ -8729,9 +8765,10 @@ components:
         service: {type: string}
         revision: {type: integer, format: int64, description: 'A revision that the member that was asked shows, to compare with'}
         acknowledging: {type: integer, format: int32}
-        silent: {type: integer, format: int32, description: How many do not acknowledge}
+        silent: {type: integer, format: int32, description: 'How many do not acknowledge, including all protocol clients'}
         subscribers: {type: array, items: {$ref: '#/components/schemas/Subscriber'}, description: Those that are furthest behind first}
         unheardMembers: {type: array, items: {type: string}, description: 'Members that did not answer: who follows the service by them is not known'}
+        incomplete: {type: boolean, description: True if a member may have left protocol clients out for lack of room}
     WeightedInstance:
       type: object
       required: [id, host, port, secure, ports, status, weight, slowStart]
@@ -8792,9 +8829,10 @@ components:
         healthy: {type: integer, format: int32, description: How many take traffic}
         versions: {$ref: '#/components/schemas/ValueCounts'}
         zones: {$ref: '#/components/schemas/ValueCounts'}
-        subscribers: {type: integer, format: int32, description: 'Streams that follow it, at the members that have answered'}
+        subscribers: {type: integer, format: int32, description: 'Streams and protocol clients that subscribe to it, at the members that have answered'}
         changedAt: {type: string, format: date-time, description: 'When something about it changed last, as far as what is there tells'}
         owner: {type: string}
+        originalName: {type: string, description: 'The service''s name in another protocol, absent unless it differs'}
     ServiceConcern:
       type: object
       required: [kind, instances, total, detail, shared, text]
@@ -8865,6 +8903,7 @@ components:
         instances: {type: integer, format: int32, description: 'How many instances are registered'}
         healthy: {type: integer, format: int32, description: 'How many of them take traffic'}
         owner: {type: string, description: 'Who answers for it, absent if that was not said'}
+        originalName: {type: string, description: 'The service''s name in another protocol, absent unless it differs'}
     InstanceHit:
       type: object
       required: [namespace, service, id, status, host, port]
@@ -8875,6 +8914,7 @@ components:
         status: {$ref: '#/components/schemas/InstanceStatus'}
         host: {type: string, description: 'Where it is called'}
         port: {type: integer, format: int32, description: 'Its main port'}
+        originalName: {type: string, description: 'The service''s name in another protocol, absent unless it differs'}
     Overview:
       type: object
       required: [namespace, revision, counts, services, items, changeSets, approvals, grayReleases, locks, maintenance, owners]
@@ -8912,6 +8952,7 @@ components:
         item: {$ref: '#/components/schemas/AdoptionSummary'}
         changeSet: {$ref: '#/components/schemas/ChangeSet'}
         lock: {$ref: '#/components/schemas/ClaimSummary'}
+        originalName: {type: string, description: 'The service''s name in another protocol, absent unless it differs'}
     NamespaceStatus:
       type: object
       required: [name, counts, servicesDown]
@@ -9008,7 +9049,9 @@ components:
         follower: {type: string, description: 'A service of the same namespace, or else the caller whose credentials the streams were begun with'}
         registered: {type: boolean, description: 'Whether the follower is a service'}
         service: {type: string, description: 'The service that is followed'}
-        streams: {type: integer, format: int32, description: 'By how many streams'}
+        streams: {type: integer, format: int32, description: 'By how many streams and protocol clients'}
+        followerOriginalName: {type: string, description: 'The follower''s name in another protocol, absent unless it differs'}
+        serviceOriginalName: {type: string, description: 'The service''s name in another protocol, absent unless it differs'}
     SignOfLife:
       type: object
       required: [session, ttl, silentFor]
@@ -9047,6 +9090,7 @@ components:
         healthy: {type: integer, format: int32, minimum: 0}
         protectionActive: {type: boolean, description: 'Whether so many have failed that callers are given those that failed, too'}
         owner: {type: string}
+        originalName: {type: string, description: 'The service''s name in another protocol, absent unless it differs'}
 
     PublishRequest:
       type: object
@@ -9955,6 +9999,26 @@ components:
           items: {$ref: '#/components/schemas/PropertyReport'}
           description: The most urgent first, possibly cut. Absent if the client does not report on properties
         propertyCount: {type: integer, format: int32, description: How many properties it has reported}
+    ItemProtocolClient:
+      type: object
+      required: [protocol, caller, address, member, reported, lastSeen]
+      properties:
+        protocol: {type: string}
+        caller: {type: string}
+        address: {type: string, description: 'The address that it declares, else that of its connection'}
+        application: {type: string, description: The name that it declares}
+        member: {type: string, description: The member that it called last}
+        version: {type: integer, format: int64, description: 'Absent if it reports no content, or content that is not recognized'}
+        reported: {type: boolean, description: 'True if it has named this content as its own; false if the version was only sent to it'}
+        lastSeen: {type: string, format: date-time}
+    ItemProtocolClients:
+      type: object
+      required: [total, clients, complete, unheardMembers]
+      properties:
+        total: {type: integer, format: int32, description: How many match the filter}
+        clients: {type: array, items: {$ref: '#/components/schemas/ItemProtocolClient'}, description: The oldest versions first}
+        complete: {type: boolean, description: False if a member may have left some out for lack of room}
+        unheardMembers: {type: array, items: {type: string}, description: 'Members that did not respond, whose clients are missing'}
     ItemClients:
       type: object
       required: [namespace, name, version, clients, named, complete]

@@ -156,7 +156,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void subscribersJoinTheRegistryWithTheClusterAndKnowNoHttp() {
         check(classes().that().resideInAPackage(in("subscriber")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
-                        platformAnd(in("subscriber"), in("store"), in("argument"), in("security"), in("registry"),
+                        platformAnd(in("subscriber"), in("inventory"), in("store"), in("argument"), in("security"),
+                                in("registry"),
                                 in("cluster"), "io.micrometer.core.."))
                 .because("who follows a service is known by all members together, which features must not know"));
     }

@@ -11,6 +11,7 @@ import dev.roster.api.config.EffectiveConfig;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
+import dev.roster.api.config.ItemProtocolClients;
 import dev.roster.client.ApiCall;
 import dev.roster.client.RosterRejectedException;
 import dev.roster.console.gateway.Api;
@@ -68,6 +69,13 @@ record Catalog(Api api, String namespace) {
     ItemClients clients(String item, String contains, @Nullable Long version) {
         return api.ask(get(item, "/clients").query("contains", contains).query("version", version)
                 .query("limit", MAX_LISTED), ItemClients.class);
+    }
+
+    /** The first clients of other protocols; null if the server is too old to know them. */
+    @Nullable
+    ItemProtocolClients protocolClients(String item, String contains, int limit) {
+        return ifVisible(() -> api.ask(get(item, "/protocol-clients").query("contains", contains).query("limit", limit),
+                ItemProtocolClients.class)).orElse(null);
     }
 
     /** The gray release of an item that has not ended. */

@@ -28,6 +28,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 @RequestMapping("/console/ns/{ns}/configs/{item}")
 class ItemController {
     private static final int VERSIONS_SHOWN = 5;
+    private static final int PROTOCOL_CLIENTS_SHOWN = 5;
 
     /** Enough to find the version before the current one behind gray releases that were aborted. */
     private static final int VERSIONS_READ = 30;
@@ -57,6 +58,7 @@ class ItemController {
         PropertyTable properties = PropertyTable.of(listed,
                 gray == null ? Set.of(current.version()) : Set.of(current.version(), gray.version()));
         model.addAttribute("properties", properties);
+        model.addAttribute("foreign", catalog.protocolClients(item, "", PROTOCOL_CLIENTS_SHOWN));
         model.addAttribute("shown", current).addAttribute("gray", gray);
         model.addAttribute("adoption",
                 Adoption.of(api.ask(catalog.get(item, "/adoption"), ConfigAdoption.class), clients, gray));
@@ -96,6 +98,7 @@ class ItemController {
                 all.named(), gray));
         model.addAttribute("here",
                 Address.of(ns, "configs", item, "clients").with("q", q.strip()).with("version", version));
+        model.addAttribute("foreign", version == null ? catalog.protocolClients(item, q.strip(), Slice.ROWS) : null);
         model.addAttribute("slice", slice).addAttribute("rows", slice.items());
         return "console/catalog/clients";
     }

@@ -30,9 +30,11 @@ record OverviewPage(Overview state, @Nullable String owner, long keys, List<Rece
     /** What needs attention: services, items, change sets and locks, each the worst first. */
     public List<FindingRow> findings() {
         String ns = state.namespace();
-        return Stream.of(state.services().stream().map(one -> Finding.of(ns, one.name(), one.concern())),
-                Stream.concat(state.items().stream(), untried().stream()).map(item -> Finding.of(ns, item)),
-                failed().stream().map(set -> Finding.of(ns, set)), state.locks().stream().map(Finding::of))
+        return Stream
+                .of(state.services().stream()
+                        .map(one -> Finding.of(ns, one.name(), one.concern()).withOriginalName(one.originalName())),
+                        Stream.concat(state.items().stream(), untried().stream()).map(item -> Finding.of(ns, item)),
+                        failed().stream().map(set -> Finding.of(ns, set)), state.locks().stream().map(Finding::of))
                 .flatMap(Function.identity()).map(FindingRow::new).toList();
     }
 

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Controller;
@@ -21,6 +22,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 /** Who depends on whom: a table of the namespace or of one service, and a picture around one service. */
 @Controller
 class DependenciesController {
+    private static final Pattern PLAIN_NAME = Pattern.compile("[\\w.-]{1,128}");
     private static final int PAGE_SIZE = 100;
     private static final int MAX_DEPENDENCIES = 10_000;
     private static final int MAX_AILING = 1000;
@@ -28,7 +30,8 @@ class DependenciesController {
     @GetMapping("/console/ns/{ns}/dependencies")
     String show(@PathVariable String ns, @RequestParam(defaultValue = "") String service,
             @RequestParam(defaultValue = "1") int page, Api api, Model model) {
-        String chosen = service.isBlank() ? null : service.strip();
+        String chosen = service.isBlank() ? null : resolve(ns, service.strip(), api);
+        model.addAttribute("typed", service.strip());
         ServiceDependencies answer = api.ask(ApiCall.get("/namespaces/{namespace}/dependencies", ns)
                 .query("service", chosen).query("limit", MAX_DEPENDENCIES), ServiceDependencies.class);
         Set<String> ailing = api
@@ -52,6 +55,22 @@ class DependenciesController {
                     .collect(Collectors.toMap(ServiceHealth::name, ServiceRow::new)));
         }
         return "console/services/dependencies";
+    }
+
+    /** Returns the service that has a text as its original name, or else the text. */
+    private static String resolve(String ns, String text, Api api) {
+        if (PLAIN_NAME.matcher(text).matches()) {
+            return text;
+        }
+        return api.ask(ApiCall.get("/namespaces/{namespace}/service-report", ns).query("contains", text)
+                .query("limit", PAGE_SIZE), ServiceReport.class).services().stream()
+                .filter(one -> text.equals(one.originalName())).map(ServiceHealth::name).findFirst()
+                .or(() -> api
+                        .ask(ApiCall.get("/namespaces/{namespace}/dependencies", ns).query("limit", MAX_DEPENDENCIES),
+                                ServiceDependencies.class)
+                        .dependencies().stream().filter(one -> text.equals(one.serviceOriginalName()))
+                        .map(ServiceDependency::service).findFirst())
+                .orElse(text);
     }
 
     /** First those on a service that needs attention, then those on a service that many follow. */

@@ -4,6 +4,9 @@ import dev.roster.api.registry.ServiceDependency;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A service between those that depend on it, on the left, and those that it depends on, on the right. Measures are units of an
@@ -15,6 +18,7 @@ import java.util.Locale;
  */
 record DependencyPicture(String service, int height, List<Box> boxes, List<String> arrows, int followers,
         int followed) {
+    private static final Pattern PACKAGE = Pattern.compile("^[a-z0-9_.:]+\\.(?=[A-Z])");
     private static final int MAX_ON_A_SIDE = 12;
     private static final int MAX_LABEL_CHARACTERS = 26;
     private static final int BOX_WIDTH = 240;
@@ -25,15 +29,17 @@ record DependencyPicture(String service, int height, List<Box> boxes, List<Strin
     /**
      * Somebody in the picture, with the upper left corner of the box.
      *
+     * @param title the original name of a service that has one, else the name
      * @param service false for a caller that is no service
      */
-    record Box(String name, boolean service, int x, int y) {
-        /** The name, with its middle left out if it does not fit. */
+    record Box(String name, String title, boolean service, int x, int y) {
+        /** The title; if it does not fit, without the package of a Java interface, and then without its middle. */
         public String label() {
             int half = MAX_LABEL_CHARACTERS / 2;
-            return name.length() <= MAX_LABEL_CHARACTERS
-                    ? name
-                    : name.substring(0, half - 1) + "…" + name.substring(name.length() - half);
+            String text = title.length() <= MAX_LABEL_CHARACTERS ? title : PACKAGE.matcher(title).replaceFirst("");
+            return text.length() <= MAX_LABEL_CHARACTERS
+                    ? text
+                    : text.substring(0, half - 1) + "…" + text.substring(text.length() - half);
         }
     }
 
@@ -43,15 +49,21 @@ record DependencyPicture(String service, int height, List<Box> boxes, List<Strin
         List<ServiceDependency> right = all.stream()
                 .filter(each -> each.registered() && each.follower().equals(service)).toList();
         int height = Math.clamp(Math.max(left.size(), right.size()), 1, MAX_ON_A_SIDE) * ROW_HEIGHT;
-        Box middle = new Box(service, true, COLUMN_WIDTH, top(0, 1, height));
+        String title = Stream
+                .concat(left.stream().map(DependencyPicture::serviceTitle),
+                        right.stream().map(DependencyPicture::followerTitle))
+                .findFirst().orElse(service);
+        Box middle = new Box(service, title, true, COLUMN_WIDTH, top(0, 1, height));
         List<Box> boxes = new ArrayList<>(List.of(middle));
         List<String> arrows = new ArrayList<>();
         for (int i = 0; i < Math.min(left.size(), MAX_ON_A_SIDE); i++) {
-            boxes.add(new Box(left.get(i).follower(), left.get(i).registered(), 0, top(i, left.size(), height)));
+            boxes.add(new Box(left.get(i).follower(), followerTitle(left.get(i)), left.get(i).registered(), 0,
+                    top(i, left.size(), height)));
             arrows.add(arrow(boxes.getLast(), middle));
         }
         for (int i = 0; i < Math.min(right.size(), MAX_ON_A_SIDE); i++) {
-            boxes.add(new Box(right.get(i).service(), true, 2 * COLUMN_WIDTH, top(i, right.size(), height)));
+            boxes.add(new Box(right.get(i).service(), serviceTitle(right.get(i)), true, 2 * COLUMN_WIDTH,
+                    top(i, right.size(), height)));
             arrows.add(arrow(middle, boxes.getLast()));
         }
         return new DependencyPicture(service, height, boxes, arrows, left.size(), right.size());
@@ -60,6 +72,19 @@ record DependencyPicture(String service, int height, List<Box> boxes, List<Strin
     /** How many are not drawn. */
     public int more() {
         return followers + followed - arrows.size();
+    }
+
+    /** The title of the service in the middle. */
+    public String title() {
+        return boxes.getFirst().title();
+    }
+
+    private static String serviceTitle(ServiceDependency edge) {
+        return Objects.requireNonNullElse(edge.serviceOriginalName(), edge.service());
+    }
+
+    private static String followerTitle(ServiceDependency edge) {
+        return Objects.requireNonNullElse(edge.followerOriginalName(), edge.follower());
     }
 
     private static int top(int index, int count, int height) {

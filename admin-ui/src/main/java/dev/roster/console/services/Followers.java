@@ -14,8 +14,10 @@ import java.util.List;
  * @param named who they are, first those that are furthest behind; 1,000 at most
  * @param late those of the named that have not taken the change in
  * @param unheard members that did not answer, so that nobody knows who follows the service by them
+ * @param incomplete whether a member may have left protocol clients out
  */
-public record Followers(int all, int silent, List<Subscriber> named, List<Subscriber> late, List<String> unheard) {
+public record Followers(int all, int silent, List<Subscriber> named, List<Subscriber> late, List<String> unheard,
+        boolean incomplete) {
 
     /** Asks for those of a service, and which of them have not taken in a revision. */
     public static Followers of(String ns, String service, long revision, Api api) {
@@ -25,7 +27,14 @@ public record Followers(int all, int silent, List<Subscriber> named, List<Subscr
         return new Followers(answer.acknowledging(), answer.silent(), answer.subscribers(),
                 answer.subscribers().stream()
                         .filter(reader -> reader.name() != null && reader.acknowledged() < revision).toList(),
-                answer.unheardMembers());
+                answer.unheardMembers(), Boolean.TRUE.equals(answer.incomplete()));
+    }
+
+    /** How many are sent a change at once. ZooKeeper's clients never see what operators do to a mirrored instance. */
+    public long notified() {
+        return total() - named.stream()
+                .filter(one -> one.protocol() != null && (!one.connected() || "zookeeper".equals(one.protocol())))
+                .count();
     }
 
     /** How many follow the service. */

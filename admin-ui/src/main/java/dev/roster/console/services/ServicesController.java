@@ -7,6 +7,7 @@ import dev.roster.api.registry.InstanceImports;
 import dev.roster.api.registry.InstanceReport;
 import dev.roster.api.registry.LoadBalancingTable;
 import dev.roster.api.registry.Protection;
+import dev.roster.api.registry.ServiceHealth;
 import dev.roster.api.registry.ServiceHistory;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceReport;
@@ -145,10 +146,13 @@ class ServicesController {
         String needle = q.strip().toLowerCase(Locale.ROOT);
         model.addAttribute("name", service);
         model.addAttribute("revision", revision);
+        model.addAttribute("shownName", Optional.ofNullable(Services.health(ns, List.of(service), api).get(service))
+                .map(ServiceHealth::originalName).orElse(service));
         model.addAttribute("followers", followers);
         model.addAttribute("query", Query.NONE.with("q", q.strip()));
         model.addAttribute("rows", followers.named().stream()
-                .filter(each -> String.join("\n", Objects.toString(each.name(), ""), each.caller(), each.address())
+                .filter(each -> String.join("\n", Objects.toString(each.name(), ""), each.caller(), each.address(),
+                        Objects.toString(each.application(), ""), Objects.toString(each.protocol(), ""))
                         .toLowerCase(Locale.ROOT).contains(needle))
                 .limit(PAGE_SIZE).toList());
         return "console/services/subscribers";

@@ -7,7 +7,7 @@ import dev.roster.api.registry.ServiceConcern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that needs attention. Exactly one of the last four components is set.
+ * Something that needs attention. Exactly one of concern, item, change set and lock is set.
  *
  * @param namespace its namespace
  * @param name the name of the service, item or lock, or the title of the change set
@@ -15,13 +15,25 @@ import org.jspecify.annotations.Nullable;
  * @param item an item that a client could not apply; if none has failed, a client needs a restart or overrides a change
  * @param changeSet a change set that was not published at its scheduled time
  * @param lock a lock that has been held for long while others wait
+ * @param originalName the service's name in another protocol, null unless it differs
  */
 public record Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
-        @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock) {
+        @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock, @Nullable String originalName) {
+
+    /** Creates one that involves no other protocol. */
+    public Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
+            @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock) {
+        this(namespace, name, concern, item, changeSet, lock, null);
+    }
 
     /** Returns the finding about a service. */
     public static Finding of(String namespace, String service, @Nullable ServiceConcern concern) {
         return new Finding(namespace, service, concern, null, null, null);
+    }
+
+    /** Returns a copy with the original name of its service. */
+    public Finding withOriginalName(@Nullable String original) {
+        return new Finding(namespace, name, concern, item, changeSet, lock, original);
     }
 
     /** Returns the finding about an item. */

@@ -1,6 +1,8 @@
 package dev.roster.api.overview;
 
 import dev.roster.api.registry.InstanceStatus;
+import org.jspecify.annotations.Nullable;
+
 /**
  * An instance that a search has found.
  *
@@ -10,5 +12,13 @@ import dev.roster.api.registry.InstanceStatus;
  * @param status the status that counts
  * @param host where it is called
  * @param port its main port
+ * @param originalName the service's name in another protocol, null unless it differs
  */
-public record InstanceHit(String namespace, String service, String id, InstanceStatus status, String host, int port) {}
+public record InstanceHit(String namespace, String service, String id, InstanceStatus status, String host, int port,
+        @Nullable String originalName) {
+
+    /** Creates one that involves no other protocol. */
+    public InstanceHit(String namespace, String service, String id, InstanceStatus status, String host, int port) {
+        this(namespace, service, id, status, host, port, null);
+    }
+}

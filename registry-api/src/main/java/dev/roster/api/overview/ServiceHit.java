@@ -2,6 +2,7 @@ package dev.roster.api.overview;
 
 import dev.roster.api.registry.ServiceNeed;
 import org.jspecify.annotations.Nullable;
+
 /**
  * A service that a search has found.
  *
@@ -11,6 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param instances how many instances are registered
  * @param healthy how many of them take traffic
  * @param owner who answers for it, null if that was not said
+ * @param originalName the service's name in another protocol, null unless it differs
  */
 public record ServiceHit(String namespace, String name, ServiceNeed need, int instances, int healthy,
-        @Nullable String owner) {}
+        @Nullable String owner, @Nullable String originalName) {
+
+    /** Creates one that involves no other protocol. */
+    public ServiceHit(String namespace, String name, ServiceNeed need, int instances, int healthy,
+            @Nullable String owner) {
+        this(namespace, name, need, instances, healthy, owner, null);
+    }
+}

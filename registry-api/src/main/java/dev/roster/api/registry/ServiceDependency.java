@@ -1,11 +1,22 @@
 package dev.roster.api.registry;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Somebody who follows a service.
  *
  * @param follower a service of the same namespace, or else the caller whose credentials the streams were begun with
  * @param registered whether the follower is a service
  * @param service the service that is followed
- * @param streams by how many streams
+ * @param streams by how many streams and protocol clients
+ * @param followerOriginalName the follower's name in another protocol, null unless it differs
+ * @param serviceOriginalName the service's name in another protocol, null unless it differs
  */
-public record ServiceDependency(String follower, boolean registered, String service, int streams) {}
+public record ServiceDependency(String follower, boolean registered, String service, int streams,
+        @Nullable String followerOriginalName, @Nullable String serviceOriginalName) {
+
+    /** Creates one that involves no other protocol. */
+    public ServiceDependency(String follower, boolean registered, String service, int streams) {
+        this(follower, registered, service, streams, null, null);
+    }
+}

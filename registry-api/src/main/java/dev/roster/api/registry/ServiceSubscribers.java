@@ -1,9 +1,10 @@
 package dev.roster.api.registry;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Who follows a service by a stream, at any member.
+ * The streams and protocol clients that subscribe to a service, at any member.
  *
  * @param namespace namespace of the service
  * @param service name of the service
@@ -12,9 +13,17 @@ import java.util.List;
  * @param silent how many do not
  * @param subscribers who they are, first those that are furthest behind; possibly not all
  * @param unheardMembers members that did not answer: who follows the service by them is not known
+ * @param incomplete true if a member may have left protocol clients out for lack of room, otherwise null
  */
 public record ServiceSubscribers(String namespace, String service, long revision, int acknowledging, int silent,
-        List<Subscriber> subscribers, List<String> unheardMembers) {
+        List<Subscriber> subscribers, List<String> unheardMembers, @Nullable Boolean incomplete) {
+
+    /** Creates a list from which no protocol client was left out. */
+    public ServiceSubscribers(String namespace, String service, long revision, int acknowledging, int silent,
+            List<Subscriber> subscribers, List<String> unheardMembers) {
+        this(namespace, service, revision, acknowledging, silent, subscribers, unheardMembers, null);
+    }
+
     public ServiceSubscribers {
         subscribers = List.copyOf(subscribers);
         unheardMembers = List.copyOf(unheardMembers);

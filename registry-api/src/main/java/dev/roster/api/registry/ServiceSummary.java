@@ -11,9 +11,16 @@ import org.jspecify.annotations.Nullable;
  * @param healthy how many of them are healthy
  * @param protectionActive whether so many have failed at once that callers are given those that failed, too
  * @param owner who answers for it, null if that was not said
+ * @param originalName the service's name in another protocol, null unless it differs
  */
 public record ServiceSummary(String namespace, String name, int instances, int healthy, boolean protectionActive,
-        @Nullable String owner) {
+        @Nullable String owner, @Nullable String originalName) {
+
+    /** Creates one that involves no other protocol. */
+    public ServiceSummary(String namespace, String name, int instances, int healthy, boolean protectionActive,
+            @Nullable String owner) {
+        this(namespace, name, instances, healthy, protectionActive, owner, null);
+    }
 
     /** Makes a service of healthy instances, for which nobody answers. */
     public ServiceSummary(String namespace, String name, int instances) {

@@ -4,15 +4,27 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream that follows a service.
+ * A stream that watches a service, or a client of another protocol that watches it or has recently looked it up.
  *
  * @param name what its reader calls itself, null of one that does not acknowledge
  * @param member the member that serves it
  * @param caller whose credentials it was begun with
  * @param address where it is read
  * @param since when it began, by the clock of its member
- * @param connected whether it is there; one that has just ended is remembered for some seconds
+ * @param connected whether it is there; one that has just ended is remembered for some seconds. For a protocol
+ *     client, whether it has a watch open
  * @param acknowledged the revision up to which its reader has taken everything in, 0 for none
+ * @param protocol the protocol of the client, null for a stream of Roster's API
+ * @param application the name that a protocol client declares, or null
+ * @param lastSeen when a protocol client last asked for the service; null for a stream
  */
 public record Subscriber(@Nullable String name, String member, String caller, String address, Instant since,
-        boolean connected, long acknowledged) {}
+        boolean connected, long acknowledged, @Nullable String protocol, @Nullable String application,
+        @Nullable Instant lastSeen) {
+
+    /** Creates one that involves no other protocol. */
+    public Subscriber(@Nullable String name, String member, String caller, String address, Instant since,
+            boolean connected, long acknowledged) {
+        this(name, member, caller, address, since, connected, acknowledged, null, null, null);
+    }
+}

@@ -80,6 +80,8 @@ import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.ItemDeliveryRequest;
 import dev.roster.api.config.ItemProperties;
 import dev.roster.api.config.ItemProperty;
+import dev.roster.api.config.ItemProtocolClient;
+import dev.roster.api.config.ItemProtocolClients;
 import dev.roster.api.config.KnownProperty;
 import dev.roster.api.config.LabelCount;
 import dev.roster.api.config.MasterKeyRotation;
@@ -260,7 +262,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             EffectiveProperty.class, EmergencyPublication.class,
             GrayActionRequest.class, GrayEvent.class, GrayRelease.class, GrayReleaseRequest.class, GrayStep.class,
             ClientStates.class, GrayWarning.class,
-            ItemClient.class, ItemClients.class, AdoptionOverview.class, AdoptionSummary.class, LabelCount.class,
+            ItemClient.class, ItemClients.class, ItemProtocolClient.class, ItemProtocolClients.class,
+            AdoptionOverview.class, AdoptionSummary.class, LabelCount.class,
             ItemDeliveryRequest.class, PendingClient.class, PropertyOrigin.class, PropertyReport.class,
             ForecastRequest.class, ForecastGroup.class, PropertyForecast.class, PublishRequest.class,
             GitCommit.class, GitFailure.class, GitRemark.class, GitSourceRequest.class, GitStatus.class,

@@ -80,7 +80,8 @@ class OriginPagesTest extends ConsoleTest {
 
         open("/services/pay--bills");
 
-        assertThat(browser.page().select("#nacos-name").text()).isEqualTo("Nacos: pay@@bills");
+        assertThat(browser.page().select("h1").text()).isEqualTo("pay@@bills");
+        assertThat(browser.page().select("#roster-name").text()).isEqualTo("Roster: pay--bills");
     }
 
     @Test

@@ -23,11 +23,13 @@ public record ListingQuery(String contains, int offset, int limit) {
         contains = contains.strip().toLowerCase(Locale.ROOT);
     }
 
-    boolean matches(String... fields) {
+    /** Returns whether one of the fields contains the text. */
+    public boolean matches(String... fields) {
         return Stream.of(fields).anyMatch(field -> field.toLowerCase(Locale.ROOT).contains(contains));
     }
 
-    <T> List<T> page(List<T> all) {
+    /** Returns the requested part of a list. */
+    public <T> List<T> page(List<T> all) {
         return all.stream().skip(offset).limit(limit).toList();
     }
 }

@@ -37,8 +37,9 @@ import java.util.stream.Stream;
  */
 public final class ProtocolReaders {
 
-    /** Maximum clients in one member's response. */
+    /** Maximum clients and services in one member's response. */
     private static final int MAX_CLIENTS = 5000;
+    private static final int MAX_SERVICES = 10_000;
 
     private static final String READERS = "inventory/readers";
     private static final String READS = "inventory/reads";
@@ -58,8 +59,11 @@ public final class ProtocolReaders {
      */
     public record Listing(List<Reader> readers, boolean complete, Set<String> unheard) {}
 
-    /** The clients by the name of the service that they read; otherwise as {@link Listing}. */
-    public record Usage(Map<String, Set<Client>> clients, boolean complete, Set<String> unheard) {}
+    /** By service: its clients, and what they call it if that differs. Otherwise as {@link Listing}. */
+    public record Usage(Map<String, Set<Client>> clients, Map<String, String> originalNames, boolean complete,
+            Set<String> unheard) {}
+
+    private record Used(String service, String originalName, List<Client> clients) {}
 
     private record Part<T>(T value, boolean complete) {}
 
@@ -100,9 +104,14 @@ public final class ProtocolReaders {
         byte[] request = new ValueWriter(VERSION).text(namespace.value()).texts(new TreeSet<>(services)).toBytes();
         return askAll(READS, request, this::encodeUsage, ProtocolReaders::decodeUsage).thenApply(parts -> {
             Map<String, Set<Client>> all = new HashMap<>();
-            parts.values.forEach(some -> some
-                    .forEach((name, clients) -> all.computeIfAbsent(name, _ -> new HashSet<>()).addAll(clients)));
-            return new Usage(all, parts.complete, parts.unheard);
+            Map<String, String> names = new HashMap<>();
+            parts.values.stream().flatMap(List::stream).forEach(used -> {
+                all.computeIfAbsent(used.service, _ -> new HashSet<>()).addAll(used.clients);
+                if (!used.originalName.isEmpty()) {
+                    names.put(used.service, used.originalName);
+                }
+            });
+            return new Usage(all, names, parts.complete, parts.unheard);
         });
     }
 
@@ -162,43 +171,40 @@ public final class ProtocolReaders {
 
     /** A client usually reads many services, so it is written once and then referred to by its position. */
     private byte[] encodeUsage(byte[] request) {
-        Map<String, List<Client>> usage = ownUsage(new ValueReader(request, VERSION));
+        List<Used> all = ownUsage(new ValueReader(request, VERSION));
+        List<Used> usage = all.stream().limit(MAX_SERVICES).toList();
         Map<Client, Integer> positions = new LinkedHashMap<>();
-        usage.values().forEach(clients -> clients.forEach(one -> positions.putIfAbsent(one, positions.size())));
+        usage.forEach(used -> used.clients.forEach(one -> positions.putIfAbsent(one, positions.size())));
         ValueWriter writer = new ValueWriter(VERSION).count(Math.min(positions.size(), MAX_CLIENTS));
         positions.keySet().stream().limit(MAX_CLIENTS).forEach(client -> write(writer, client));
         writer.count(usage.size());
-        usage.forEach((name, clients) -> {
-            List<Integer> sent = clients.stream().map(one -> positions.getOrDefault(one, MAX_CLIENTS))
+        usage.forEach(used -> {
+            List<Integer> sent = used.clients.stream().map(one -> positions.getOrDefault(one, MAX_CLIENTS))
                     .filter(position -> position < MAX_CLIENTS).toList();
-            writer.text(name).count(sent.size());
+            writer.text(used.service).text(used.originalName).count(sent.size());
             sent.forEach(writer::number);
         });
-        return writer.flag(own.isComplete() && positions.size() <= MAX_CLIENTS).toBytes();
+        return writer.flag(own.isComplete() && positions.size() <= MAX_CLIENTS && all.size() <= MAX_SERVICES).toBytes();
     }
 
-    private Map<String, List<Client>> ownUsage(ValueReader request) {
+    private List<Used> ownUsage(ValueReader request) {
         NamespaceName namespace = new NamespaceName(request.text("namespace"));
         Collection<String> names = request.texts("services");
         Stream<AccessScope> services = names.isEmpty()
                 ? own.resources().stream()
                         .filter(one -> one.kind() == Kind.SERVICES && namespace.equals(one.namespace()))
                 : names.stream().map(name -> AccessScope.of(Kind.SERVICES, namespace, name));
-        Map<String, List<Client>> usage = new HashMap<>();
-        services.forEach(service -> usage.put(Objects.requireNonNull(service.name()),
-                own.of(service, peers.self()).stream().map(Reader::client).toList()));
-        usage.values().removeIf(List::isEmpty);
-        return usage;
+        return services.map(service -> new Used(Objects.requireNonNull(service.name()), own.originalName(service),
+                own.of(service, peers.self()).stream().map(Reader::client).toList()))
+                .filter(used -> !used.clients.isEmpty()).toList();
     }
 
-    private static Map<String, List<Client>> decodeUsage(ValueReader reader) {
+    private static List<Used> decodeUsage(ValueReader reader) {
         List<Client> clients = MemberSurvey.readList(reader, "clients", () -> client(reader));
-        Map<String, List<Client>> usage = new HashMap<>();
-        for (int left = reader.count("services"); left > 0; left--) {
-            usage.put(reader.text("service"), MemberSurvey.readList(reader, "positions",
-                    () -> clients.get(Math.toIntExact(reader.number("position")))));
-        }
-        return usage;
+        return MemberSurvey.readList(reader, "services",
+                () -> new Used(reader.text("service"), reader.text("originalName"),
+                        MemberSurvey.readList(reader, "positions",
+                                () -> clients.get(Math.toIntExact(reader.number("position"))))));
     }
 
     private static void write(ValueWriter writer, Client client) {

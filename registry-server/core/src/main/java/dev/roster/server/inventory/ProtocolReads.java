@@ -29,6 +29,7 @@ public final class ProtocolReads {
     static final int MAX_ENTRIES_OF_SENDER = 5000;
 
     private static final int MAX_TEXT_CHARACTERS = 64;
+    private static final int MAX_NAME_CHARACTERS = 200;
     private static final long SWEEP_MILLIS = 10_000;
 
     private final InstantSource clock;
@@ -50,8 +51,8 @@ public final class ProtocolReads {
     public record Client(String protocol, String user, String address, String application) {
 
         public Client {
-            address = printable(address);
-            application = printable(application);
+            address = printable(address, MAX_TEXT_CHARACTERS);
+            application = printable(application, MAX_TEXT_CHARACTERS);
         }
     }
 
@@ -65,7 +66,7 @@ public final class ProtocolReads {
     public record Version(long number, boolean reported, String digest) {
 
         public Version {
-            digest = printable(digest);
+            digest = printable(digest, MAX_TEXT_CHARACTERS);
         }
     }
 
@@ -129,7 +130,15 @@ public final class ProtocolReads {
 
         /** Records the start of a subscription. */
         public Watch watch(AccessScope service) {
+            return watch(service, "");
+        }
+
+        /** Records the start of a subscription to a service that the client knows by another name. */
+        public Watch watch(AccessScope service, String originalName) {
             Entry entry = touch(this, service, null, Duration.ZERO, 1);
+            if (entry != null && !originalName.equals(service.name())) {
+                entry.originalName = printable(originalName, MAX_NAME_CHARACTERS);
+            }
             AtomicBoolean open = new AtomicBoolean(true);
             return () -> {
                 if (open.getAndSet(false)) {
@@ -143,6 +152,12 @@ public final class ProtocolReads {
         long now = clock.millis();
         return entries.getOrDefault(resource, Map.of()).entrySet().stream()
                 .flatMap(one -> one.getValue().show(one.getKey(), member, now).stream()).toList();
+    }
+
+    /** Returns what subscribers call a service, empty if they use its name. */
+    String originalName(AccessScope service) {
+        return entries.getOrDefault(service, Map.of()).values().stream().map(entry -> entry.originalName)
+                .filter(name -> !name.isEmpty()).findAny().orElse("");
     }
 
     Set<AccessScope> resources() {
@@ -216,8 +231,8 @@ public final class ProtocolReads {
     }
 
     /** Half of a surrogate pair could not be sent to another member. */
-    private static String printable(String text) {
-        char[] kept = text.substring(0, Math.min(text.length(), MAX_TEXT_CHARACTERS)).toCharArray();
+    private static String printable(String text, int most) {
+        char[] kept = text.substring(0, Math.min(text.length(), most)).toCharArray();
         boolean changed = kept.length < text.length();
         for (int i = 0; i < kept.length; i++) {
             if (Character.isISOControl(kept[i]) || Character.isSurrogate(kept[i])) {
@@ -236,6 +251,7 @@ public final class ProtocolReads {
         private long until = Long.MIN_VALUE;
         private int watches;
         private boolean retired;
+        private volatile String originalName = "";
         private @Nullable Version version;
 
         Entry(ClientId sender) {

@@ -68,7 +68,7 @@ public final class Search {
                 .filter(namespace -> caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES))
                 .flatMap(namespace -> survey.byName(namespace).stream())
                 .filter(service -> caller.may(Role.READER, service.key().place())).toList();
-        question.named(readable, service -> service.key().name().value())
+        question.named(readable, question::nameOf)
                 .forEach(service -> found.services().add(service.key().namespace(), service));
         for (ServiceHealth service : readable) {
             found.instances().add(service.key().namespace(), service.addresses().count(question.text()),
@@ -102,6 +102,14 @@ public final class Search {
             InvalidArgumentException.checkRange("offset", offset, 0, Integer.MAX_VALUE);
             InvalidArgumentException.checkRange("limit", limit, 0, MAX_LIMIT);
             text = text.strip().toLowerCase(Locale.ROOT);
+        }
+
+        /** Returns the original name of a service if that has the text, else its name in Roster. */
+        private String nameOf(ServiceHealth service) {
+            String original = service.originalName();
+            return original != null && original.toLowerCase(Locale.ROOT).contains(text)
+                    ? original
+                    : service.key().name().value();
         }
 
         private <T> Hits<T> hits() {

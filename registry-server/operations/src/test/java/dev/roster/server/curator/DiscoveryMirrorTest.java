@@ -35,6 +35,8 @@ import dev.roster.server.store.state.LocalReplicator;
 import dev.roster.server.store.state.ReplicatedStore;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -187,6 +189,32 @@ class DiscoveryMirrorTest {
         assertThat(mirrored()).isEmpty();
         assertThatThrownBy(() -> new DiscoveryRoots(SHOP, List.of("services"), List.of()))
                 .hasMessageContaining("discovery-roots");
+    }
+
+    @Test
+    void mirrorsTheProvidersOfADubboInterfaceAndNothingElseOfIt() {
+        String base = "/dubbo/com.example.Orders";
+        String url = URLEncoder.encode(
+                "tri://127.0.0.1:50051/com.example.Orders?version=2.0.0&weight=50&methods=a,b&x={ }",
+                StandardCharsets.UTF_8);
+        String provider = base + "/providers/" + url;
+        Stream.of("/dubbo", base, base + "/providers", provider, base + "/providers/tri%3A%2F%2F%zz",
+                base + "/consumers",
+                base + "/consumers/" + url, "/dubbo/mapping", "/dubbo/mapping/com.example.Orders")
+                .forEach(this::create);
+
+        assertThat(mirrored()).hasSize(2).first().asString()
+                .matches("com.example.Orders/127.0.0.1:50051-\\w{8} 127.0.0.1:50051 UP");
+        var traits = catalog.getInstance(ADMIN, new Announcement(provider).key(SHOP)).registration().traits();
+        assertThat(traits.version()).isEqualTo("2.0.0");
+        assertThat(traits.weight()).isEqualTo(0.5);
+        assertThat(traits.metadata()).containsEntry("protocol", "tri").containsEntry("methods", "a,b");
+        assertThat(skipped("invalid")).isEqualTo(1);
+        assertThat(ROOTS.vouches(new Caller("reader", Role.READER, Caller.Means.TOKEN, "127.0.0.1", null), provider))
+                .isFalse();
+
+        write(ADMIN, new Change.Delete(provider, -1));
+        assertThat(mirrored()).containsExactly("orders/a 10.0.0.1:80 UP");
     }
 
     private List<String> mirrored() {

@@ -23,6 +23,12 @@ final class HealthEvaluator {
 
     /** @param known whether the service has had an instance */
     static ServiceHealth judge(RegisteredService service, boolean known) {
+        return judge(service, known, null);
+    }
+
+    /** @param remembered the original name of a service that has lost its instances */
+    static ServiceHealth judge(RegisteredService service, boolean known, @Nullable String remembered) {
+        String original = remembered == null ? OriginalNames.of(service) : remembered;
         List<RegisteredInstance> instances = service.instances();
         int healthy = (int) instances.stream().filter(instance -> instance.status().isHealthy()).count();
         Map<String, Integer> versions = count(instances, SharedTrait.Kind.VERSION);
@@ -30,7 +36,7 @@ final class HealthEvaluator {
         return new ServiceHealth(service.key(), concern(service, healthy, known), instances.size(), healthy,
                 Distribution.of(versions),
                 Distribution.of(count(instances, SharedTrait.Kind.ZONE)), changedAt(service), owner,
-                words(service.key(), owner, versions), InstanceAddresses.of(instances));
+                words(service.key(), original, owner, versions), InstanceAddresses.of(instances), original);
     }
 
     private static @Nullable HealthIssue concern(RegisteredService service, int healthy, boolean known) {
@@ -184,8 +190,10 @@ final class HealthEvaluator {
                 .max(Comparator.naturalOrder()).orElse(null);
     }
 
-    private static String words(ServiceKey key, @Nullable String owner, Map<String, Integer> versions) {
-        return (key.name().value() + '\n' + (owner == null ? "" : owner) + '\n' + String.join("\n", versions.keySet()))
+    private static String words(ServiceKey key, @Nullable String original, @Nullable String owner,
+            Map<String, Integer> versions) {
+        return (key.name().value() + '\n' + (original == null ? "" : original + '\n') + (owner == null ? "" : owner)
+                + '\n' + String.join("\n", versions.keySet()))
                 .toLowerCase(Locale.ROOT);
     }
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Filter and order for the services of a namespace.
  *
- * @param contains case-insensitive substring of the name, the owner or a version; empty for all
+ * @param contains case-insensitive substring of the name, the original name, the owner or a version; empty for all
  * @param need the attention level, null for all
  * @param owner the owner, null for all
  * @param byName sort by name; otherwise the most urgent come first

@@ -127,7 +127,7 @@ public final class HealthSurvey {
                     ServiceKey key = new ServiceKey(namespace, name);
                     all.put(name, HealthEvaluator.judge(health == null
                             ? new RegisteredService(key, 0, null, List.of())
-                            : new RegistryView(view).service(key), true));
+                            : new RegistryView(view).service(key), true, KnownServices.originalName(view, key)));
                 }
             }
             unhealthy.forEach((name, amended) -> all.put(name, amended.health()));

@@ -16,6 +16,7 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
+import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,11 +39,14 @@ public final class KnownServices {
     /** Maximum number of remembered services of a namespace. Concurrent registrations may exceed both limits. */
     static final int MAX_OF_A_NAMESPACE = 10_000;
 
-    /** Maximum number of remembered services in all: about 20 MB. */
+    /** Maximum number of remembered services in all: about 20 MB, without original names. */
     static final int MAX_SERVICES = 100_000;
 
     private static final int MAX_TOGETHER = 500;
     private static final Value RECORD = new ValueWriter(1).toValue();
+
+    /** The format of a record that holds an original name. */
+    private static final int NAMED = 2;
     private static final Logger log = LoggerFactory.getLogger(KnownServices.class);
 
     private final Store store;
@@ -60,8 +65,15 @@ public final class KnownServices {
                 .register(meters);
     }
 
-    static Operation remember(ServiceKey service) {
-        return new PutKey(RegistryKeys.known(service), RECORD).withoutPrevious();
+    static Operation remember(ServiceKey service, @Nullable String originalName) {
+        return new PutKey(RegistryKeys.known(service),
+                originalName == null ? RECORD : new ValueWriter(NAMED).text(originalName).toValue()).withoutPrevious();
+    }
+
+    /** Returns the original name with which a service was first registered, if it had one. */
+    static @Nullable String originalName(ReadView view, ServiceKey service) {
+        return view.find(RegistryKeys.known(service)).filter(stored -> !stored.value().equals(RECORD))
+                .map(stored -> new ValueReader(stored.value(), NAMED).text("originalName")).orElse(null);
     }
 
     /**
@@ -104,7 +116,8 @@ public final class KnownServices {
                 counts.put(service.namespace(), known + 1);
                 // Guarded, so that a service that was retired meanwhile stays retired.
                 writes.add(Txn.when(List.of(new Compare(RegistryKeys.instances(service), Compare.Field.VERSION,
-                        Compare.Relation.GREATER, 0, null)), remember(service)));
+                        Compare.Relation.GREATER, 0, null)),
+                        remember(service, OriginalNames.of(new RegistryView(view).service(service)))));
             }
         }
         if (left > 0 && unremembered == 0) {

@@ -44,12 +44,12 @@ final class RegistrationLimits {
     }
 
     /** Returns the write that remembers a service; empty if it is known already, or too many are. */
-    Optional<Operation> remember(ServiceKey service, ReadView view) {
+    Optional<Operation> remember(ServiceKey service, Registration registration, ReadView view) {
         return view.find(RegistryKeys.known(service)).isPresent()
                 || count.isFull(RegistryKeys.known(service.namespace()), view, KnownServices.MAX_OF_A_NAMESPACE)
                 || count.isFull(RegistryKeys.known(), view, KnownServices.MAX_SERVICES)
                         ? Optional.empty()
-                        : Optional.of(KnownServices.remember(service));
+                        : Optional.of(KnownServices.remember(service, OriginalNames.of(service, registration)));
     }
 
     private int quota(ServiceKey service, ReadView view) {

@@ -214,7 +214,7 @@ public final class RegistryView {
         RegisteredService service = service(key);
         int healthy = (int) service.instances().stream().filter(instance -> instance.status().isHealthy()).count();
         return new ServicePage.Entry(key, service.instances().size(), healthy, service.definition(),
-                service.protection());
+                service.protection(), OriginalNames.of(service));
     }
 
     /** Returns the namespaces that hold a service; in the view for people, also one that is unhealthy or lost. */

@@ -206,15 +206,16 @@ public final class ServiceCatalog {
         if (present == null) {
             limits.checkInstance(instance.service(), view);
         }
-        return seen(view, instance, present, view.find(hostOf(instance, registration)).orElse(null));
+        return seen(view, instance, registration, present, view.find(hostOf(instance, registration)).orElse(null));
     }
 
     /** Only a new instance can replace an unhealthy record, or be the first of its service. */
-    private Seen seen(ReadView view, InstanceKey instance, @Nullable KeyValue present, @Nullable KeyValue host) {
+    private Seen seen(ReadView view, InstanceKey instance, Registration registration, @Nullable KeyValue present,
+            @Nullable KeyValue host) {
         return present != null
                 ? new Seen(present, host, null, null)
                 : new Seen(null, host, view.find(RegistryKeys.unhealthy(instance)).orElse(null),
-                        limits.remember(instance.service(), view).orElse(null));
+                        limits.remember(instance.service(), registration, view).orElse(null));
     }
 
     private static Key hostOf(InstanceKey instance, Registration registration) {
@@ -372,7 +373,7 @@ public final class ServiceCatalog {
             leases.giveBack(lease);
             ReadView view = seen.unhealthy() == null ? store.view() : Outcome.await(store.linearizableView());
             return new Attempt(null,
-                    seen(view, which, GuardedWrite.present(result, 0), GuardedWrite.present(result, 1)));
+                    seen(view, which, registration, GuardedWrite.present(result, 0), GuardedWrite.present(result, 1)));
         }
         if (leases.hasEnded(lease)) {
             return new Attempt(null, seen);
@@ -448,7 +449,7 @@ public final class ServiceCatalog {
          * @param protection the state of the protection threshold
          */
         public record Entry(ServiceKey key, int instances, int healthy, ServiceDefinition definition,
-                Protection protection) {}
+                Protection protection, @Nullable String originalName) {}
 
         /**
          * The start of a page after the first.

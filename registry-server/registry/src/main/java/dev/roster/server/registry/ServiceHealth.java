@@ -19,11 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param owner its owner, or null
  * @param words the text that a service search matches, in lower case
  * @param addresses the text that an instance search matches
+ * @param originalName see {@link OriginalNames}
  */
 public record ServiceHealth(ServiceKey key, @Nullable HealthIssue concern, int instances, int healthy,
         Distribution versions,
         Distribution zones, @Nullable Instant changedAt, @Nullable String owner, String words,
-        InstanceAddresses addresses) {
+        InstanceAddresses addresses, @Nullable String originalName) {
 
     /** Returns whether it needs attention. */
     public Need need() {

@@ -116,7 +116,7 @@ public final class UnhealthyInstances {
         List<Operation> changes = new ArrayList<>(List.of(
                 new PutKey(key, InstanceRecord.write(instance), lease.id()).withoutPrevious(),
                 new DeleteKeys(liveKey).withoutPrevious()));
-        limits.remember(which.service(), view).ifPresent(changes::add);
+        limits.remember(which.service(), registration, view).ifPresent(changes::add);
         TxnResult result;
         try {
             result = Outcome.await(store.commit(new Txn(List.of(GuardedWrite.unchanged(key, earlier),

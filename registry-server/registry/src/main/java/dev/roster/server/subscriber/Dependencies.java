@@ -3,6 +3,7 @@ package dev.roster.server.subscriber;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.inventory.ProtocolReaders;
 import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
@@ -26,6 +27,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Builds the graph of who subscribes to which service in a namespace; each member counts its own streams. Thread-safe;
  * blocks for at most two seconds on other members.
@@ -39,10 +41,12 @@ public final class Dependencies {
 
     private final Subscribers own;
     private final HealthSurvey survey;
+    private final ProtocolReaders readers;
     private final Peers peers;
 
     /** Registers the handler for requests from other members. */
-    public Dependencies(Subscribers own, HealthSurvey survey, Peers peers) {
+    public Dependencies(Subscribers own, ProtocolReaders readers, HealthSurvey survey, Peers peers) {
+        this.readers = readers;
         this.own = own;
         this.survey = survey;
         this.peers = peers;
@@ -62,7 +66,12 @@ public final class Dependencies {
         }
         InvalidArgumentException.checkRange("limit", limit, 1, MAX_DEPENDENCIES);
         Set<String> unheard = new TreeSet<>();
-        List<Map<Streams, Integer>> told = askAll(namespace, around == null ? null : around.value(), unheard);
+        CompletableFuture<ProtocolReaders.Usage> requested = readers.usage(namespace, List.of());
+        String center = around == null ? null : around.value();
+        List<Map<Streams, Integer>> told = askAll(namespace, center, unheard);
+        ProtocolReaders.Usage usage = Outcome.await(requested);
+        unheard.addAll(usage.unheard());
+        told.add(countProtocolClients(namespace, center, usage));
         Predicate<String> readable = name -> caller.may(Role.READER,
                 AccessScope.of(AccessScope.Kind.SERVICES, namespace, name));
         Map<Dependency, Integer> all = new TreeMap<>(Dependency.ORDER);
@@ -72,8 +81,30 @@ public final class Dependencies {
             }
         }));
         return new Graph(all.entrySet().stream().limit(limit).map(Map.Entry::copyOf).toList(),
-                all.size() <= limit && told.stream().allMatch(member -> member.size() <= MAX_DEPENDENCIES),
-                List.copyOf(unheard));
+                all.size() <= limit && usage.complete()
+                        && told.stream().allMatch(member -> member.size() <= MAX_DEPENDENCIES),
+                List.copyOf(unheard), originalNames(namespace, usage));
+    }
+
+    /** A registration decides the name. Only its subscribers know that of a service which was never registered. */
+    private Map<String, String> originalNames(NamespaceName namespace, ProtocolReaders.Usage usage) {
+        Map<String, String> names = new HashMap<>(usage.originalNames());
+        survey.byName(namespace)
+                .forEach(service -> names.compute(service.key().name().value(), (_, _) -> service.originalName()));
+        return names;
+    }
+
+    private Map<Streams, Integer> countProtocolClients(NamespaceName namespace, @Nullable String around,
+            ProtocolReaders.Usage usage) {
+        if (usage.clients().isEmpty()) {
+            return Map.of();
+        }
+        StreamOrigins origins = new StreamOrigins(survey.byName(namespace));
+        Map<Streams, Integer> counts = new HashMap<>();
+        usage.clients().forEach((service, clients) -> clients.stream()
+                .map(client -> new Streams(origins.find(client, service).orElse(null), client.user(), service))
+                .filter(alike -> alike.touches(around)).forEach(alike -> counts.merge(alike, 1, Integer::sum)));
+        return counts;
     }
 
     private List<Map<Streams, Integer>> askAll(NamespaceName namespace, @Nullable String around, Set<String> unheard) {
@@ -98,7 +129,7 @@ public final class Dependencies {
         for (ServiceKey service : own.followed(namespace)) {
             for (Subscriber stream : own.of(service)) {
                 Streams alike = new Streams(origins.find(stream).orElse(null), stream.caller(), service.name().value());
-                if (around == null || around.equals(alike.origin()) || around.equals(alike.service())) {
+                if (alike.touches(around)) {
                     counts.merge(alike, 1, Integer::sum);
                 }
                 if (counts.size() > MAX_DEPENDENCIES) {
@@ -134,6 +165,10 @@ public final class Dependencies {
     /** A group of streams. The origin is the subscribing service, null if unknown. */
     private record Streams(@Nullable String origin, String caller, String service) {
 
+        boolean touches(@Nullable String around) {
+            return around == null || around.equals(origin) || around.equals(service);
+        }
+
         Dependency shown(Predicate<String> readable) {
             return origin != null && readable.test(origin)
                     ? new Dependency(origin, true, service)
@@ -159,6 +194,8 @@ public final class Dependencies {
      * @param streams each dependency with the number of its streams, by service and follower
      * @param complete false if there are more
      * @param unheard ids of the members that did not respond
+     * @param originalNames by service; not limited to those that the caller may read
      */
-    public record Graph(List<Map.Entry<Dependency, Integer>> streams, boolean complete, List<String> unheard) {}
+    public record Graph(List<Map.Entry<Dependency, Integer>> streams, boolean complete, List<String> unheard,
+            Map<String, String> originalNames) {}
 }

@@ -2,6 +2,7 @@ package dev.roster.server.subscriber;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.inventory.ProtocolReaders;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
@@ -21,7 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /**
- * Counts the streams that watch services across all members, with one request per member for a page of services.
+ * Counts the streams and protocol clients of a page of services across all members.
  * Thread-safe; blocks for at most two seconds on other members.
  */
 public final class SubscriberCounts {
@@ -29,10 +30,12 @@ public final class SubscriberCounts {
     private static final int VERSION = 1;
 
     private final Subscribers own;
+    private final ProtocolReaders readers;
     private final Peers peers;
 
     /** Registers the handler for requests from other members. */
-    public SubscriberCounts(Subscribers own, Peers peers) {
+    public SubscriberCounts(Subscribers own, ProtocolReaders readers, Peers peers) {
+        this.readers = readers;
         this.own = own;
         this.peers = peers;
         peers.answer(SUBJECT, this::answer);
@@ -51,15 +54,16 @@ public final class SubscriberCounts {
             counts.put(service, own.count(key));
         }
         Set<String> unheard = new TreeSet<>();
-        Set<String> others = counts.isEmpty() ? Set.of() : peers.others();
-        if (others.isEmpty()) {
+        if (counts.isEmpty()) {
             return new Counts(counts, unheard);
         }
         byte[] question = new ValueWriter(VERSION).text(namespace.value())
                 .texts(counts.keySet().stream().map(ServiceName::value).collect(Collectors.toCollection(TreeSet::new)))
                 .toBytes();
         Map<String, CompletableFuture<byte[]>> asked = new HashMap<>();
-        others.forEach(member -> asked.put(member, peers.ask(member, SUBJECT, question)));
+        CompletableFuture<ProtocolReaders.Usage> requested = readers.usage(namespace,
+                services.stream().map(ServiceName::value).toList());
+        peers.others().forEach(member -> asked.put(member, peers.ask(member, SUBJECT, question)));
         asked.forEach((member, answer) -> {
             try {
                 ValueReader reader = new ValueReader(Outcome.await(answer), VERSION);
@@ -69,6 +73,9 @@ public final class SubscriberCounts {
                 unheard.add(member);
             }
         });
+        ProtocolReaders.Usage usage = requested.join();
+        counts.replaceAll((name, count) -> count + usage.clients().getOrDefault(name.value(), Set.of()).size());
+        unheard.addAll(usage.unheard());
         return new Counts(counts, unheard);
     }
 
@@ -86,7 +93,7 @@ public final class SubscriberCounts {
     /**
      * Subscriber counts by service.
      *
-     * @param streams the number of streams for each requested service
+     * @param streams the number of streams and protocol clients for each requested service
      * @param unheard members that did not respond, whose subscribers are unknown
      */
     public record Counts(Map<ServiceName, Integer> streams, Set<String> unheard) {

@@ -185,7 +185,7 @@ class ServiceCatalogTest {
         assertThat(catalog.getService(READER, service("orders")).instances()).isEmpty();
         assertThat(page("", 10, null).services())
                 .containsExactly(new ServicePage.Entry(service("orders"), 0, 0, definition,
-                        new Protection(0.5, 0, 0)));
+                        new Protection(0.5, 0, 0), null));
         assertThat(definitions.define(EDITOR, service("orders"), ServiceDefinition.DEFAULT).replaced()).isTrue();
     }
 
@@ -211,7 +211,7 @@ class ServiceCatalogTest {
 
         assertThat(page("", 10, null).services())
                 .containsExactly(new ServicePage.Entry(service("orders"), 2, 1, ServiceDefinition.DEFAULT,
-                        new Protection(0, 1, 2)));
+                        new Protection(0, 1, 2), null));
     }
 
     @Test

@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.FakePeers;
+import dev.roster.server.cluster.Peers;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.inventory.ProtocolReaders;
+import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.registry.Endpoint;
 import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.registry.InstanceId;
@@ -30,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+
 class DependenciesTest {
     private static final Caller EDITOR = Callers.of(Role.EDITOR);
     private static final NamespaceName SPACE = NamespaceName.DEFAULT;
@@ -41,12 +45,15 @@ class DependenciesTest {
             new SimpleMeterRegistry());
     private final Subscribers second = new Subscribers("member-2", local.clock, new Random(2),
             new SimpleMeterRegistry());
-    private final Dependencies dependencies = new Dependencies(first, new HealthSurvey(local.store),
-            peers.join("member-1"));
+    private final ProtocolReads reads = new ProtocolReads(local.clock);
+    private final Peers one = peers.join("member-1");
+    private final Dependencies dependencies = new Dependencies(first,
+            new ProtocolReaders(new ProtocolReads(local.clock), one), new HealthSurvey(local.store), one);
 
     @BeforeEach
     void furnish() {
-        new Dependencies(second, new HealthSurvey(local.store), peers.join("member-2"));
+        Peers two = peers.join("member-2");
+        new Dependencies(second, new ProtocolReaders(reads, two), new HealthSurvey(local.store), two);
         register("checkout", "Checkout-0", "10.0.0.1");
         register("checkout", "same", "10.0.0.2");
         register("orders", "same", "10.0.0.2");
@@ -60,6 +67,24 @@ class DependenciesTest {
     @AfterEach
     void close() {
         local.close();
+    }
+
+    @Test
+    void attributesProtocolClientsOfOtherMembersByApplicationOrHost() {
+        ProtocolReads.Recorder client = reads.by("nacos",
+                new Caller("shop", Role.READER, Caller.Means.TOKEN, "10.0.0.1", null));
+        AccessScope pay = AccessScope.of(AccessScope.Kind.SERVICES, SPACE, "pay");
+        client.watch(pay, "providers:Pay");
+        client.declaring("orders", null).read(pay);
+        client.declaring("batch", null).read(pay);
+        client.read(AccessScope.of(AccessScope.Kind.SERVICES, SPACE, "checkout"));
+
+        assertThat(list(EDITOR, new ServiceName("pay"))).containsExactly("service checkout > pay 1",
+                "service orders > pay 1", "caller shop > pay 1");
+        assertThat(list(EDITOR, null)).contains("caller shop > checkout 1");
+        assertThat(dependencies.list(EDITOR, SPACE, null, 100).originalNames()).containsEntry("pay", "providers:Pay");
+        assertThat(list(Callers.reading(AccessScope.Kind.SERVICES, "orders"), null))
+                .noneMatch(edge -> edge.contains("pay"));
     }
 
     @Test

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.FakePeers;
+import dev.roster.server.cluster.Peers;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.MovableClock;
+import dev.roster.server.inventory.ProtocolReaders;
+import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
@@ -25,11 +28,11 @@ class SubscriberCountsTest {
     private final FakePeers peers = new FakePeers();
     private final Subscribers first = subscribers("member-1");
     private final Subscribers second = subscribers("member-2");
-    private final SubscriberCounts followers = new SubscriberCounts(first, peers.join("member-1"));
+    private final SubscriberCounts followers = counts(first, peers.join("member-1"));
 
     @Test
     void countsStreamsAtAllMembersThatAnswer() {
-        new SubscriberCounts(second, peers.join("member-2"));
+        counts(second, peers.join("member-2"));
         follow(first, ORDERS);
         follow(second, ORDERS);
         follow(second, MAIL);
@@ -40,6 +43,10 @@ class SubscriberCountsTest {
         peers.silent.add("member-2");
         assertThat(followers.count(READER, NamespaceName.DEFAULT, List.of(ORDERS, MAIL)))
                 .isEqualTo(new SubscriberCounts.Counts(Map.of(ORDERS, 1, MAIL, 0), Set.of("member-2")));
+    }
+
+    private static SubscriberCounts counts(Subscribers own, Peers member) {
+        return new SubscriberCounts(own, new ProtocolReaders(new ProtocolReads(new MovableClock()), member), member);
     }
 
     private static void follow(Subscribers member, ServiceName service) {

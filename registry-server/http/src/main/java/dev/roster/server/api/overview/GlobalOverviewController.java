@@ -121,7 +121,8 @@ final class GlobalOverviewController {
         summary.servicesInNeed().forEach(service -> found.add(new Ranked(
                 isDown(service) ? Severity.SERVICE_DOWN : Severity.SERVICE_WARNING,
                 issue(service).kind().compareTo(HealthIssue.Kind.DOWN),
-                () -> Finding.of(name, service.key().name().value(), HealthRecords.concern(service.concern())))));
+                () -> Finding.of(name, service.key().name().value(), HealthRecords.concern(service.concern()))
+                        .withOriginalName(service.originalName()))));
         summary.failedItems().forEach(item -> found.add(
                 new Ranked(Severity.ITEM_FAILED, -item.failed(),
                         () -> Finding.of(name, AdoptionRecords.summary(item)))));

@@ -13,6 +13,7 @@ import dev.roster.server.config.effective.ConfigSearch.SearchPage;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.overview.Search;
 import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.OriginalNames;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.ServiceHealth;
 import dev.roster.server.registry.ServiceKey;
@@ -29,6 +30,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+
 /** Searches for a name, an address, a property or a value. */
 @RestController
 final class GlobalSearchController {
@@ -68,13 +70,15 @@ final class GlobalSearchController {
 
     private static ServiceHit service(ServiceHealth service) {
         return new ServiceHit(service.key().namespace().value(), service.key().name().value(),
-                HealthRecords.need(service.need()), service.instances(), service.healthy(), service.owner());
+                HealthRecords.need(service.need()), service.instances(), service.healthy(), service.owner(),
+                service.originalName());
     }
 
     private static InstanceHit instance(RegisteredInstance instance) {
         ServiceKey service = instance.key().service();
         Endpoint endpoint = instance.registration().endpoint();
         return new InstanceHit(service.namespace().value(), service.name().value(), instance.key().id().value(),
-                RegistryRecords.status(instance.status()), endpoint.host(), endpoint.port());
+                RegistryRecords.status(instance.status()), endpoint.host(), endpoint.port(),
+                OriginalNames.of(service, instance.registration()));
     }
 }

@@ -14,6 +14,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+
 /** Reports which applications subscribe to which services. */
 @RestController
 final class DependencyController {
@@ -32,7 +33,9 @@ final class DependencyController {
                 service == null ? null : new ServiceName(service), limit);
         return new ServiceDependencies(namespace, graph.streams().stream()
                 .map(one -> new ServiceDependency(one.getKey().follower(), one.getKey().registered(),
-                        one.getKey().service(), one.getValue()))
+                        one.getKey().service(), one.getValue(),
+                        one.getKey().registered() ? graph.originalNames().get(one.getKey().follower()) : null,
+                        graph.originalNames().get(one.getKey().service())))
                 .toList(), graph.complete(), graph.unheard());
     }
 }

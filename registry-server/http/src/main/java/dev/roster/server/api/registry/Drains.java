@@ -1,5 +1,6 @@
 package dev.roster.server.api.registry;
 
+import dev.roster.server.inventory.ProtocolReaders;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -11,6 +12,7 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.springframework.stereotype.Component;
@@ -28,11 +30,13 @@ final class Drains {
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private final ClusterSubscribers audience;
+    private final ProtocolReaders readers;
     private final Semaphore places = new Semaphore(MAX_WAITING);
     private final Counter acknowledged;
     private final Counter overdue;
 
-    Drains(ClusterSubscribers audience, MeterRegistry meters) {
+    Drains(ClusterSubscribers audience, ProtocolReaders readers, MeterRegistry meters) {
+        this.readers = readers;
         this.audience = audience;
         this.acknowledged = counter(meters, "acknowledged");
         this.overdue = counter(meters, "deadline");
@@ -58,9 +62,13 @@ final class Drains {
                     .withRetryAfter(RETRY_AFTER));
         }
         try {
-            AckStatus late = audience.await(caller, instance.service(), change.get(), patience, MAX_PENDING);
+            long revision = change.get();
+            CompletableFuture<ProtocolReaders.Listing> clients = readers.request(caller, instance.service().place());
+            AckStatus late = audience.await(caller, instance.service(), revision, patience, MAX_PENDING);
             (late.isNobody() ? acknowledged : overdue).increment();
-            return late;
+            // Protocol clients never acknowledge: they are counted, and do not affect the outcome.
+            return new AckStatus(late.acknowledging(), late.silent() + clients.join().readers().size(), late.found(),
+                    late.subscribers(), late.unheard());
         } finally {
             places.release();
         }

@@ -3,6 +3,7 @@ package dev.roster.server.api.registry;
 import dev.roster.api.registry.ServiceSubscribers;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.inventory.ProtocolReaders;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
@@ -11,6 +12,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.subscriber.ClusterSubscribers;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -24,9 +26,11 @@ final class SubscriberController {
     private static final int DEFAULT_LIMIT = 100;
 
     private final ClusterSubscribers audience;
+    private final ProtocolReaders readers;
     private final ReadFence fence;
 
-    SubscriberController(ClusterSubscribers audience, ReadFence fence) {
+    SubscriberController(ClusterSubscribers audience, ProtocolReaders readers, ReadFence fence) {
+        this.readers = readers;
         this.audience = audience;
         this.fence = fence;
     }
@@ -38,8 +42,9 @@ final class SubscriberController {
         ServiceKey key = new ServiceKey(new NamespaceName(namespace), new ServiceName(service));
         int most = limit == null ? DEFAULT_LIMIT : number(limit);
         long revision = fence.current();
+        CompletableFuture<ProtocolReaders.Listing> clients = readers.request(caller, key.place());
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision))
-                .body(SubscriberRecords.of(key, revision, audience.list(caller, key, most)));
+                .body(SubscriberRecords.of(key, revision, audience.list(caller, key, most), clients.join(), most));
     }
 
     private static int number(String text) {

@@ -24,7 +24,7 @@ public final class HealthRecords {
     public static ServiceHealth service(dev.roster.server.registry.ServiceHealth service, int subscribers) {
         return new ServiceHealth(service.key().name().value(), need(service.need()), concern(service.concern()),
                 service.instances(), service.healthy(), counts(service.versions()), counts(service.zones()),
-                subscribers, service.changedAt(), service.owner());
+                subscribers, service.changedAt(), service.owner(), service.originalName());
     }
 
     /** Returns the health issue of a service, null if it has none. */

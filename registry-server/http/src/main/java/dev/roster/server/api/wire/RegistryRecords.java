@@ -176,7 +176,7 @@ public final class RegistryRecords {
     public static ServiceSummary summary(ServicePage.Entry service) {
         ServiceKey key = service.key();
         return new ServiceSummary(key.namespace().value(), key.name().value(), service.instances(), service.healthy(),
-                service.protection().isActive(), service.definition().owner());
+                service.protection().isActive(), service.definition().owner(), service.originalName());
     }
 
     /** Returns the name of an instance. */

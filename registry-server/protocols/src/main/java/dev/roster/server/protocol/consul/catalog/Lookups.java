@@ -18,6 +18,7 @@ import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -114,18 +115,20 @@ final class Lookups {
                 : queries.answerLocally(request, read, change);
     }
 
+    /** A name that no service has is listed only while a query waits for it. */
     private void noteSubscriber(Caller caller, Request request, CompletableFuture<Response> response) {
         String name = request.requireRest("Missing service name");
         var _ = index.current(caller).thenAccept(seen -> {
-            AccessScope service = seen.find(name).map(IndexedService::key)
-                    .orElseGet(() -> new ServiceKey(namespace, ForeignNames.service(name))).place();
+            Optional<ServiceKey> existing = seen.find(name).map(IndexedService::key);
+            AccessScope service = existing.orElseGet(() -> new ServiceKey(namespace, ForeignNames.service(name)))
+                    .place();
             if (caller.may(Role.READER, service)) {
                 ProtocolReads.Recorder recorder = reads.apply(caller);
-                recorder.read(service);
+                existing.ifPresent(_ -> recorder.read(service));
                 if (request.mayWait()) {
                     ProtocolReads.Watch watch = recorder.watch(service);
                     var _ = response.whenComplete((_, _) -> {
-                        recorder.read(service);
+                        existing.ifPresent(_ -> recorder.read(service));
                         watch.close();
                     });
                 }

@@ -4,6 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.protocol.nacos.Fields;
 import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.OriginalNames;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.registry.index.IndexedService;
@@ -13,7 +14,7 @@ record GroupedName(String group, String name) {
     static final String DEFAULT_GROUP = "DEFAULT_GROUP";
 
     /** The entry that stores this name in an instance's origin, and in a definition's metadata. */
-    static final String ENTRY = "nacos.service";
+    static final String ENTRY = OriginalNames.NACOS_ENTRY;
 
     private static final String SEPARATOR = "@@";
 

@@ -174,9 +174,8 @@ public final class InstanceEndpoints implements Calls {
         Query query = Query.read(caller, request);
         int udpPort = request.fields().number("udpPort", 0, 65_535, 0);
         return lookups.current(caller, request).thenApply(snapshot -> {
-            lookups.reads(caller, request).read(query.key().place());
             subscribers.polled(caller, udpPort, query, snapshot);
-            return lookups.groupedInfo(query, snapshot);
+            return lookups.groupedInfo(query, lookups.lookedUp(caller, request, query, snapshot));
         });
     }
 

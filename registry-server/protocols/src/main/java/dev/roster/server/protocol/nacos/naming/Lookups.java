@@ -68,6 +68,12 @@ public final class Lookups {
                 null);
     }
 
+    /** Records a lookup, unless there is no such service: made-up names would fill the list. */
+    RegistrySnapshot lookedUp(Caller caller, Request request, Query query, RegistrySnapshot snapshot) {
+        query.find(snapshot).ifPresent(service -> reads(caller, request).read(service.key().place()));
+        return snapshot;
+    }
+
     RegistryIndex index(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
         Set<NamespaceName> indexed = indexes.namespaces();

@@ -115,8 +115,8 @@ public final class NamingRpcs implements Calls {
 
     private CompletableFuture<ObjectNode> query(Caller caller, Request request) {
         Query query = Query.read(caller, request);
-        lookups.reads(caller, request).read(query.key().place());
-        return lookups.current(caller, request).thenApply(snapshot -> answer(query, snapshot));
+        return lookups.current(caller, request)
+                .thenApply(snapshot -> answer(query, lookups.lookedUp(caller, request, query, snapshot)));
     }
 
     private CompletableFuture<ObjectNode> subscribe(Caller caller, Request request) {

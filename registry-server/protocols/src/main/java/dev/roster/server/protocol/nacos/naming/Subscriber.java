@@ -7,6 +7,7 @@ import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.nacos.ClientConnection;
 import dev.roster.server.protocol.nacos.Json;
 import dev.roster.server.protocol.nacos.Push;
+import dev.roster.server.registry.OriginalNames;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.Caller;
@@ -55,9 +56,12 @@ final class Subscriber {
         ScheduledExecutorService thread = connection.peer().executor();
         Runnable push = () -> push(query, () -> index.recent(caller));
         Subscription subscription = new Subscription(index, caller, query.key(), thread, _ -> push.run());
-        entries.put(query, new Entry(subscription, reads.watch(query.key().place()),
-                REPEATS.stream().<Future<?>>map(after -> thread.schedule(push, after.toMillis(), TimeUnit.MILLISECONDS))
-                        .toList()));
+        entries.put(query,
+                new Entry(subscription,
+                        reads.watch(query.key().place(), OriginalNames.ofNacos(query.service().toString())),
+                        REPEATS.stream()
+                                .<Future<?>>map(after -> thread.schedule(push, after.toMillis(), TimeUnit.MILLISECONDS))
+                                .toList()));
         connection.peer().hold(query.bytes());
         subscription.followFrom(seen);
     }
