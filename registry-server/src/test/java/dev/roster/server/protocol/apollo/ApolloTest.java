@@ -117,7 +117,9 @@ class ApolloTest extends ServerTest {
         String release = open(200, "POST", namespace + "/releases", "{'releaseTitle': 'build 7'}");
         assertThat(release).contains("build 7").doesNotContain("hidden");
         assertThat(send(served).body()).isEqualTo("{\"a\":\"1\",\"password\":\"hidden\",\"c/d\":\"3\"}");
-        assertThat(send(asAdmin("/api/v1/audit?action=config.publish")).body()).contains(namespace + "/releases");
+        Awaitility.await("the audit log may lag by a second").atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(send(asAdmin("/api/v1/audit?action=config.publish")).body())
+                        .contains(namespace + "/releases"));
 
         String rollback = "envs/PRO/releases/" + JsonMapper.shared().readTree(release).required("id") + "/rollback";
         open(200, "PUT", rollback, "");
