@@ -34,6 +34,11 @@ public abstract sealed class AccessException extends RuntimeException {
                 return new ForbiddenException(
                         "role " + needed.label() + " is needed, the caller has role " + held.everywhere().label());
             }
+            return ofGrant(needed, place);
+        }
+
+        /** Denies access, naming the grant that is missing. */
+        static ForbiddenException ofGrant(Role needed, AccessScope place) {
             NamespaceName namespace = place.namespace();
             return new ForbiddenException("role " + needed.label() + " is needed "
                     + (place.kind() == null ? "" : "on ") + (place.kind() == null && namespace != null ? "in " : "")

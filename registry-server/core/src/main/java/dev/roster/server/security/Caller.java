@@ -99,6 +99,14 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         AuditContext.allowed(needed, () -> rights.reason(needed, place).stream().toList());
     }
 
+    /** Requires a role in a scope, where a denial must suggest that narrow grant and not the role as a whole. */
+    public void requireGrant(Role needed, AccessScope place) {
+        if (!may(needed, place)) {
+            throw ForbiddenException.ofGrant(needed, place);
+        }
+        require(needed, place);
+    }
+
     /**
      * Requires a role on at least one resource of a kind. The calling code must still check each resource.
      *

@@ -6,6 +6,7 @@ import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.registry.RegistryView;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Key;
@@ -47,14 +48,22 @@ public final class Namespaces {
 
     /** Returns a namespace's label. Checks no access. */
     public Optional<Label> label(NamespaceName namespace) {
-        return store.view().find(Key.of(LABELS + namespace)).map(stored -> new ValueReader(stored.value(), VERSION))
+        return label(store.view(), namespace);
+    }
+
+    private static Optional<Label> label(ReadView view, NamespaceName namespace) {
+        return view.find(Key.of(LABELS + namespace)).map(stored -> new ValueReader(stored.value(), VERSION))
                 .map(reader -> new Label(reader.text("id"), reader.text("name"), reader.text("description")));
     }
 
     /** Sets the label, with which a namespace is listed even while it is empty. Blocks on the store. */
     public void setLabel(Caller caller, NamespaceName namespace, Label label) {
         caller.requireSomewhere(Role.EDITOR, namespace, null);
-        if (label(namespace).isEmpty() && store.view().count(KeyRange.prefix(LABELS)) >= MAX_LABELS) {
+        Optional<Label> before = label(Outcome.await(store.linearizableView()), namespace);
+        if (before.isPresent() && !before.get().equals(label)) {
+            caller.require(Role.EDITOR, AccessScope.of(namespace));
+        }
+        if (before.isEmpty() && store.view().count(KeyRange.prefix(LABELS)) >= MAX_LABELS) {
             throw new InvalidArgumentException("namespace", namespace,
                     "at most " + MAX_LABELS + " created namespaces; delete one first");
         }
@@ -68,7 +77,10 @@ public final class Namespaces {
         if (list(caller, Outcome.await(store.linearizableView()), List.of()).names.contains(namespace)) {
             return false;
         }
-        Outcome.await(store.commit(Txn.of(new DeleteKeys(Key.of(LABELS + namespace)))));
+        if (label(namespace).isPresent()) {
+            caller.require(Role.EDITOR, AccessScope.of(namespace));
+            Outcome.await(store.commit(Txn.of(new DeleteKeys(Key.of(LABELS + namespace)))));
+        }
         return true;
     }
 

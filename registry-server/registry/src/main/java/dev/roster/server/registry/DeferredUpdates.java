@@ -3,6 +3,7 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
@@ -29,6 +30,7 @@ public final class DeferredUpdates {
     static final int MAX_UPDATES = 1000;
 
     private static final int MAX_CHARACTERS = 8192;
+    private static final int MAX_DELETIONS = 100;
     private static final int VERSION = 1;
 
     private final Store store;
@@ -39,7 +41,11 @@ public final class DeferredUpdates {
         this.clock = clock;
     }
 
-    /** Stores an update, and deletes expired ones. Returns false if the service is not known, or too many wait. */
+    /**
+     * Stores an update in place of an earlier one, and deletes some expired ones.
+     *
+     * @return false if the service is not known, the instance is registered, or too many wait
+     */
     public boolean put(Caller caller, InstanceKey instance, String update) {
         caller.require(Role.APPLICATION, instance.service().place());
         if (update.length() > MAX_CHARACTERS) {
@@ -51,15 +57,17 @@ public final class DeferredUpdates {
         Key key = RegistryKeys.deferred(instance);
         List<Operation> operations = new ArrayList<>();
         all.stream().filter(stored -> !stored.key().equals(key) && read(stored).isEmpty())
-                .forEach(stored -> operations.add(new DeleteKeys(stored.key())));
+                .limit(MAX_DELETIONS).forEach(stored -> operations.add(Txn
+                        .when(List.of(Compare.valueIs(stored.key(), stored.value())), new DeleteKeys(stored.key()))));
         boolean known = view.find(RegistryKeys.known(instance.service())).isPresent()
                 || view.count(RegistryKeys.all(instance.service())) > 0;
-        if (!known || all.size() - operations.size() == MAX_UPDATES) {
+        if (!known || (all.size() - operations.size() == MAX_UPDATES && view.find(key).isEmpty())) {
             return false;
         }
         operations.add(new PutKey(key, new ValueWriter(VERSION).instant(clock.instant()).text(update).toValue()));
-        Outcome.await(store.commit(Txn.of(operations.toArray(Operation[]::new))));
-        return true;
+        return Outcome
+                .await(store.commit(new Txn(List.of(Compare.absent(RegistryKeys.of(instance))), operations, List.of())))
+                .succeeded();
     }
 
     /** Returns the update that waits for an instance, from the local replica. Checks no access. */

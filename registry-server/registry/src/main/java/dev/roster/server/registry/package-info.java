@@ -18,7 +18,9 @@
  * valid. {@code registry-unhealthy/<namespace>/<service>!<id>} takes the place of an
  * {@linkplain dev.roster.server.registry.UnhealthyInstances unhealthy instance},
  * {@code registry-details/<namespace>/<service>!<id>} holds {@linkplain dev.roster.server.registry.SelfReports what
- * an instance reports about itself}, and
+ * an instance reports about itself},
+ * {@code registry-deferred/<namespace>/<service>!<id>} an {@linkplain dev.roster.server.registry.DeferredUpdates update
+ * that waits for its instance}, and
  * {@code registry-known/<namespace>/<service>!} marks a {@linkplain dev.roster.server.registry.KnownServices service
  * that has had an instance}.
  *

@@ -175,6 +175,12 @@ public final class NacosItems {
             return client;
         }
 
+        /** Returns whether the caller may see the digest of a version, from which weak secrets could be guessed. */
+        public boolean showsDigest(Document document, long version) {
+            return showsSecrets() || (version > 0 && new ConfigView(view).findVersion(document.item, version)
+                    .filter(release -> !SecretText.hasToken(release.content())).isPresent());
+        }
+
         public boolean showsSecrets() {
             return caller.readsSecrets(namespace);
         }

@@ -57,17 +57,20 @@ public final class NacosPublisher {
             AccessScope dubbo = DubboMetadata.scope(namespace);
             if (DubboMetadata.matches(name, content) && (caller.may(Role.EDITOR, dubbo)
                     || name.items(namespace).stream().noneMatch(item -> caller.may(Role.EDITOR, item.place())))) {
-                caller.require(Role.EDITOR, dubbo);
+                caller.requireGrant(Role.EDITOR, dubbo);
                 return new Writer(caller, true);
             }
             caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
             return new Writer(caller, false);
         }
 
-        void require(ItemKey item) {
-            if (!ofDubbo) {
-                caller.require(Role.EDITOR, item.place());
+        /** Checks access. Dubbo writes plain text, so its grant covers no item that applications read properties from. */
+        Writer on(ItemKey item, DocumentFormat format) {
+            if (ofDubbo && format == DocumentFormat.TEXT) {
+                return this;
             }
+            caller.require(Role.EDITOR, item.place());
+            return new Writer(caller, false);
         }
     }
 
@@ -110,8 +113,8 @@ public final class NacosPublisher {
         betas.ending(caller, null, () -> commit(view -> {
             Document present = items.read(view, caller, namespace).find(name)
                     .orElseThrow(() -> new NoChangeException(true));
-            writer.require(present.item());
-            return plan(view, writer, name, new ItemChange.Delete(present.item(), present.entry().version(), null),
+            return plan(view, writer.on(present.item(), present.entry().format()), name,
+                    new ItemChange.Delete(present.item(), present.entry().version(), null),
                     ItemDetails.NONE);
         }));
     }
@@ -128,19 +131,19 @@ public final class NacosPublisher {
     private static ChangePlan create(ReadView view, Writer writer, NamespaceName namespace, Edit edit) {
         NacosType type = NacosType.find(edit.type, edit.name).orElse(NacosType.TEXT);
         ItemKey item = vacancy(view, namespace, edit.name, type.format());
-        writer.require(item);
+        Writer allowed = writer.on(item, type.format());
         Publication publication = typedOrText(type, edit.content);
-        return plan(view, writer, edit.name, new ItemChange.Publish(item, publication, new Expectation.Absent()),
+        return plan(view, allowed, edit.name, new ItemChange.Publish(item, publication, new Expectation.Absent()),
                 type.details(edit.name, publication.format(), edit.description));
     }
 
     private static ChangePlan replace(ReadView view, Writer writer, Reading reading, Document present, Edit edit) {
-        writer.require(present.item());
+        NacosType type = NacosType.find(edit.type, edit.name).orElse(present.type());
+        DocumentFormat before = present.entry().format();
+        Writer allowed = writer.on(present.item(), before).on(present.item(), type.format());
         if (!edit.casMd5.isEmpty() && !edit.casMd5.equals(NacosItems.md5(reading.content(present)))) {
             throw new NoChangeException(false);
         }
-        NacosType type = NacosType.find(edit.type, edit.name).orElse(present.type());
-        DocumentFormat before = present.entry().format();
         Publication publication = successor(present, edit);
         ItemDetails details = type.details(edit.name, publication.format(), edit.description);
         String stored = new ConfigView(view).getRelease(present.item()).content();
@@ -149,7 +152,7 @@ public final class NacosPublisher {
             throw new NoChangeException(true);
         }
         requireSecretsKept(stored, edit.content);
-        return plan(view, writer, edit.name,
+        return plan(view, allowed, edit.name,
                 new ItemChange.Publish(present.item(), publication, new Expectation.Version(present.entry().version())),
                 details);
     }

@@ -16,8 +16,10 @@ import dev.roster.server.security.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import tools.jackson.databind.node.ObjectNode;
 
 /** Namespaces in the open API. */
@@ -35,8 +37,11 @@ public final class NamespaceEndpoints implements Calls {
 
     private final Namespaces namespaces;
     private final Tenants tenants;
+    private final Supplier<UUID> ids;
 
-    public NamespaceEndpoints(Namespaces namespaces, Tenants tenants) {
+    /** Takes the source of ids for namespaces that are created without one. */
+    public NamespaceEndpoints(Namespaces namespaces, Tenants tenants, Supplier<UUID> ids) {
+        this.ids = ids;
         this.namespaces = namespaces;
         this.tenants = tenants;
     }
@@ -66,7 +71,7 @@ public final class NamespaceEndpoints implements Calls {
                     new Label(request.tenant(), text(fields, name), text(fields, "namespaceDesc")));
             return done;
         };
-        return List.of(call("POST", path, LABEL, label).withTenant(fields -> fields.required(newId)),
+        return List.of(call("POST", path, LABEL, label).withTenant(fields -> fields.text(newId, ids.get().toString())),
                 call("PUT", path, LABEL, label), call("DELETE", path, REMOVE, (caller, request) -> {
                     remove(caller, request.namespace());
                     return done;

@@ -23,6 +23,7 @@ import io.netty.util.AsciiString;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +32,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,8 +127,17 @@ public final class HttpExchange implements Peer {
     /** Returns the parameters of the body, none if it is no form; throws {@link IllegalArgumentException} if it is malformed. */
     public Map<String, List<String>> form() {
         return AsciiString.contentEqualsIgnoreCase(HttpUtil.getMimeType(request), "application/x-www-form-urlencoded")
-                ? parameters(new String(body, charset()), charset())
+                ? form(charset())
                 : Map.of();
+    }
+
+    /** Unescapes to bytes first, since only some bytes of a character may be escaped, as in GBK. */
+    private Map<String, List<String>> form(Charset charset) {
+        UnaryOperator<String> decode = bytes -> new String(bytes.getBytes(StandardCharsets.ISO_8859_1), charset);
+        Map<String, List<String>> form = new LinkedHashMap<>();
+        parameters(new String(body, StandardCharsets.ISO_8859_1), StandardCharsets.ISO_8859_1)
+                .forEach((name, values) -> form.put(decode.apply(name), values.stream().map(decode).toList()));
+        return form;
     }
 
     private Charset charset() {

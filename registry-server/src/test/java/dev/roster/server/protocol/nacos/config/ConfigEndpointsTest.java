@@ -253,6 +253,63 @@ class ConfigEndpointsTest extends ServerTest {
         assertThat(send(request("POST", V1, query)).statusCode()).isEqualTo(status);
     }
 
+    @Test
+    void dubbosGrantWritesNoProperties() {
+        String mapping = "group=mapping&dataId=com.shop.Orders&content=orders";
+        String admin = token;
+        useToken("""
+                "grants": [{"namespace": "%s", "grants": [{"role": "application"},
+                  {"role": "editor", "kind": "items", "name": "dubbo:metadata"}]}]""".formatted(tenant));
+        assertThat(send(request("POST", V1, mapping + "&type=properties")).statusCode()).isEqualTo(403);
+
+        assertThat(send(request("POST", V1, mapping + "&type=properties").setHeader("accessToken", admin)).body())
+                .isEqualTo("true");
+
+        assertThat(send(request("POST", V1, mapping + "&type=text")).statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void anEditorOfSomeItemsCannotRenameOrDeleteTheNamespace() {
+        String path = "/v3/admin/core/namespace";
+        String id = "&namespaceId=" + tenant;
+        useToken("""
+                "grants": [{"namespace": "%s", "grants": [{"role": "editor", "kind": "items", "name": "a"}]}]"""
+                .formatted(tenant));
+
+        assertThat(call("POST", path, id).statusCode()).isEqualTo(200);
+        assertThat(call("POST", path, id).statusCode()).isEqualTo(200);
+        assertThat(call("PUT", path, id + "&namespaceName=Other").statusCode()).isEqualTo(403);
+        assertThat(call("DELETE", path, id).statusCode()).isEqualTo(403);
+    }
+
+    /** As curl and Python encode it: the second byte of this character is a letter, and is not escaped. */
+    @Test
+    void aCharacterOfAFormMayBePartlyEscaped() {
+        send(request("POST", V1, "group=G&dataId=app.yaml").POST(BodyPublishers.ofString("content=a:+%96%7C%E9T"))
+                .header("Content-Type", "application/x-www-form-urlencoded; charset=GBK"));
+
+        assertThat(call("GET", V1, "").body()).isEqualTo("a: 東門");
+    }
+
+    @Test
+    void listsListenersWithTheirDigestsUnlessTheseAreOfSecrets() {
+        String v3 = "/v3/admin/cs/config/listener";
+        assertThat(call("GET", v3, "").body()).contains("\"listenersStatus\":{}");
+        useToken("\"role\": \"editor\"");
+        publish("a: 1", "");
+        String md5 = call("GET", V1, "").headers().firstValue("Content-MD5").orElseThrow();
+        publish("a: '{secret}2'", "");
+        assertThat(at(call("GET", V1 + "/listener", ""), "/lisentersGroupkeyStatus/127.0.0.1")).isEqualTo(md5);
+
+        useToken("\"role\": \"reader\", \"secrets\": true");
+        poll("0123", 30_000);
+        assertThat(at(call("GET", v3, ""), "/data/listenersStatus/127.0.0.1")).isEqualTo("0123");
+        assertThat(call("GET", V1, "").statusCode()).isEqualTo(200);
+
+        useToken("\"role\": \"reader\"");
+        assertThat(at(call("GET", v3, ""), "/data/listenersStatus/127.0.0.1")).isEmpty();
+    }
+
     private void useToken(String rights) {
         HttpResponse<String> issued = send(
                 json(asAdmin("/api/v1/tokens"), "POST", "{\"description\": \"nacos\", " + rights + "}"));

@@ -133,7 +133,7 @@ class NamingServerTest extends ServerTest {
             POST | /v3/client/ns/instance?serviceName=bad&ip=127.0.0.1&port=1&heartBeat=true | 200 | "code":21003
             GET  | /v2/ns/service?serviceName=bad                                  | 404 | "code":21008
             GET  | /v1/ns/instance/list?serviceName=bad&namespaceId=a/b            | 400 | namespaceId
-            POST | /v1/console/namespaces?namespaceName=bad                        | 400 | customNamespaceId
+            POST | /v1/console/namespaces?customNamespaceId=a!b                    | 400 | namespaceId
             POST | /v1/ns/instance/list?                                           | 405 | GET
             GET  | /v1/ns/raft/leader?                                             | 404 | does not serve
             """)
@@ -238,6 +238,17 @@ class NamingServerTest extends ServerTest {
         ok("DELETE", namespace);
 
         assertThat(ok("GET", "/v3/admin/core/namespace/check?namespaceId=Made_1")).contains("\"data\":0");
+    }
+
+    @Test
+    void aNamespaceWithoutAnIdGetsOne() {
+        ok("POST", "/v3/admin/core/namespace?namespaceId=&namespaceName=Generated");
+
+        String id = tree(ok("GET", "/v3/admin/core/namespace/list?")).path("data").valueStream()
+                .filter(one -> one.path("namespaceShowName").asString().equals("Generated")).findFirst().orElseThrow()
+                .path("namespace").asString();
+        assertThat(id).matches("[0-9a-f-]{36}");
+        ok("DELETE", "/v3/admin/core/namespace?namespaceId=" + id);
     }
 
     private WireClient connect(String token) throws InterruptedException {

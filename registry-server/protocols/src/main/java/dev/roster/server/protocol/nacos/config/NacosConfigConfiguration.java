@@ -7,6 +7,7 @@ import dev.roster.server.config.nacos.NacosBetas;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.config.nacos.NacosPublisher;
 import dev.roster.server.cpu.FairCpuExecutor;
+import dev.roster.server.inventory.ProtocolReaders;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.nacos.Calls;
@@ -20,6 +21,11 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProtocol(Protocol.NACOS)
 class NacosConfigConfiguration {
+
+    @Bean
+    Calls nacosListenerEndpoints(NacosItems items, ProtocolReaders readers) {
+        return new ListenerEndpoints(items, readers);
+    }
 
     @Bean
     Calls nacosConfigCalls(NacosItems items, ConfigReleases releases, GrayReleases grays, ItemSignals signals,

@@ -106,7 +106,11 @@ public final class InstanceEndpoints implements Calls {
         try {
             catalog.amend(caller, key, present -> NacosInstance.updated(present, request.fields()));
         } catch (InstanceNotFoundException e) {
-            if (mayWait && catalog.deferredUpdates().put(caller, key, NacosInstance.deferred(request.fields()))) {
+            if (mayWait) {
+                if (!catalog.deferredUpdates().put(caller, key, NacosInstance.deferred(request.fields()))) {
+                    // It may have registered meanwhile.
+                    patch(caller, request);
+                }
                 return;
             }
             throw new NacosError(ProblemKind.INSTANCE_NOT_FOUND, INSTANCE_NOT_FOUND,

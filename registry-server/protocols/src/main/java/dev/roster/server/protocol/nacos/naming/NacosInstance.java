@@ -161,12 +161,18 @@ record NacosInstance(GroupedName service, Address address, String id, double wei
             }
             Map<String, String> details = new HashMap<>(Objects.requireNonNull(own.origin()).details());
             details.put(BEFORE_UPDATE, fingerprint());
-            return with(new Fields(JsonMapper.shared().readTree(waiting))).registration(own.ttl(), own.checks(),
+            return with(fields(waiting)).registration(own.ttl(), own.checks(),
                     details);
         });
-        if (waiting != null) {
+        // Only now has the replica every update that was stored before the registration.
+        catalog.deferredUpdates().find(key).ifPresent(update -> {
+            catalog.amend(caller, key, present -> updated(present, fields(update)));
             catalog.deferredUpdates().remove(key);
-        }
+        });
+    }
+
+    private static Fields fields(String deferred) {
+        return new Fields(JsonMapper.shared().readTree(deferred));
     }
 
     /** Returns its registration for as long as a connection lasts. */

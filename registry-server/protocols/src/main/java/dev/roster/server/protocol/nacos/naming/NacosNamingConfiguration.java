@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -91,7 +92,7 @@ class NacosNamingConfiguration {
 
     @Bean
     Calls nacosNamespaceEndpoints(Namespaces namespaces, Tenants tenants) {
-        return new NamespaceEndpoints(namespaces, tenants);
+        return new NamespaceEndpoints(namespaces, tenants, UUID::randomUUID);
     }
 
     /** Its thread ends when idle. The queue is bounded by the subscriptions and calls, each with one task at most. */
