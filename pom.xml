@@ -1113,6 +1113,9 @@
         <!-- Also switches on the long variants of tests, and runs the matrices of other tiers in full. -->
         <profile>
             <id>long</id>
+            <modules>
+                <module>system-tests/dubbo</module>
+            </modules>
             <properties>
                 <roster.tier.long>long | matrix</roster.tier.long>
                 <roster.tier.core>off</roster.tier.core>

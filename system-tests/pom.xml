@@ -689,6 +689,22 @@
         <!-- Keycloak is 160 MB, so only the long tier fetches it. -->
         <profile>
             <id>long</id>
+            <dependencies>
+                <!-- Only to be built before: the class path of Dubbo. -->
+                <dependency>
+                    <groupId>dev.roster</groupId>
+                    <artifactId>dubbo</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+            </dependencies>
             <build>
                 <plugins>
                     <plugin>

@@ -1,0 +1,7 @@
+package com.example.shop.orders;
+
+/** The interface that consumers call. */
+public interface OrderQueryFacadeService {
+
+    String providerName();
+}
