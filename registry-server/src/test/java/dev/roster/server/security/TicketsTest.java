@@ -14,6 +14,7 @@ import dev.roster.server.store.Revision;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -94,14 +95,28 @@ class TicketsTest {
     }
 
     @Test
+    void renewsLeasesAfterItsDayUntilThePasswordChanges() {
+        String ticket = signIn();
+        fixture.advance(Duration.ofDays(30));
+        Tickets restarted = start("a");
+
+        assertThat(renew(restarted, ticket).name()).isEqualTo("eve");
+        assertThat(second.over(fixture.authenticator).known(new Credentials.Renewal(ticket), ADDRESS)).isPresent();
+        refuses(restarted, ticket);
+
+        fixture.users.put(ADMIN, eve, null, "another long password");
+        refusesEvenRenewal(restarted, ticket);
+    }
+
+    @Test
     void refusesOneThatIsChangedOrCut() {
         String ticket = signIn();
         byte[] bytes = Base64.getUrlDecoder().decode(ticket.substring(4));
         for (int i = 0; i < bytes.length; i++) {
             byte[] changed = bytes.clone();
             changed[i] ^= 1;
-            refuses(first, "rsk_" + Base64.getUrlEncoder().encodeToString(changed));
-            refuses(first, ticket.substring(0, i));
+            refusesEvenRenewal(first, "rsk_" + Base64.getUrlEncoder().encodeToString(changed));
+            refusesEvenRenewal(first, ticket.substring(0, i));
         }
     }
 
@@ -122,7 +137,7 @@ class TicketsTest {
 
         assertThat(show(second, ticket)).isEqualTo(caller);
         fixture.advance(Duration.ofSeconds(60));
-        refuses(second, ticket);
+        refusesEvenRenewal(second, ticket);
     }
 
     @Test
@@ -150,6 +165,16 @@ class TicketsTest {
 
     private Caller show(Tickets member, String ticket) {
         return member.over(fixture.authenticator).authenticate(new Credentials.Bearer(ticket), ADDRESS);
+    }
+
+    private Caller renew(Tickets member, String ticket) {
+        Credentials shown = Objects.requireNonNull(Tickets.forRenewal(new Credentials.Bearer(ticket)));
+        return member.over(fixture.authenticator).authenticate(shown, ADDRESS);
+    }
+
+    private void refusesEvenRenewal(Tickets member, String ticket) {
+        refuses(member, ticket);
+        assertThatExceptionOfType(UnauthenticatedException.class).isThrownBy(() -> renew(member, ticket));
     }
 
     private void refuses(Tickets member, String ticket) {

@@ -30,6 +30,14 @@ public sealed interface Credentials {
         }
     }
 
+    /** A ticket that is presented only to renew a lease: see {@link Tickets#forRenewal}. */
+    record Renewal(String ticket) implements Credentials {
+        @Override
+        public String toString() {
+            return "Renewal[]";
+        }
+    }
+
     /**
      * A TLS client certificate. The client has proved that it holds the key, and the server trusts the issuer.
      *

@@ -68,7 +68,7 @@ public final class ProviderAuthenticator implements Authenticator {
     private static boolean isForeign(Credentials credentials) {
         return switch (credentials) {
             case Credentials.Bearer bearer -> TokenSecret.parse(bearer.secret()).isEmpty();
-            case Credentials.Password _ -> false;
+            case Credentials.Password _,Credentials.Renewal _ -> false;
             case Credentials.Certificate _ -> true;
         };
     }
@@ -76,7 +76,7 @@ public final class ProviderAuthenticator implements Authenticator {
     private static Caller.Means means(Credentials credentials) {
         return switch (credentials) {
             case Credentials.Bearer _ -> Caller.Means.TOKEN;
-            case Credentials.Password _ -> Caller.Means.PASSWORD;
+            case Credentials.Password _,Credentials.Renewal _ -> Caller.Means.PASSWORD;
             case Credentials.Certificate _ -> Caller.Means.CERTIFICATE;
         };
     }

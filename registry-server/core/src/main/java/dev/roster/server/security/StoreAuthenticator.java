@@ -69,6 +69,7 @@ public final class StoreAuthenticator implements Authenticator {
         return switch (credentials) {
             case Credentials.Bearer bearer -> byToken(bearer, address);
             case Credentials.Password password -> byPassword(password, address);
+            case Credentials.Renewal _ -> throw unknownToken();
             case Credentials.Certificate _ ->
                 throw new UnauthenticatedException("Nobody is known here by a certificate");
         };
@@ -80,7 +81,7 @@ public final class StoreAuthenticator implements Authenticator {
             case Credentials.Bearer bearer -> TokenSecret.parse(bearer.secret())
                     .flatMap(secret -> callers.findCaller(store.view(), secret, address));
             case Credentials.Password password -> knownByPassword(password, address);
-            case Credentials.Certificate _ -> Optional.empty();
+            case Credentials.Certificate _,Credentials.Renewal _ -> Optional.empty();
         };
     }
 

@@ -26,6 +26,7 @@ import java.util.function.LongFunction;
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Session tickets, for protocols whose clients send a password once and a token from then on. A ticket replaces the
@@ -54,10 +55,10 @@ public final class Tickets {
     /** The keys with which members sign. */
     public interface Keyring {
 
-        /** Returns this member's key, which stays known for at least {@link #LIFETIME}. */
+        /** Returns this member's key, which stays valid for at least {@link #LIFETIME}. */
         SigningKey own();
 
-        /** Returns a key if this member has it locally. */
+        /** Returns a key if this member has it locally, even past its end. */
         Optional<SigningKey> known(long id);
 
         /** Returns a key if any member has it; may take seconds. */
@@ -68,7 +69,7 @@ public final class Tickets {
      * A key that signs tickets.
      *
      * @param id random, and no secret
-     * @param end when all members forget it
+     * @param end after which its tickets only renew leases
      */
     public record SigningKey(long id, SecretKey secret, Instant end) {
 
@@ -119,6 +120,17 @@ public final class Tickets {
         return PREFIX + Base64.getUrlEncoder().withoutPadding().encodeToString(ticket.array());
     }
 
+    /**
+     * Returns the credentials for a call that only renews leases. There the ticket of a Roster user does not expire by
+     * time, just as an open stream of renewals does not: some clients sign in again only when another call fails, and
+     * would lose their leases every day.
+     */
+    public static @Nullable Credentials forRenewal(@Nullable Credentials shown) {
+        return shown instanceof Credentials.Bearer(String text) && text.startsWith(PREFIX)
+                ? new Credentials.Renewal(text)
+                : shown;
+    }
+
     /** Returns an authenticator that accepts tickets and delegates the rest; without security, the delegate. */
     public Authenticator over(Authenticator others) {
         return others instanceof Authenticator.OpenAuthenticator ? others : new TicketAuthenticator(others);
@@ -141,12 +153,13 @@ public final class Tickets {
                 .toBytes();
     }
 
-    private Optional<Caller> findCaller(ReadView view, byte[] claims, String address) {
+    private Optional<Caller> findCaller(ReadView view, byte[] claims, boolean renewal, String address) {
         ValueReader reader = new ValueReader(claims, VERSION);
         Instant end = reader.instant("end");
         String name = reader.text("name");
         String provider = reader.optionalText("provider");
-        if (!clock.instant().isBefore(end)) {
+        boolean expires = !renewal || provider != null;
+        if (expires && !clock.instant().isBefore(end)) {
             return Optional.empty();
         }
         if (provider != null) {
@@ -164,7 +177,7 @@ public final class Tickets {
     }
 
     /** Returns the claims of a ticket, if a member has signed them. */
-    private static Optional<byte[]> verify(String text, LongFunction<Optional<SigningKey>> keys) {
+    private Optional<byte[]> verify(String text, boolean renewal, LongFunction<Optional<SigningKey>> keys) {
         byte[] ticket;
         try {
             ticket = Base64.getUrlDecoder().decode(text.substring(PREFIX.length()));
@@ -176,6 +189,7 @@ public final class Tickets {
             return Optional.empty();
         }
         return keys.apply(ByteBuffer.wrap(ticket).getLong())
+                .filter(key -> renewal || clock.instant().isBefore(key.end()))
                 .filter(key -> MessageDigest.isEqual(key.sign(ticket),
                         Arrays.copyOfRange(ticket, signed, ticket.length)))
                 .map(_ -> Arrays.copyOfRange(ticket, Long.BYTES, signed));
@@ -190,19 +204,25 @@ public final class Tickets {
 
         @Override
         public Optional<Caller> known(Credentials credentials, String address) {
-            return credentials instanceof Credentials.Bearer(String text) && text.startsWith(PREFIX)
-                    ? verify(text, keys::known).flatMap(claims -> findCaller(store.view(), claims, address))
-                    : others.known(credentials, address);
+            String text = ticketOf(credentials);
+            if (text == null) {
+                return others.known(credentials, address);
+            }
+            boolean renewal = credentials instanceof Credentials.Renewal;
+            return verify(text, renewal, keys::known)
+                    .flatMap(claims -> findCaller(store.view(), claims, renewal, address));
         }
 
         @Override
         public Caller authenticate(Credentials credentials, String address) {
-            if (!(credentials instanceof Credentials.Bearer(String text) && text.startsWith(PREFIX))) {
+            String text = ticketOf(credentials);
+            if (text == null) {
                 return others.authenticate(credentials, address);
             }
-            return verify(text, keys::fetch)
-                    .flatMap(claims -> findCaller(store.view(), claims, address)
-                            .or(() -> findCaller(present(), claims, address)))
+            boolean renewal = credentials instanceof Credentials.Renewal;
+            return verify(text, renewal, keys::fetch)
+                    .flatMap(claims -> findCaller(store.view(), claims, renewal, address)
+                            .or(() -> findCaller(present(), claims, renewal, address)))
                     .orElseThrow(
                             () -> new UnauthenticatedException("The ticket is unknown or has ended: sign in again"));
         }
@@ -210,6 +230,14 @@ public final class Tickets {
         @Override
         public Optional<Caller> withoutCredentials(String address) {
             return others.withoutCredentials(address);
+        }
+
+        private static @Nullable String ticketOf(Credentials credentials) {
+            return switch (credentials) {
+                case Credentials.Renewal(String text) -> text;
+                case Credentials.Bearer(String text) when text.startsWith(PREFIX) -> text;
+                default -> null;
+            };
         }
 
         /** The password may have been set on another member a moment ago. */

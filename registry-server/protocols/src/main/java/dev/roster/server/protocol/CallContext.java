@@ -126,8 +126,8 @@ final class CallContext<T> {
     /** A browser adds its address, certificate and saved password to the requests of any page, but never a token. */
     private void checkOrigin(Caller caller, @Nullable Credentials shown) {
         Caller.Means means = caller.means();
-        boolean byToken = means == Caller.Means.TOKEN
-                || (shown instanceof Credentials.Bearer && means != Caller.Means.NONE);
+        boolean bearer = shown instanceof Credentials.Bearer || shown instanceof Credentials.Renewal;
+        boolean byToken = means == Caller.Means.TOKEN || (bearer && means != Caller.Means.NONE);
         if (byToken || !peer.mayBeWebPage()) {
             admit(caller);
         } else if (operation.isOpen()) {

@@ -21,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class TicketKeys implements Tickets.Keyring {
 
-    /** Each member has two keys, and one more for each start. Beyond this limit the oldest are dropped. */
+    /** Each member adds at most a key a day, and one for each start. Beyond this limit the oldest are dropped. */
     private static final int MAX_KEYS = 256;
 
     private static final String TELL = "ticket-key/tell";
@@ -59,7 +59,7 @@ public final class TicketKeys implements Tickets.Keyring {
 
     @Override
     public Optional<SigningKey> known(long id) {
-        return Optional.ofNullable(keys.get(id)).filter(key -> clock.instant().isBefore(key.end()));
+        return Optional.ofNullable(keys.get(id));
     }
 
     @Override

@@ -91,7 +91,7 @@ public sealed interface Call<Q extends Message> {
 
         /** Defines a call with any number of requests and responses. */
         public Streaming<Q> stream(Operation operation, BiFunction<Caller, Responses, StreamHandler<Q>> opener) {
-            return new Streaming<>(this, operation.lasting(), opener, null);
+            return new Streaming<>(this, operation.lasting(), opener, null, false);
         }
     }
 
@@ -140,15 +140,22 @@ public sealed interface Call<Q extends Message> {
      *
      * @param refusal the response to each request of an unauthenticated caller; null to report that by the call's
      *     status
+     * @param renewsOnly whether it only renews leases, for which an expired ticket is enough
      */
     record Streaming<Q extends Message>(Signature<Q> signature, Operation operation,
-            BiFunction<Caller, Responses, StreamHandler<Q>> opener, @Nullable Function<Status, Message> refusal)
+            BiFunction<Caller, Responses, StreamHandler<Q>> opener, @Nullable Function<Status, Message> refusal,
+            boolean renewsOnly)
             implements
                 Call<Q> {
 
         /** Returns a copy for clients that learn from a response, not from the status, that they have to sign in. */
         public Streaming<Q> refusingWith(Function<Status, Message> response) {
-            return new Streaming<>(signature, operation, opener, response);
+            return new Streaming<>(signature, operation, opener, response, renewsOnly);
+        }
+
+        /** Returns a copy for a call that only renews leases. */
+        public Streaming<Q> asRenewal() {
+            return new Streaming<>(signature, operation, opener, refusal, true);
         }
     }
 }

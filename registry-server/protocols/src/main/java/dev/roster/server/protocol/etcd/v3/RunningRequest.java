@@ -64,8 +64,10 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
     /** Runs the work through the call pipeline, and hands its result to {@code use}, which has to end the call. */
     final <T> void pass(Operation operation, Q received, Function<Caller, CompletableFuture<T>> work, Consumer<T> use) {
         Function<Q, Credentials> inRequest = signature.credentials();
+        // Clients send an outdated ticket even where none is needed, and do not expect it to be rejected there.
+        Credentials inHeaders = operation.isOpen() ? null : transport.credentials();
         CompletableFuture<T> outcome = context.gate().call(operation, transport.peer(),
-                inRequest == null ? transport.credentials() : inRequest.apply(received),
+                inRequest == null ? inHeaders : inRequest.apply(received),
                 () -> signature.target().apply(received), work);
         writes = operation.trace() != Operation.Trace.READ;
         // Only lasting work is cancelled. Other work continues in the store anyway, and keeps its quota until done.

@@ -5,6 +5,8 @@ import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.protocol.Limit;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
+import dev.roster.server.security.Credentials;
+import dev.roster.server.security.Tickets;
 import io.grpc.Status;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -46,7 +48,8 @@ final class RunningStream<Q extends Message> extends RunningCall<Q> implements R
 
     @Override
     void onStart() {
-        var _ = context.gate().call(call.operation(), transport.peer(), transport.credentials(), caller -> {
+        Credentials shown = call.renewsOnly() ? Tickets.forRenewal(transport.credentials()) : transport.credentials();
+        var _ = context.gate().call(call.operation(), transport.peer(), shown, caller -> {
             execute(() -> begin(call.opener().apply(caller, this)));
             return lifetime;
         }).whenComplete((_, failure) -> {

@@ -54,7 +54,8 @@ public final class LeaseService implements EtcdService {
                 Call.named("etcdserverpb.Lease/LeaseKeepAlive", LeaseRef.getDefaultInstance()).at("lease/keepalive")
                         .stream(Operation.unaudited("lease.keep-alive"),
                                 (caller, responses) -> new KeepAliveStream(lease -> keepAlive(caller, lease),
-                                        responses)),
+                                        responses))
+                        .asRenewal(),
                 Call.named("etcdserverpb.Lease/LeaseTimeToLive", LeaseTimeToLiveRequest.getDefaultInstance())
                         .at("lease/timetolive", "kv/lease/timetolive")
                         .unary(Operation.read("lease.time-to-live"), this::timeToLive),
