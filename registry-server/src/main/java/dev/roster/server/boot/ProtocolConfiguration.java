@@ -24,6 +24,7 @@ import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Authenticator;
 import dev.roster.server.security.CallerResolver;
+import dev.roster.server.security.LoginRequirements;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Tickets;
 import dev.roster.server.settings.ProtocolProperties;
@@ -60,9 +61,14 @@ class ProtocolConfiguration {
     }
 
     @Bean
+    LoginRequirements loginRequirements(Store store) {
+        return new LoginRequirements(store);
+    }
+
+    @Bean
     CallerCache knownCallers(Tickets tickets, Authenticator authenticator, ProtocolProperties properties,
-            RevisionSource revisions) {
-        return new CallerCache(tickets.over(authenticator), properties.anonymous(), revisions);
+            LoginRequirements logins, RevisionSource revisions) {
+        return new CallerCache(tickets.over(authenticator), properties.anonymous(), logins, revisions);
     }
 
     @Bean

@@ -27,6 +27,7 @@ import dev.roster.server.protocol.apollo.ApolloProperties;
 import dev.roster.server.protocol.config.ConfigProperties;
 import dev.roster.server.protocol.consul.ConsulProperties;
 import dev.roster.server.protocol.dns.DnsProperties;
+import dev.roster.server.protocol.etcd.EtcdProperties;
 import dev.roster.server.protocol.nacos.NacosProperties;
 import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
 import dev.roster.server.protocol.plugin.SharedSettings;
@@ -82,6 +83,11 @@ class ProtocolFeatureConfiguration {
     @Bean
     DnsProperties dnsProperties() {
         return protocols.dns();
+    }
+
+    @Bean
+    EtcdProperties etcdProperties() {
+        return protocols.etcd();
     }
 
     @Bean

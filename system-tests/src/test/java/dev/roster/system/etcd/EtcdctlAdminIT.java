@@ -105,6 +105,32 @@ class EtcdctlAdminIT {
                 "authentication failed");
     }
 
+    /** The lines before {@code auth enable} need an admin's credentials at Roster, and a new etcd ignores them. */
+    @Test
+    void aProvisioningScript() {
+        String asRoot = " --user=root:" + PASSWORD;
+        String asShop = " --user=v3-Shop@EU:" + PASSWORD;
+        try (EtcdProcess fresh = EtcdProcess.start()) {
+            assertThat(SideBySide.assertSame(fresh.side(), both.roster(), t -> {
+                asAdmin(t, "user add root:" + PASSWORD, "auth enable");
+                Stream.of("user get root", "user add v3-Shop@EU:" + PASSWORD, "role add 'v3-Shop R/W'",
+                        "role grant-permission 'v3-Shop R/W' readwrite /script/ --prefix",
+                        "user grant-role v3-Shop@EU 'v3-Shop R/W'", "user get v3-Shop@EU --detail", "auth enable")
+                        .forEach(line -> t.ctl(line + asRoot));
+                t.ctl("put /script/a one" + asShop);
+                t.ctl("put /other one" + asShop);
+                t.ctl("get /script/a");
+                Stream.of("user delete v3-Shop@EU", "role delete 'v3-Shop R/W'", "auth disable")
+                        .forEach(line -> t.ctl(line + asRoot));
+                t.ctl("del /script/a --prev-kv");
+            })).contains("Authentication Enabled", "Roles: root", "permission denied", "user name is empty",
+                    "Authentication Disabled", "/script/a\none");
+        } finally {
+            both.roster().ctl("auth disable" + admin(both.roster()));
+            both.roster().ctl("user delete root" + admin(both.roster()));
+        }
+    }
+
     @Test
     void membersAndTheirState() {
         String text = assertSame(t -> {
@@ -154,11 +180,7 @@ class EtcdctlAdminIT {
     /** etcd does all of these; the reference says why Roster does not. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            auth enable                                     | without roster.protocol.anonymous-role
-            auth disable                                    | authentication is a setting of the server
             user add v3-short:secret                        | 12 to 200 characters
-            role add V3                                     | lower-case
-            user revoke-role admin root                     | an admin of all of Roster
             role grant-permission v3-a write a              | grant readwrite
             member add other --peer-urls=http://127.0.0.1:1 | bin/roster members add NAME
             """)

@@ -158,9 +158,18 @@ class EtcdctlV2IT {
     }
 
     @Test
+    void deniesAnonymousClientsWhileAuthenticationIsEnabled() {
+        try {
+            assertThat(ofRoster("auth enable")).contains("Authentication Enabled");
+            assertThat(both.roster().ctl2("ls /").err()).contains("requires user authentication");
+        } finally {
+            assertThat(ofRoster("auth disable")).contains("Authentication Disabled");
+        }
+        assertThat(both.roster().ctl2("ls /").exit()).isZero();
+    }
+
+    @Test
     void saysWhyItRefusesWhatIsASettingOrCannotBeGranted() {
-        assertThat(ofRoster("auth enable")).contains("roster.protocol.anonymous-role", "exit 1");
-        assertThat(ofRoster("auth disable")).contains("a setting of the server", "exit 1");
         assertThat(ofRoster("member add other " + both.etcd().endpoint())).contains("bin/roster members add", "exit 1");
         ofRoster("role add v2-blind");
         assertThat(ofRoster("role grant v2-blind --path /a --write")).contains("may read them too", "exit 1");

@@ -143,8 +143,7 @@ public final class DirectoryAuthenticator implements Authenticator {
         if (name.endsWith(suffix)) {
             return new Credentials.Password(name.substring(0, name.length() - suffix.length()), password.password());
         }
-        boolean isUser = UserName.isValid(password.user())
-                && StoredUser.find(store.view(), new UserName(password.user())).isPresent();
+        boolean isUser = StoredUser.findByLogin(store.view(), password.user()).isPresent();
         return isUser ? null : new Credentials.Password(name, password.password());
     }
 }

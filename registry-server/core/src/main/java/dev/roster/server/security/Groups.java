@@ -100,6 +100,25 @@ public final class Groups {
      */
     public Group put(Caller caller, UserName name, @Nullable Role role, @Nullable SortedSet<UserName> members,
             @Nullable Long seen) {
+        return write(caller, name, role, members, seen, List.of());
+    }
+
+    /**
+     * Creates a group without rights and members.
+     *
+     * @throws AccessConflictException if the name is taken
+     */
+    public void add(Caller caller, OriginalName name) {
+        write(caller, name.stored(), Role.NONE, null, 0L, StoredOriginalNames.GROUPS.put(name));
+    }
+
+    /** Returns the name with which a group was {@linkplain #add added}. */
+    public String originalName(Group group) {
+        return StoredOriginalNames.GROUPS.read(store.view(), group.name());
+    }
+
+    private Group write(Caller caller, UserName name, @Nullable Role role, @Nullable SortedSet<UserName> members,
+            @Nullable Long seen, List<Operation> further) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (members != null && members.size() > MAX_MEMBERS) {
             throw new InvalidArgumentException("members", members.size() + " members", "at most " + MAX_MEMBERS);
@@ -121,6 +140,7 @@ public final class Groups {
             AuditContext.note("group " + name, present == null ? "none" : state(present), state(group));
             List<Compare> compares = new ArrayList<>(List.of(unchanged(name, present)));
             List<Operation> operations = new ArrayList<>(List.of(StoredGroup.put(group), StoredGrants.change()));
+            operations.addAll(further);
             for (UserName joined : without(group.members(), before)) {
                 Key user = StoredUser.key(joined);
                 if (view.find(user).isEmpty()) {
@@ -156,6 +176,7 @@ public final class Groups {
             List<Operation> operations = new ArrayList<>(
                     List.of(new DeleteKeys(StoredGroup.key(name)).withoutPrevious(),
                             new DeleteKeys(Grantee.ofGroup(name).grants()).withoutPrevious(), StoredGrants.change()));
+            operations.addAll(StoredOriginalNames.GROUPS.delete(view, name));
             present.members().forEach(member -> operations.add(StoredGroup.leave(member, name)));
             TxnResult result = Outcome
                     .await(store.commit(new Txn(List.of(unchanged(name, present)), operations, List.of())));

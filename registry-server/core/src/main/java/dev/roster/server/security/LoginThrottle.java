@@ -47,7 +47,7 @@ final class LoginThrottle {
     record Attempt(String user, String network) {
         static Attempt of(Credentials.Password credentials, String address) {
             // Invalid names share one entry: they can be long, and there is no account to protect.
-            return new Attempt(UserName.isValid(credentials.user()) ? credentials.user() : "?",
+            return new Attempt(OriginalName.resolve(credentials.user()).map(UserName::value).orElse("?"),
                     LoginThrottle.network(address));
         }
 

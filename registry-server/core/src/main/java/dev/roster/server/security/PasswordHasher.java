@@ -57,9 +57,14 @@ public final class PasswordHasher {
      * @throws InvalidArgumentException if it is too short or too long
      */
     PasswordHash hash(String password) {
-        if (password.length() < MIN_CHARACTERS || password.length() > MAX_CHARACTERS) {
+        return hashOfAtLeast(MIN_CHARACTERS, password);
+    }
+
+    /** Hashes a new password with another minimum length. */
+    PasswordHash hashOfAtLeast(int minCharacters, String password) {
+        if (password.length() < minCharacters || password.length() > MAX_CHARACTERS) {
             throw new InvalidArgumentException("password", null,
-                    MIN_CHARACTERS + " to " + MAX_CHARACTERS + " characters");
+                    minCharacters + " to " + MAX_CHARACTERS + " characters");
         }
         return hash(password, iterations);
     }

@@ -150,9 +150,9 @@ public final class StoreAuthenticator implements Authenticator {
     }
 
     private static @Nullable StoredUser find(ReadView view, Credentials.Password credentials) {
-        boolean possible = UserName.isValid(credentials.user())
-                && credentials.password().length() <= PasswordHasher.MAX_CHARACTERS;
-        return possible ? StoredUser.find(view, new UserName(credentials.user())).orElse(null) : null;
+        return credentials.password().length() <= PasswordHasher.MAX_CHARACTERS
+                ? StoredUser.findByLogin(view, credentials.user()).orElse(null)
+                : null;
     }
 
     /** Brings the replica up to date; returns whether a missing user or token is then certain not to exist. */

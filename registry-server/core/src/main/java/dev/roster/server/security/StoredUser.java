@@ -29,6 +29,11 @@ record StoredUser(User user, PasswordHash password, Revision created, Revision m
         return view.find(key(name)).map(StoredUser::of);
     }
 
+    /** Finds a user by the stored or the {@linkplain OriginalName original} name. */
+    static Optional<StoredUser> findByLogin(ReadView view, String login) {
+        return OriginalName.resolve(login).flatMap(name -> find(view, name));
+    }
+
     static StoredUser of(KeyValue entry) {
         ValueReader reader = new ValueReader(entry.value(), SecretsRecord.VERSION);
         UserName name = new UserName(entry.key().utf8().substring(PREFIX.length()));

@@ -57,6 +57,14 @@ public final class Users {
      */
     public record Change(User user, boolean created, long revision) {}
 
+    /** Which new passwords are accepted. */
+    public enum PasswordRule {
+        /** 12 to 200 characters. */
+        STRONG,
+        /** 1 to 200 characters. */
+        WEAK
+    }
+
     /**
      * Lists users by name.
      *
@@ -84,12 +92,27 @@ public final class Users {
      * @param password null for a user who cannot sign in until a password is set
      * @return false if the name is taken, and nothing was changed
      */
-    public boolean add(Caller caller, UserName name, @Nullable String password) {
+    public boolean add(Caller caller, OriginalName original, @Nullable String password, PasswordRule rule) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
-        PasswordHash hash = password == null ? hasher.unmatchable() : hasher.hash(password);
+        UserName name = original.stored();
+        PasswordHash hash = password == null ? hasher.unmatchable() : hash(password, rule);
         Outcome.await(store.agreeOn(DataVersion.GRANTS));
         AuditContext.note("user " + name, "none", "role none" + (password == null ? "" : ", new password"));
-        return create(name, Role.NONE, hash, SecretsRight.NONE).isPresent();
+        return create(name, Role.NONE, hash, SecretsRight.NONE, StoredOriginalNames.USERS.put(original)).isPresent();
+    }
+
+    /** Returns the name with which a user was {@linkplain #add added}. */
+    public String originalName(User user) {
+        return StoredOriginalNames.USERS.read(store.view(), user.name());
+    }
+
+    /** Changes only the password of an existing user, with the rights and effects of {@link #put}. */
+    public void setPassword(Caller caller, UserName name, String password, PasswordRule rule) {
+        putHashed(caller, name, null, hash(password, rule), null);
+    }
+
+    private PasswordHash hash(String password, PasswordRule rule) {
+        return rule == PasswordRule.STRONG ? hasher.hash(password) : hasher.hashOfAtLeast(1, password);
     }
 
     /**
@@ -111,7 +134,11 @@ public final class Users {
      */
     public Change put(Caller caller, UserName name, @Nullable Role role, @Nullable String password,
             @Nullable SecretsRight secrets) {
-        PasswordHash hash = password == null ? null : hasher.hash(password);
+        return putHashed(caller, name, role, password == null ? null : hasher.hash(password), secrets);
+    }
+
+    private Change putHashed(Caller caller, UserName name, @Nullable Role role, @Nullable PasswordHash hash,
+            @Nullable SecretsRight secrets) {
         if (role == Role.NONE) {
             Outcome.await(store.agreeOn(DataVersion.GRANTS));
         }
@@ -130,7 +157,7 @@ public final class Users {
                                             + (sessions.size() == 1 ? " session ended" : " sessions ended")));
             return present.isPresent()
                     ? change(view, present.get(), role, hash, secrets, sessions)
-                    : create(name, role, hash, Objects.requireNonNullElse(secrets, SecretsRight.NONE));
+                    : create(name, role, hash, Objects.requireNonNullElse(secrets, SecretsRight.NONE), List.of());
         }).orElseThrow(() -> overtaken(name));
     }
 
@@ -151,6 +178,7 @@ public final class Users {
             }
             List<Operation> operations = new ArrayList<>();
             operations.add(new DeleteKeys(StoredUser.key(name)));
+            operations.addAll(StoredOriginalNames.USERS.delete(view, name));
             operations.add(new TokenLineage(name.value()).forgetAll());
             if (StoredGrants.changed(view).isPresent()) {
                 operations.add(new DeleteKeys(Grantee.of(name).grants()).withoutPrevious());
@@ -189,7 +217,7 @@ public final class Users {
     }
 
     private Optional<Change> create(UserName name, @Nullable Role role, @Nullable PasswordHash hash,
-            SecretsRight secrets) {
+            SecretsRight secrets, List<Operation> further) {
         if (role == null) {
             throw new InvalidArgumentException("role", null, "a role, since the user is new");
         }
@@ -197,7 +225,7 @@ public final class Users {
             throw new InvalidArgumentException("password", null, "a password, since the user is new");
         }
         User user = new User(name, role, clock.instant(), secrets);
-        return commit(List.of(Compare.absent(StoredUser.key(name))), user, hash, List.of(), true);
+        return commit(List.of(Compare.absent(StoredUser.key(name))), user, hash, further, true);
     }
 
     private Optional<Change> change(ReadView view, StoredUser present, @Nullable Role role,
@@ -213,9 +241,9 @@ public final class Users {
         return commit(compares, user, Objects.requireNonNullElse(hash, present.password()), sessions, false);
     }
 
-    private Optional<Change> commit(List<Compare> compares, User user, PasswordHash hash, List<Operation> sessions,
+    private Optional<Change> commit(List<Compare> compares, User user, PasswordHash hash, List<Operation> further,
             boolean created) {
-        List<Operation> operations = new ArrayList<>(sessions);
+        List<Operation> operations = new ArrayList<>(further);
         operations.add(StoredUser.put(user, hash));
         TxnResult result = Outcome.await(store.commit(new Txn(compares, operations, List.of())));
         return result.succeeded()

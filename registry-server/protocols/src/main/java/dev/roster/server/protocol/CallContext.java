@@ -82,7 +82,7 @@ final class CallContext<T> {
     }
 
     private void identify(@Nullable Credentials credentials) {
-        Optional<Caller> known = parts.callers().find(peer, credentials,
+        Optional<Caller> known = parts.callers().find(gate.protocol(), peer, credentials,
                 scope.admitsAnonymous() ? scope.namespace() : gate.namespace());
         if (known.isPresent()) {
             checkOrigin(known.get(), credentials);

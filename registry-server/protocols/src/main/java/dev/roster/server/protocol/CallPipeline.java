@@ -130,6 +130,10 @@ public final class CallPipeline {
         return denials;
     }
 
+    Protocol protocol() {
+        return protocol;
+    }
+
     String nameOf(Operation operation) {
         return protocol.label() + " " + operation.name();
     }

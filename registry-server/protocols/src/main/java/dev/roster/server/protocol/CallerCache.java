@@ -6,6 +6,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.Authenticator;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Credentials;
+import dev.roster.server.security.LoginRequirements;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,22 +26,26 @@ public final class CallerCache {
 
     private final Authenticator authenticator;
     private final AnonymousAccess anonymous;
+    private final LoginRequirements logins;
     private final RevisionSource revisions;
     private final Map<Shown, Known> kept = new ConcurrentHashMap<>();
 
-    private record Shown(@Nullable Credentials credentials, String address, NamespaceName namespace) {}
+    private record Shown(Protocol protocol, @Nullable Credentials credentials, String address,
+            NamespaceName namespace) {}
 
     private record Known(Caller caller, long revision) {}
 
-    public CallerCache(Authenticator authenticator, AnonymousAccess anonymous, RevisionSource revisions) {
+    public CallerCache(Authenticator authenticator, AnonymousAccess anonymous, LoginRequirements logins,
+            RevisionSource revisions) {
         this.authenticator = authenticator;
         this.anonymous = anonymous;
+        this.logins = logins;
         this.revisions = revisions;
     }
 
     /** Returns the caller if it is known without blocking. */
-    Optional<Caller> find(Peer peer, @Nullable Credentials credentials, NamespaceName namespace) {
-        Shown shown = new Shown(
+    Optional<Caller> find(Protocol protocol, Peer peer, @Nullable Credentials credentials, NamespaceName namespace) {
+        Shown shown = new Shown(protocol,
                 credentials == null ? peer.certificate().map(Credentials.Certificate::new).orElse(null) : credentials,
                 peer.address(), namespace);
         long revision = revisions.current();
@@ -50,7 +55,7 @@ public final class CallerCache {
         }
         Optional<Caller> found = AdmissionPipeline.identify(authenticator,
                 credentials == null ? shown.credentials : meant(credentials), shown.address);
-        if (found.isEmpty() && credentials == null) {
+        if (found.isEmpty() && credentials == null && !logins.isRequired(protocol.label())) {
             found = anonymous.find(shown.address, namespace);
         }
         if (found.isPresent() && (known != null || kept.size() < MAX_KEPT)) {

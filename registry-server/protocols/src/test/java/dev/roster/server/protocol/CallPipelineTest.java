@@ -23,6 +23,7 @@ import dev.roster.server.security.Authenticator;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.CallerResolver;
 import dev.roster.server.security.Credentials;
+import dev.roster.server.security.LoginRequirements;
 import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.security.PasswordHasher;
 import dev.roster.server.security.Quotas;
@@ -76,6 +77,7 @@ class CallPipelineTest {
     private final PasswordHasher hasher = new PasswordHasher(random, 1000);
     private final Tokens tokens = new Tokens(local.store, random, local.clock);
     private final TokenUses uses = new TokenUses(local.store, local.clock);
+    private final LoginRequirements logins = new LoginRequirements(local.store);
     private final Quotas quotas = new Quotas(local.store);
     private final CallerResolver resolver = new CallerResolver(local.clock,
             new UsedTokens(local.store, local.clock, meters));
@@ -124,6 +126,21 @@ class CallPipelineTest {
 
         assertThat(uses.find(issued.token().id()).orElseThrow().role()).isEqualTo(Role.APPLICATION);
         assertThat(measured("get", "done")).isOne();
+    }
+
+    @Test
+    void suspendsTheAnonymousRoleOfOneProtocol() throws Exception {
+        open(Role.READER, AuditDetail.SUMMARY);
+        logins.setRequired(ADMIN, "consul", true);
+        assertThat(who(GET, here, null)).isCompleted();
+
+        logins.setRequired(ADMIN, "etcd", true);
+        assertThat(failure(who(GET, here, null))).isInstanceOf(UnauthenticatedException.class);
+        assertThat(who(GET.open(), here, null).resultNow().rights().highest()).isEqualTo(Role.NONE);
+        assertThat(who(GET, here, token)).isCompleted();
+
+        logins.setRequired(ADMIN, "etcd", false);
+        assertThat(who(GET, here, null)).isCompleted();
     }
 
     @Test
@@ -314,7 +331,7 @@ class CallPipelineTest {
         audit = new ProtocolAudit(log, detail);
         ConcurrencyLimits limits = ConcurrencyLimits.of(2, 2, quotas, meters);
         CallerCache callers = new CallerCache(authenticator(), new AnonymousAccess(anonymous, List.of(networks)),
-                local::revision);
+                logins, local::revision);
         gates = new CallPipelines(Map.of(Protocol.ETCD, SHOP),
                 new CallPipelines.Parts(callers, limits, bodies, lasting, audit,
                         new AdmissionPipeline(new CatchUp(() -> true), limits, log, uses, List.of()),

@@ -26,6 +26,8 @@ public final class AdminException extends RuntimeException {
         PERMISSION_NOT_GRANTED("permission is not granted to the role"),
         /** The last admin, or the role root, would be gone. */
         ROOT_NEEDED("invalid auth management"),
+        /** Authentication is to be enabled, and the user root is not an admin. */
+        ROOT_WITHOUT_ROLE("root user does not have root role"),
         /** No member has this id. */
         MEMBER_NOT_FOUND("member not found"),
         /** Another member has this address. */

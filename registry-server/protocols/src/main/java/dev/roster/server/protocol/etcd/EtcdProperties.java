@@ -15,11 +15,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param port Port for gRPC and HTTP; 0 takes any that is free.
  * @param namespace Namespace of the keys.
  * @param advertisedUrl URL by which clients reach this member, where a proxy or a mapped port is between them.
+ * @param allowWeakPasswords Whether passwords that are set on this port may be shorter than 12 characters.
  */
 @ConfigurationPropertiesSource
 public record EtcdProperties(@DefaultValue("2379") @Min(0) @Max(65535) int port,
         @DefaultValue("default") String namespace,
-        @Nullable URI advertisedUrl) implements PortProperties {
+        @Nullable URI advertisedUrl,
+        @DefaultValue("false") boolean allowWeakPasswords) implements PortProperties {
 
     public EtcdProperties {
         var _ = new NamespaceName(namespace);

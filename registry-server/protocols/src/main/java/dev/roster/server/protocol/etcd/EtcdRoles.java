@@ -15,6 +15,7 @@ import dev.roster.server.security.Grants.Granted;
 import dev.roster.server.security.Group;
 import dev.roster.server.security.Groups;
 import dev.roster.server.security.Groups.GroupRights;
+import dev.roster.server.security.OriginalName;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
 import dev.roster.server.security.User;
@@ -40,7 +41,7 @@ public final class EtcdRoles {
     /** The role that is always there, and stands for an admin of the whole server. It hides a group of this name. */
     public static final String ROOT = "root";
 
-    /** Maximum names in a list, which etcd's API cannot page; less than a megabyte. */
+    /** Maximum names in a list, which etcd's API cannot page. */
     static final int MAX_LISTED = 10_000;
 
     /** Attempts of a change under contention. */
@@ -94,7 +95,7 @@ public final class EtcdRoles {
             return;
         }
         try {
-            groups.put(caller, new UserName(role), Role.NONE, null, 0L);
+            groups.add(caller, new OriginalName(role));
         } catch (AccessConflictException e) {
             throw new AdminException(Reason.ROLE_EXISTS);
         }
@@ -156,9 +157,12 @@ public final class EtcdRoles {
 
     /** Returns the roles of a user, by name. */
     List<String> of(Caller caller, User user) {
-        List<Group> joined = groups.of(caller, user.name());
-        return names(joined,
-                user.role() == Role.ADMIN || joined.stream().anyMatch(group -> group.role() == Role.ADMIN));
+        return names(groups.of(caller, user.name()), user.role() == Role.ADMIN || adminGroup(caller, user).isPresent());
+    }
+
+    /** Returns a group that makes a user an admin. */
+    Optional<Group> adminGroup(Caller caller, User user) {
+        return groups.of(caller, user.name()).stream().filter(group -> group.role() == Role.ADMIN).findFirst();
     }
 
     /** Changes who has a role. */
@@ -210,12 +214,12 @@ public final class EtcdRoles {
 
     private GroupRights get(Caller caller, String role) {
         fence.await(true, 0);
-        return Optional.of(role).filter(UserName::isValid).flatMap(name -> groups.find(caller, new UserName(name)))
+        return OriginalName.resolve(role).flatMap(name -> groups.find(caller, name))
                 .orElseThrow(() -> new AdminException(Reason.ROLE_NOT_FOUND));
     }
 
-    private static List<String> names(List<Group> groups, boolean withRoot) {
-        Stream<String> named = groups.stream().map(group -> group.name().value()).filter(name -> !name.equals(ROOT));
+    private List<String> names(List<Group> some, boolean withRoot) {
+        Stream<String> named = some.stream().map(groups::originalName).filter(name -> !name.equals(ROOT));
         return Stream.concat(named, withRoot ? Stream.of(ROOT) : Stream.empty()).sorted().toList();
     }
 

@@ -1,73 +1,51 @@
 package dev.roster.server.protocol.etcd;
 
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.protocol.etcd.AdminException.Reason;
 import dev.roster.server.security.AccessException.LastAdminException;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.OriginalName;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.User;
-import dev.roster.server.security.UserName;
 import dev.roster.server.security.Users;
+import dev.roster.server.security.Users.PasswordRule;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps Roster's users to etcd's. Every change requires a server-wide admin, and none creates one: a new user has no
- * rights, whatever the name, and can only get rights on keys. Thread-safe; methods that take a name or list block.
+ * Maps Roster's users to etcd's. Every change requires a server-wide admin. A new user has no rights, whatever
+ * the name. Thread-safe; methods that take a name or list block.
  */
 public final class EtcdUsers {
 
     private final Users users;
     private final EtcdRoles roles;
     private final ReadFence fence;
-    private final SignIn signIn;
+    private final PasswordRule passwords;
 
-    /** Whether clients must authenticate. Set by properties, never by a client. */
-    public enum SignIn {
-        /** Security is switched off. */
-        OFF,
-        /** Unauthenticated clients get the anonymous role. */
-        OPTIONAL,
-        /** Unauthenticated clients are denied. */
-        REQUIRED
-    }
-
-    public EtcdUsers(Users users, EtcdRoles roles, ReadFence fence, SignIn signIn) {
+    public EtcdUsers(Users users, EtcdRoles roles, ReadFence fence, PasswordRule passwords) {
         this.users = users;
         this.roles = roles;
         this.fence = fence;
-        this.signIn = signIn;
+        this.passwords = passwords;
     }
 
-    /** Returns whether credentials are checked. */
-    public boolean isEnabled() {
-        return signIn != SignIn.OFF;
-    }
-
-    /** Succeeds if authentication is required; otherwise fails, naming the property to change. */
-    public void enable(Caller caller) {
+    /** Fails if there is a user root without the role root. On this error, {@code etcdctl auth enable} grants it. */
+    public void checkRoot(Caller caller) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
-        if (signIn != SignIn.REQUIRED) {
-            throw AdminException.unsupported("authentication is a setting of the server; start the members without "
-                    + (isEnabled() ? "roster.protocol.anonymous-role" : "roster.security.enabled=false"));
-        }
-    }
-
-    /** Succeeds if security is off; otherwise fails, naming the property for anonymous access. */
-    public void disable(Caller caller) {
-        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
-        if (isEnabled()) {
-            throw AdminException.unsupported(
-                    "authentication is a setting of the server; roster.protocol.anonymous-role lets in clients without credentials");
+        if (find(caller, EtcdRoles.ROOT).filter(root -> !has(caller, root, EtcdRoles.ROOT)).isPresent()) {
+            throw new AdminException(Reason.ROOT_WITHOUT_ROLE);
         }
     }
 
     /** Lists the users by name. */
     public List<String> list(Caller caller) {
         fence.await(true, 0);
-        return EtcdRoles.whole(users.list(caller, EtcdRoles.MAX_LISTED, null)).stream().map(user -> user.name().value())
+        return EtcdRoles.whole(users.list(caller, EtcdRoles.MAX_LISTED, null)).stream().map(users::originalName)
+                .sorted()
                 .toList();
     }
 
@@ -86,8 +64,12 @@ public final class EtcdUsers {
         if (user.isEmpty()) {
             throw new AdminException(Reason.USER_NAME_EMPTY);
         }
-        if (!users.add(caller, new UserName(user), password)) {
-            throw new AdminException(Reason.USER_EXISTS);
+        try {
+            if (!users.add(caller, new OriginalName(user), password, passwords)) {
+                throw new AdminException(Reason.USER_EXISTS);
+            }
+        } catch (InvalidArgumentException e) {
+            throw withSetting(e);
         }
     }
 
@@ -102,14 +84,22 @@ public final class EtcdUsers {
 
     /** Changes a user's password, which invalidates their tickets. */
     public void changePassword(Caller caller, String user, String password) {
-        users.put(caller, toChange(caller, user).name(), null, password);
+        try {
+            users.setPassword(caller, toChange(caller, user).name(), password, passwords);
+        } catch (InvalidArgumentException e) {
+            throw withSetting(e);
+        }
     }
 
-    /** Gives a user a role, unless they have it. */
+    /** Gives a user a role, unless they have it. The role root makes them an admin of the whole server. */
     public void grant(Caller caller, String user, String role) {
         User found = toChange(caller, user);
-        if (!roles.of(caller, found).contains(role)) {
-            refuseRoot(role);
+        if (has(caller, found, role)) {
+            return;
+        }
+        if (role.equals(EtcdRoles.ROOT)) {
+            users.put(caller, found.name(), Role.ADMIN, null);
+        } else {
             roles.changeUsers(caller, role, members -> members.add(found.name()));
         }
     }
@@ -117,19 +107,37 @@ public final class EtcdUsers {
     /** Takes a role from a user. */
     public void revoke(Caller caller, String user, String role) {
         User found = toChange(caller, user);
-        if (!roles.of(caller, found).contains(role)) {
+        if (!has(caller, found, role)) {
             throw new AdminException(Reason.ROLE_NOT_GRANTED);
         }
-        refuseRoot(role);
-        roles.changeUsers(caller, role, members -> members.remove(found.name()));
+        if (role.equals(EtcdRoles.ROOT)) {
+            revokeRoot(caller, found);
+        } else {
+            roles.changeUsers(caller, role, members -> members.remove(found.name()));
+        }
     }
 
-    private static void refuseRoot(String role) {
-        if (role.equals(EtcdRoles.ROOT)) {
-            throw AdminException.unsupported(
-                    "root stands for an admin of all of Roster, which the console and Roster's own API give and"
-                            + " take; for all keys, use a role with readwrite on the empty prefix");
+    private void revokeRoot(Caller caller, User user) {
+        roles.adminGroup(caller, user).ifPresent(group -> {
+            throw AdminException.unsupported("user " + user.name() + " is an admin through group " + group.name()
+                    + "; change that in the console or by Roster's own API");
+        });
+        try {
+            users.put(caller, user.name(), Role.NONE, null);
+        } catch (LastAdminException e) {
+            throw new AdminException(Reason.ROOT_NEEDED);
         }
+    }
+
+    private boolean has(Caller caller, User user, String role) {
+        return roles.of(caller, user).stream().map(OriginalName::resolve).anyMatch(OriginalName.resolve(role)::equals);
+    }
+
+    private InvalidArgumentException withSetting(InvalidArgumentException e) {
+        return e.field().equals("password") && passwords == PasswordRule.STRONG
+                ? new InvalidArgumentException(e.field(), null,
+                        e.expected() + " (roster.protocol.etcd.allow-weak-passwords allows fewer)")
+                : e;
     }
 
     private User toChange(Caller caller, String user) {
@@ -138,8 +146,11 @@ public final class EtcdUsers {
     }
 
     private User get(Caller caller, String user) {
+        return find(caller, user).orElseThrow(() -> new AdminException(Reason.USER_NOT_FOUND));
+    }
+
+    private Optional<User> find(Caller caller, String user) {
         fence.await(true, 0);
-        return Optional.of(user).filter(UserName::isValid).flatMap(name -> users.find(caller, new UserName(name)))
-                .orElseThrow(() -> new AdminException(Reason.USER_NOT_FOUND));
+        return OriginalName.resolve(user).flatMap(name -> users.find(caller, name));
     }
 }

@@ -5,10 +5,11 @@ import static dev.roster.server.security.SecurityFixture.PASSWORD;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.protocol.etcd.EtcdAuthentication.SignIn;
 import dev.roster.server.protocol.etcd.EtcdRoles.Permission;
-import dev.roster.server.protocol.etcd.EtcdUsers.SignIn;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Caller;
@@ -16,9 +17,11 @@ import dev.roster.server.security.Grant;
 import dev.roster.server.security.Grantee;
 import dev.roster.server.security.Grants;
 import dev.roster.server.security.Groups;
+import dev.roster.server.security.LoginRequirements;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.SecurityFixture;
 import dev.roster.server.security.UserName;
+import dev.roster.server.security.Users.PasswordRule;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import java.util.List;
@@ -27,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class UsersAndRolesTest {
     private static final NamespaceName SHOP = new NamespaceName("shop");
@@ -38,7 +42,7 @@ class UsersAndRolesTest {
     private final Groups groups = new Groups(fixture.store, fixture);
     private final Grants grants = new Grants(fixture.store, fixture);
     private final EtcdRoles roles = new EtcdRoles(SHOP, groups, grants, new ReadFence(fixture.store));
-    private final EtcdUsers users = users(SignIn.REQUIRED);
+    private final EtcdUsers users = users(PasswordRule.STRONG);
 
     @BeforeEach
     void giveEveARole() {
@@ -97,18 +101,79 @@ class UsersAndRolesTest {
     }
 
     @Test
-    void showsAdminsAsRootAndNeitherMakesNorUnmakesOne() {
-        fixture.user("ann", Role.ADMIN);
+    void theRoleRootMakesAnAdminAndTheLastOneStays() {
+        users.checkRoot(ADMIN);
         users.add(ADMIN, "root", PASSWORD);
         roles.add(ADMIN, "root");
-        users.grant(ADMIN, "ann", "root");
-
-        refuses(() -> users.grant(ADMIN, "root", "root"), "an admin of all of Roster");
-        refuses(() -> users.revoke(ADMIN, "ann", "root"), "an admin of all of Roster");
-        refuses(() -> users.delete(ADMIN, "ann"), "etcdserver: invalid auth management");
         assertThat(fixture.logIn("root", PASSWORD).rights().highest()).isEqualTo(Role.NONE);
-        assertThat(users.rolesOf(ADMIN, "ann")).containsExactly("root");
-        assertThat(roles.list(ADMIN)).containsExactly("app", "root");
+        refuses(() -> users.checkRoot(ADMIN), "etcdserver: root user does not have root role");
+
+        users.grant(ADMIN, "root", "root");
+        users.checkRoot(ADMIN);
+        users.grant(fixture.logIn("root", PASSWORD), "eve", "root");
+        assertThat(users.rolesOf(ADMIN, "eve")).containsExactly("app", "root");
+        assertThat(roles.list(eve())).containsExactly("app", "root");
+
+        users.revoke(ADMIN, "eve", "root");
+        assertThat(eve().rights().highest()).isEqualTo(Role.NONE);
+        refuses(() -> users.revoke(ADMIN, "root", "root"), "etcdserver: invalid auth management");
+        refuses(() -> users.delete(ADMIN, "root"), "etcdserver: invalid auth management");
+    }
+
+    @Test
+    void doesNotPretendToRevokeRootThatAGroupGives() {
+        groups.put(ADMIN, new UserName("app"), Role.ADMIN, null);
+
+        refuses(() -> users.revoke(ADMIN, "eve", "root"), "an admin through group app");
+    }
+
+    static Stream<String> names() {
+        return Stream.of("Eve", "ROOT", "_svc", "eve@corp.example", "system:node/a b", "订单", " ", "x".repeat(1024));
+    }
+
+    @ParameterizedTest
+    @MethodSource("names")
+    void usersAndRolesHaveAnyName(String name) {
+        users.add(ADMIN, name, PASSWORD);
+        roles.add(ADMIN, name);
+        roles.grant(ADMIN, name, READ_A);
+        users.grant(ADMIN, name, name);
+
+        Caller user = fixture.logIn(name, PASSWORD);
+        assertThat(user.rights().granted()).hasToString("{shop=[reader kv//a/*]}");
+        assertThat(users.rolesOf(user, name)).containsExactly(name);
+        assertThat(users.list(ADMIN)).containsExactlyInAnyOrder("eve", name).isSorted();
+        assertThat(roles.list(ADMIN)).containsExactlyInAnyOrder("app", "root", name);
+        refuses(() -> users.add(ADMIN, name, null), "user name already exists");
+        refuses(() -> roles.add(ADMIN, name), "role name already exists");
+
+        users.revoke(ADMIN, name, name);
+        users.delete(ADMIN, name);
+        roles.delete(ADMIN, name);
+        assertThat(fixture.store.view().read(KeyRange.prefix("security/original/"), 1).keys()).isEmpty();
+    }
+
+    @Test
+    void theDerivedNameAndItsRecordKeepTheirFormat() {
+        users.add(ADMIN, "My App", PASSWORD);
+
+        assertThat(fixture.logIn("My App", PASSWORD).name()).isEqualTo("my-app-96c6f41782b14e46");
+        assertThat(fixture.store.view().find(Key.of("security/original/user/my-app-96c6f41782b14e46")).orElseThrow()
+                .value().toBytes()).asHexString().isEqualTo("01064D7920417070");
+    }
+
+    @Test
+    void acceptsWeakPasswordsOnlyByTheSetting() {
+        EtcdUsers lenient = users(PasswordRule.WEAK);
+        Stream.<Runnable>of(() -> users.add(ADMIN, "bob", "pw"), () -> users.changePassword(ADMIN, "eve", "pw"))
+                .forEach(call -> assertThatExceptionOfType(InvalidArgumentException.class).isThrownBy(call::run)
+                        .withMessageContaining("allow-weak-passwords"));
+        assertThatExceptionOfType(InvalidArgumentException.class).isThrownBy(() -> lenient.add(ADMIN, "bob", ""));
+
+        lenient.add(ADMIN, "bob", "pw");
+        lenient.changePassword(ADMIN, "eve", "pw");
+        assertThat(fixture.logIn("bob", "pw").name()).isEqualTo("bob");
+        assertThat(fixture.logIn("eve", "pw").name()).isEqualTo("eve");
     }
 
     @Test
@@ -121,8 +186,9 @@ class UsersAndRolesTest {
                 () -> users.delete(bob, "bob"),
                 () -> users.changePassword(bob, "bob", PASSWORD), () -> users.grant(bob, "bob", "app"),
                 () -> users.revoke(bob, "eve", "app"),
-                () -> users.rolesOf(bob, "eve"), () -> users.rolesOf(bob, "nobody"), () -> users.enable(bob),
-                () -> users.disable(bob),
+                () -> users.rolesOf(bob, "eve"), () -> users.rolesOf(bob, "nobody"), () -> users.checkRoot(bob),
+                () -> authentication(SignIn.OPTIONAL).enable(bob), () -> authentication(SignIn.OPTIONAL).disable(bob),
+                () -> users.grant(bob, "bob", "root"),
                 () -> roles.list(bob), () -> roles.add(bob, "app"), () -> roles.delete(bob, "app"),
                 () -> roles.permissions(bob, "app"),
                 () -> roles.permissions(bob, "none"), () -> roles.grant(bob, "app", READ_A),
@@ -147,17 +213,26 @@ class UsersAndRolesTest {
     }
 
     @Test
-    void confirmsAuthenticationOnlyAsItIs() {
-        users.enable(ADMIN);
-        users(SignIn.OFF).disable(ADMIN);
+    void switchesAuthenticationWithinWhatThePropertiesAllow() {
+        EtcdAuthentication optional = authentication(SignIn.OPTIONAL);
+        assertThat(optional.isEnabled()).isFalse();
 
-        refuses(() -> users.disable(ADMIN), "roster.protocol.anonymous-role lets in");
-        refuses(() -> users(SignIn.OPTIONAL).enable(ADMIN), "without roster.protocol.anonymous-role");
-        refuses(() -> users(SignIn.OFF).enable(ADMIN), "without roster.security.enabled=false");
+        authentication(SignIn.OFF).enable(ADMIN);
+        refuses(() -> authentication(SignIn.REQUIRED).disable(ADMIN), "set roster.protocol.anonymous-role");
+        assertThat(authentication(SignIn.OFF).isEnabled()).isFalse();
+        assertThat(optional.isEnabled()).isTrue();
+
+        optional.disable(ADMIN);
+        assertThat(optional.isEnabled()).isFalse();
+        assertThat(authentication(SignIn.REQUIRED).isEnabled()).isTrue();
     }
 
-    private EtcdUsers users(SignIn signIn) {
-        return new EtcdUsers(fixture.users, roles, new ReadFence(fixture.store), signIn);
+    private EtcdAuthentication authentication(SignIn signIn) {
+        return new EtcdAuthentication(new LoginRequirements(fixture.store), signIn);
+    }
+
+    private EtcdUsers users(PasswordRule passwords) {
+        return new EtcdUsers(fixture.users, roles, new ReadFence(fixture.store), passwords);
     }
 
     private Caller eve() {

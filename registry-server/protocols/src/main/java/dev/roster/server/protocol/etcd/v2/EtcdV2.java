@@ -6,6 +6,7 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.kv.etcd2.NodeTree;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.etcd.EtcdAuthentication;
 import dev.roster.server.protocol.etcd.EtcdMembers;
 import dev.roster.server.protocol.etcd.EtcdRoles;
 import dev.roster.server.protocol.etcd.EtcdUsers;
@@ -31,14 +32,13 @@ public final class EtcdV2 {
     private final ProbeHandler probes;
 
     public EtcdV2(CallPipeline gate, NodeTree tree, ClusterView cluster, EtcdMembers members, EtcdUsers users,
-            EtcdRoles roles,
-            InstantSource clock) {
+            EtcdRoles roles, EtcdAuthentication authentication, InstantSource clock) {
         Calls calls = new Calls(gate, cluster);
         StoreCounts counts = new StoreCounts();
         this.keys = new KeysHandler(tree, gate, cluster, counts, clock);
         this.members = new MembersHandler(members, calls);
         this.roles = new RolesHandler(roles, calls);
-        this.users = new UsersHandler(users, this.roles, calls);
+        this.users = new UsersHandler(authentication, users, this.roles, calls);
         this.stats = new StatsHandler(tree, counts, cluster, calls, clock);
         this.probes = new ProbeHandler(tree, cluster, calls);
     }

@@ -5,6 +5,7 @@ import dev.roster.server.job.Job;
 import dev.roster.server.kv.etcd2.NodeTree;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.etcd.EtcdAuthentication;
 import dev.roster.server.protocol.etcd.EtcdMembers;
 import dev.roster.server.protocol.etcd.EtcdRoles;
 import dev.roster.server.protocol.etcd.EtcdUsers;
@@ -22,8 +23,8 @@ class EtcdV2Configuration {
 
     @Bean
     EtcdV2 etcdV2(CallPipelines gates, NodeTree tree, ClusterView cluster, EtcdMembers members, EtcdUsers users,
-            EtcdRoles roles, InstantSource clock) {
-        return new EtcdV2(gates.of(Protocol.ETCD), tree, cluster, members, users, roles, clock);
+            EtcdRoles roles, EtcdAuthentication authentication, InstantSource clock) {
+        return new EtcdV2(gates.of(Protocol.ETCD), tree, cluster, members, users, roles, authentication, clock);
     }
 
     @Bean

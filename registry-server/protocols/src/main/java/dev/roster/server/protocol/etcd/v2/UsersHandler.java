@@ -2,6 +2,7 @@ package dev.roster.server.protocol.etcd.v2;
 
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.etcd.AdminException;
+import dev.roster.server.protocol.etcd.EtcdAuthentication;
 import dev.roster.server.protocol.etcd.EtcdUsers;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.protocol.port.Response;
@@ -24,13 +25,16 @@ final class UsersHandler {
     private static final Operation PUT = Calls.administration("v2.user-put", "user.put");
     private static final Operation DELETE = Calls.administration("v2.user-delete", "user.delete");
     private static final Operation STATUS = Operation.read("v2.auth-status").open();
-    private static final Operation SWITCH = Operation.read("v2.auth-switch").needs(Role.ADMIN);
+    private static final Operation ENABLE = Calls.administration("v2.auth-switch", "auth.enable");
+    private static final Operation DISABLE = Calls.administration("v2.auth-switch", "auth.disable");
 
+    private final EtcdAuthentication authentication;
     private final EtcdUsers users;
     private final RolesHandler roles;
     private final Calls calls;
 
-    UsersHandler(EtcdUsers users, RolesHandler roles, Calls calls) {
+    UsersHandler(EtcdAuthentication authentication, EtcdUsers users, RolesHandler roles, Calls calls) {
+        this.authentication = authentication;
         this.users = users;
         this.roles = roles;
         this.calls = calls;
@@ -41,14 +45,16 @@ final class UsersHandler {
             return;
         }
         if (exchange.method().equals("GET")) {
-            calls.answer(exchange, STATUS, _ -> Responses.line(200, Json.object().put("enabled", users.isEnabled())));
+            calls.answer(exchange, STATUS,
+                    _ -> Responses.line(200, Json.object().put("enabled", authentication.isEnabled())));
             return;
         }
-        calls.answer(exchange, SWITCH, caller -> {
-            if (exchange.method().equals("PUT")) {
-                users.enable(caller);
+        boolean enable = exchange.method().equals("PUT");
+        calls.answer(exchange, enable ? ENABLE : DISABLE, caller -> {
+            if (enable) {
+                authentication.enable(caller);
             } else {
-                users.disable(caller);
+                authentication.disable(caller);
             }
             return Responses.DONE;
         });

@@ -80,7 +80,12 @@ public sealed interface Call<Q extends Message> {
 
         /** Defines a call with one response, whose handler has a thread of its own and may wait. */
         public Call<Q> blocking(Operation operation, BiFunction<Caller, Q, Message> handler) {
-            return unary(operation.blocking(),
+            return blocking(_ -> operation, handler);
+        }
+
+        /** Defines a blocking call whose request decides what kind of operation it is. */
+        public Call<Q> blocking(Function<Q, Operation> operation, BiFunction<Caller, Q, Message> handler) {
+            return unary(operation.andThen(Operation::blocking),
                     (caller, request) -> CompletableFuture.completedFuture(handler.apply(caller, request)));
         }
 

@@ -7,6 +7,7 @@ import dev.roster.server.ServerTest;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,7 +21,7 @@ class AdminGatewayTest extends ServerTest {
             auth/status             | {}                                                | 200 | "enabled":true
             auth/enable             | {}                                                | 200 | "header"
             auth/user/add           | {"name":"u","hashedPassword":"x"}                 | 412 | send the password
-            auth/user/add           | {"name":"U","password":"long enough by far"}      | 400 | lower-case
+            auth/user/add           | {"name":"u","password":"secret"}                  | 400 | allow-weak-passwords
             auth/user/changepw      | {"name":"u","hashedPassword":"x"}                 | 412 | send the password
             auth/role/grant         | {"name":"r"}                                      | 400 | permission not given
             auth/role/grant         | {"name":"r","perm":{"permType":7,"key":"YQ=="}}   | 400 | permType is 7
@@ -46,6 +47,25 @@ class AdminGatewayTest extends ServerTest {
     void tellsStrangersTheMembersAndNotTheirState() {
         assertThat(send(post("cluster/member/list", "{}")).body()).contains(":" + etcdPort());
         assertThat(send(post("maintenance/status", "{}")).body()).contains("etcdserver: user name is empty");
+    }
+
+    /** Patroni looks for a member before it signs in again, as after a restart of all members. */
+    @Test
+    void listsTheMembersDespiteAnUnknownTicket() {
+        assertThat(send(post("cluster/member/list", "{}").header("Authorization", "rsk_stale")).body())
+                .contains(":" + etcdPort());
+        assertThat(send(post("lease/keepalive", "{\"ID\":1}").header("Authorization", "rsk_stale")).statusCode())
+                .isEqualTo(401);
+    }
+
+    @Test
+    void aUserWithAnyNameSignsIn() {
+        String user = "{\"name\":\"Orders@EU\",\"password\":\"long enough by far\"}";
+
+        for (String call : List.of("auth/user/add", "auth/authenticate", "auth/user/delete")) {
+            HttpResponse<String> response = send(post(call, user).header("Authorization", adminToken()));
+            assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        }
     }
 
     @Test

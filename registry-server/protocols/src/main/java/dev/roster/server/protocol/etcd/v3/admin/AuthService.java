@@ -23,6 +23,7 @@ import dev.roster.etcd.UsersResponse;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.etcd.AdminException;
+import dev.roster.server.protocol.etcd.EtcdAuthentication;
 import dev.roster.server.protocol.etcd.EtcdRoles;
 import dev.roster.server.protocol.etcd.EtcdRoles.Permission;
 import dev.roster.server.protocol.etcd.EtcdUsers;
@@ -47,12 +48,15 @@ import java.util.stream.Stream;
 /** The service Auth: signing in, {@linkplain EtcdUsers users} and {@linkplain EtcdRoles roles}. */
 public final class AuthService implements EtcdService {
 
+    private final EtcdAuthentication authentication;
     private final EtcdUsers users;
     private final EtcdRoles roles;
     private final Tickets tickets;
     private final Headers headers;
 
-    public AuthService(EtcdUsers users, EtcdRoles roles, Tickets tickets, Headers headers) {
+    public AuthService(EtcdAuthentication authentication, EtcdUsers users, EtcdRoles roles, Tickets tickets,
+            Headers headers) {
+        this.authentication = authentication;
         this.users = users;
         this.roles = roles;
         this.tickets = tickets;
@@ -72,9 +76,10 @@ public final class AuthService implements EtcdService {
                 call("AuthStatus", "status", EmptyRequest.getDefaultInstance())
                         .blocking(Operation.read("auth.status").open(), (_, _) -> status()),
                 call("AuthEnable", "enable", EmptyRequest.getDefaultInstance())
-                        .blocking(reading("auth.enable"), done((caller, _) -> users.enable(caller))),
+                        .blocking(changing("auth.enable", "auth.enable"), done((caller, _) -> enable(caller))),
                 call("AuthDisable", "disable", EmptyRequest.getDefaultInstance())
-                        .blocking(reading("auth.disable"), done((caller, _) -> users.disable(caller))));
+                        .blocking(changing("auth.disable", "auth.disable"),
+                                done((caller, _) -> authentication.disable(caller))));
     }
 
     private List<Call<?>> userCalls() {
@@ -96,11 +101,11 @@ public final class AuthService implements EtcdService {
                         .blocking(changing("auth.user-password", "user.put"), done(this::changePassword)),
                 call("UserGrantRole", "user/grant", UserGrantRequest.getDefaultInstance())
                         .about(request -> Map.of("user", request.getUser(), "group", request.getRole()))
-                        .blocking(changing("auth.user-grant", "group.put"),
+                        .blocking(request -> changingHolders("auth.user-grant", request.getRole()),
                                 done((caller, request) -> users.grant(caller, request.getUser(), request.getRole()))),
                 call("UserRevokeRole", "user/revoke", UserRevokeRequest.getDefaultInstance())
                         .about(request -> Map.of("user", request.getName(), "group", request.getRole()))
-                        .blocking(changing("auth.user-revoke", "group.put"),
+                        .blocking(request -> changingHolders("auth.user-revoke", request.getRole()),
                                 done((caller, request) -> users.revoke(caller, request.getName(), request.getRole()))));
     }
 
@@ -127,7 +132,7 @@ public final class AuthService implements EtcdService {
     }
 
     private Message authenticate(Caller caller, AuthenticateRequest request) {
-        if (!users.isEnabled()) {
+        if (!authentication.checksCredentials()) {
             // Clients match this exact text, and then continue without a token.
             throw new EtcdException(
                     Status.FAILED_PRECONDITION.withDescription("etcdserver: authentication is not enabled"));
@@ -138,7 +143,12 @@ public final class AuthService implements EtcdService {
     }
 
     private Message status() {
-        return AuthStatusResponse.newBuilder().setHeader(headers.now()).setEnabled(users.isEnabled()).build();
+        return AuthStatusResponse.newBuilder().setHeader(headers.now()).setEnabled(authentication.isEnabled()).build();
+    }
+
+    private void enable(Caller caller) {
+        users.checkRoot(caller);
+        authentication.enable(caller);
     }
 
     private void addUser(Caller caller, UserAddRequest request) {
@@ -214,6 +224,10 @@ public final class AuthService implements EtcdService {
 
     private static Operation reading(String name) {
         return Operation.read(name).needs(Role.ADMIN);
+    }
+
+    private static Operation changingHolders(String name, String role) {
+        return changing(name, role.equals(EtcdRoles.ROOT) ? "user.put" : "group.put");
     }
 
     private static Operation changing(String name, String action) {

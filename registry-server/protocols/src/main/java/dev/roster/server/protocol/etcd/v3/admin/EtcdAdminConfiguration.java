@@ -13,10 +13,12 @@ import dev.roster.server.kv.Tree;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.ClientUrls;
 import dev.roster.server.protocol.Protocol;
+import dev.roster.server.protocol.etcd.EtcdAuthentication;
+import dev.roster.server.protocol.etcd.EtcdAuthentication.SignIn;
 import dev.roster.server.protocol.etcd.EtcdMembers;
+import dev.roster.server.protocol.etcd.EtcdProperties;
 import dev.roster.server.protocol.etcd.EtcdRoles;
 import dev.roster.server.protocol.etcd.EtcdUsers;
-import dev.roster.server.protocol.etcd.EtcdUsers.SignIn;
 import dev.roster.server.protocol.etcd.v3.EtcdService;
 import dev.roster.server.protocol.etcd.v3.Headers;
 import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
@@ -24,9 +26,11 @@ import dev.roster.server.protocol.plugin.SharedSettings;
 import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.security.Grants;
 import dev.roster.server.security.Groups;
+import dev.roster.server.security.LoginRequirements;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Tickets;
 import dev.roster.server.security.Users;
+import dev.roster.server.security.Users.PasswordRule;
 import java.time.Duration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -57,14 +61,21 @@ class EtcdAdminConfiguration {
     }
 
     @Bean
-    EtcdUsers etcdUsers(Users users, EtcdRoles roles, ReadFence fence, SharedSettings shared) {
-        SignIn withSecurity = shared.anonymousRole() == Role.NONE ? SignIn.REQUIRED : SignIn.OPTIONAL;
-        return new EtcdUsers(users, roles, fence, shared.securityEnabled() ? withSecurity : SignIn.OFF);
+    EtcdUsers etcdUsers(Users users, EtcdRoles roles, ReadFence fence, EtcdProperties properties) {
+        return new EtcdUsers(users, roles, fence,
+                properties.allowWeakPasswords() ? PasswordRule.WEAK : PasswordRule.STRONG);
     }
 
     @Bean
-    EtcdService etcdAuthService(EtcdUsers users, EtcdRoles roles, Tickets tickets, Headers headers) {
-        return new AuthService(users, roles, tickets, headers);
+    EtcdAuthentication etcdAuthentication(LoginRequirements logins, SharedSettings shared) {
+        SignIn withSecurity = shared.anonymousRole() == Role.NONE ? SignIn.REQUIRED : SignIn.OPTIONAL;
+        return new EtcdAuthentication(logins, shared.securityEnabled() ? withSecurity : SignIn.OFF);
+    }
+
+    @Bean
+    EtcdService etcdAuthService(EtcdAuthentication authentication, EtcdUsers users, EtcdRoles roles, Tickets tickets,
+            Headers headers) {
+        return new AuthService(authentication, users, roles, tickets, headers);
     }
 
     @Bean
