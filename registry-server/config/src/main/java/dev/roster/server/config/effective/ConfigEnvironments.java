@@ -135,7 +135,7 @@ public final class ConfigEnvironments {
             byLabel.forEach((label, files) -> {
                 for (Taken taken : files.search(query, label)) {
                     Release release = files.release(taken.path());
-                    served.put(release.item(), release.entry().version());
+                    noteServed(files, release);
                     sources.add(new Source(name(taken, label), values(files, release, taken)));
                     state.add(files.state(release) + " " + taken.number());
                 }
@@ -199,8 +199,14 @@ public final class ConfigEnvironments {
             }
         }
 
+        private void noteServed(ConfigFiles files, Release release) {
+            if (files.arePublished()) {
+                served.put(release.item(), release.entry().version());
+            }
+        }
+
         private Release plain(ConfigFiles files, Release release) {
-            served.put(release.item(), release.entry().version());
+            noteServed(files, release);
             if (SecretText.hasToken(release.content())) {
                 files.requireSecrets(release);
             }

@@ -170,6 +170,11 @@ final class ConfigFiles implements FileSearch.Tree {
                                 .mapToLong(ReleaseEntry::revision).max().orElse(0));
     }
 
+    /** Returns false for a tag or commit, whose files are no versions of items. */
+    boolean arePublished() {
+        return snapshot == null;
+    }
+
     /** Returns a text that changes with a file and is the same on all members. */
     String state(Release release) {
         return release.item() + " " + (snapshot == null ? Long.toString(release.entry().version()) : snapshot.commit());

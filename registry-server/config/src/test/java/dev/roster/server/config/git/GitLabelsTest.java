@@ -95,7 +95,9 @@ class GitLabelsTest extends GitFixture {
         allowRevisions();
 
         assertThat(Stream.of("release/1", second, "main").map(this::value)).containsExactly("one", "two", "three");
-        assertThat(open("release/1").orElseThrow().environment().version()).isEqualTo(first);
+        Reading tagged = open("release/1").orElseThrow();
+        assertThat(tagged.environment().version()).isEqualTo(first);
+        assertThat(tagged.served()).isEmpty();
         assertThat(List.of("v9", "no tag", "7".repeat(40))).allMatch(label -> open(label).isEmpty());
         EnvironmentQuery query = new EnvironmentQuery(List.of("orders"), List.of("dev"), List.of("release/1"));
         for (String readable : List.of("stock", "orders")) {
