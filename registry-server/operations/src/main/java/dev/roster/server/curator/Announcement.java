@@ -29,6 +29,11 @@ record Announcement(String path) {
     private static final String ZNODE = "znode";
     private static final int MAX_BYTES = 65_536;
 
+    /** The path is shown with the copy, so it must not hold credentials. */
+    Announcement {
+        path = DubboProvider.isAt(path) ? DubboProvider.masked(path) : path;
+    }
+
     /** Returns the znode that an instance is the copy of, empty if it was registered in another way. */
     static Optional<Announcement> of(@Nullable RegisteredInstance instance) {
         return Optional.ofNullable(instance).map(one -> one.registration().origin())

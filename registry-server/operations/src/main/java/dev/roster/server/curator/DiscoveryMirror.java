@@ -29,10 +29,12 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -197,11 +199,12 @@ public final class DiscoveryMirror {
     }
 
     private @Nullable Registration wanted(ReadView view, Announcement znode) {
-        Optional<KeyValue> data = view.find(znodes.tree().stored(Key.of(znode.path())));
+        String path = unmasked(view, znode);
+        Optional<KeyValue> data = view.find(znodes.tree().stored(Key.of(path)));
         if (data.isEmpty() || !roots.holdsInstanceAt(znode.path())) {
             return null;
         }
-        if (!znodes.isVouched(view, znode.path())) {
+        if (!znodes.isVouched(view, path)) {
             skip(znode, "forbidden", "its writer had no right to register the service");
             return null;
         }
@@ -211,6 +214,24 @@ public final class DiscoveryMirror {
             skip(znode, "invalid", e.getMessage());
             return null;
         }
+    }
+
+    /** Finds the znode behind a masked path, preferring one whose writer may register the service. */
+    private String unmasked(ReadView view, Announcement znode) {
+        int mask = znode.path().indexOf(DubboProvider.MASK, znode.path().lastIndexOf('/'));
+        if (mask < 0) {
+            return znode.path();
+        }
+        AtomicReference<String> found = new AtomicReference<>(znode.path());
+        view.scan(znodes.tree().stored(KeyRange.prefix(znode.path().substring(0, mask))), stored -> {
+            String path = znodes.tree().relative(stored.key()).utf8();
+            if (!new Announcement(path).equals(znode)) {
+                return true;
+            }
+            found.set(path);
+            return !znodes.isVouched(view, path);
+        });
+        return Objects.requireNonNull(found.get());
     }
 
     private void skip(Announcement znode, String cause, @Nullable String why) {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The znode of a provider of a Dubbo interface. Its name is the provider's URL, percent-encoded. */
@@ -25,6 +26,10 @@ record DubboProvider(String path) {
 
     static final String FOLDER = "/providers";
 
+    static final String MASK = "***";
+
+    private static final Pattern SECRET_NAME = Pattern.compile("(?i)token|password|secret|access.?key|credential");
+    private static final Pattern USER_INFO = Pattern.compile("^([^%]*+%3A%2F%2F).*%40");
     private static final int HASH_BYTES = 4;
     private static final double DUBBO_DEFAULT_WEIGHT = 100;
 
@@ -35,6 +40,16 @@ record DubboProvider(String path) {
 
     static boolean isAt(String path) {
         return parent(path).endsWith(FOLDER) && name(path).contains("%3A%2F%2F");
+    }
+
+    /** Masks the credentials in a provider's path: readers of a service may have no right to read its znodes. */
+    static String masked(String path) {
+        String[] parts = name(path).split("%3F", 2);
+        String address = parent(path) + '/' + USER_INFO.matcher(parts[0]).replaceFirst("$1" + MASK + "%40");
+        return parts.length == 1 ? address : Stream.of(parts[1].split("%26", -1)).map(parameter -> {
+            String key = parameter.split("%3D", 2)[0];
+            return SECRET_NAME.matcher(key).find() ? key + "%3D" + MASK : parameter;
+        }).collect(Collectors.joining("%26", address + "%3F", ""));
     }
 
     /** Returns the interface of a folder of providers. */

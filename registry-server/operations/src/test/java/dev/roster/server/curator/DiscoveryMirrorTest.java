@@ -195,7 +195,7 @@ class DiscoveryMirrorTest {
     void mirrorsTheProvidersOfADubboInterfaceAndNothingElseOfIt() {
         String base = "/dubbo/com.example.Orders";
         String url = URLEncoder.encode(
-                "tri://127.0.0.1:50051/com.example.Orders?version=2.0.0&weight=50&methods=a,b&x={ }",
+                "tri://me:hush@127.0.0.1:50051/com.example.Orders?version=2.0.0&token=hush&weight=50&methods=a,b&x={ }",
                 StandardCharsets.UTF_8);
         String provider = base + "/providers/" + url;
         Stream.of("/dubbo", base, base + "/providers", provider, base + "/providers/tri%3A%2F%2F%zz",
@@ -206,10 +206,14 @@ class DiscoveryMirrorTest {
         assertThat(mirrored()).hasSize(2).first().asString()
                 .matches("com.example.Orders/127.0.0.1:50051-\\w{8} 127.0.0.1:50051 UP");
         var traits = catalog.getInstance(ADMIN, new Announcement(provider).key(SHOP)).registration().traits();
+        assertThat(catalog.getInstance(ADMIN, new Announcement(provider).key(SHOP)).toString()).contains("token")
+                .doesNotContain("hush");
+        mirror.reset();
+        assertThat(mirrored()).hasSize(2);
         assertThat(traits.version()).isEqualTo("2.0.0");
         assertThat(traits.weight()).isEqualTo(0.5);
         assertThat(traits.metadata()).containsEntry("protocol", "tri").containsEntry("methods", "a,b");
-        assertThat(skipped("invalid")).isEqualTo(1);
+        assertThat(skipped("invalid")).isEqualTo(2);
         assertThat(ROOTS.vouches(new Caller("reader", Role.READER, Caller.Means.TOKEN, "127.0.0.1", null), provider))
                 .isFalse();
 
