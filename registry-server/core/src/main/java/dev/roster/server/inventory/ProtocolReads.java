@@ -120,12 +120,12 @@ public final class ProtocolReads {
 
         /** Records a version of an item. One without a number keeps the number last recorded with its digest. */
         public void read(AccessScope item, Version version) {
-            read(item, version, KEPT);
+            touch(this, item, version, KEPT, 0);
         }
 
         /** Records a version for a client that does not poll. */
         public void read(AccessScope item, Version version, Duration kept) {
-            touch(this, item, version, kept, 0);
+            touch(this, item, version, affordable(kept), 0);
         }
 
         /** Records the start of a subscription. */
@@ -188,6 +188,15 @@ public final class ProtocolReads {
             }
             return entry;
         }
+    }
+
+    /** Clients that may have stopped long ago get only half of the room, so that they cannot displace live ones. */
+    private synchronized Duration affordable(Duration kept) {
+        if (size < MAX_ENTRIES / 2) {
+            return kept;
+        }
+        incompleteUntil = Math.max(incompleteUntil, clock.millis() + kept.toMillis());
+        return KEPT;
     }
 
     private @Nullable Entry find(Recorder by, AccessScope resource) {

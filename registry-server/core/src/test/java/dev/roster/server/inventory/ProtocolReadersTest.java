@@ -88,6 +88,18 @@ class ProtocolReadersTest {
         assertThat(first.resources()).containsExactly(ORDERS);
     }
 
+    @Test
+    void clientsThatAreKeptForLongLeaveRoomForOthers() {
+        AccessScope item = AccessScope.of(AccessScope.Kind.ITEMS, NamespaceName.DEFAULT, "orders");
+        for (int i = 0; i < ProtocolReads.MAX_ENTRIES; i++) {
+            first.by("config", caller("pod-" + i)).read(item, new Version(1, false, ""), Duration.ofDays(1));
+        }
+        clock.advance(ProtocolReads.KEPT);
+        first.by("nacos", CALLER).read(ORDERS);
+
+        assertThat(readers.of(CALLER, ORDERS).readers()).hasSize(1);
+    }
+
     private static AccessScope service(String name) {
         return AccessScope.of(AccessScope.Kind.SERVICES, NamespaceName.DEFAULT, name);
     }
