@@ -5,6 +5,7 @@ import dev.roster.client.RosterRejectedException;
 import dev.roster.spring.metadata.MetadataSender.Delay;
 import java.time.Duration;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -15,6 +16,9 @@ final class ForecastSender implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ForecastSender.class);
     private static final Duration REPEAT = Duration.ofMinutes(5);
     private static final Duration AFTER_REJECTION = Duration.ofHours(1);
+
+    /** The statuses of an invalid forecast, missing rights, an older server and a full quota. */
+    private static final Set<Integer> LASTING = Set.of(400, 403, 404, 405, 409, 413);
 
     private final Supplier<ForecastRequest> forecast;
     private final Consumer<ForecastRequest> server;
@@ -49,7 +53,9 @@ final class ForecastSender implements Runnable {
         } catch (RuntimeException | LinkageError e) {
             // The edge of the thread: inspecting the application may throw anything.
             LOG.debug("The forecast of property changes was not sent to Roster", e);
-            return e instanceof RosterRejectedException ? AFTER_REJECTION : REPEAT;
+            return e instanceof RosterRejectedException rejected && LASTING.contains(rejected.problem().status())
+                    ? AFTER_REJECTION
+                    : REPEAT;
         }
     }
 }
