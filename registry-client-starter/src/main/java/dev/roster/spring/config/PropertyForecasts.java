@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -26,6 +27,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 public final class PropertyForecasts {
     private static final Logger LOG = LoggerFactory.getLogger(PropertyForecasts.class);
     private static final int MAX_TEXT = 500;
+
+    /** Spring also looks up a whole placeholder, {@code name:default}, and the default may be a secret. */
+    private static final Pattern PLAIN_NAME = Pattern.compile("[\\p{L}\\p{N}._-]+");
 
     private final ConfigurableApplicationContext context;
     private final RosterContextRefresher refresher;
@@ -56,7 +60,7 @@ public final class PropertyForecasts {
         layers.items().forEach(item -> layers.settingsOf(item)
                 .forEach((name, setting) -> names.putIfAbsent(name, setting.spelling())));
         Set<ConfigurationPropertyName> inItems = Set.copyOf(names.keySet());
-        Stream.concat(reads.names().stream(), consumers.names()).filter(name -> name.indexOf('[') < 0)
+        Stream.concat(reads.names().stream(), consumers.names()).filter(PLAIN_NAME.asMatchPredicate())
                 .forEach(name -> names.putIfAbsent(PropertyNames.of(name), name));
         names.remove(ConfigurationPropertyName.EMPTY);
         Set<String> spellings = Set.copyOf(names.values());
@@ -68,8 +72,8 @@ public final class PropertyForecasts {
         Map<String, PropertyUse> uses = new LinkedHashMap<>(Map.of("logging.level.*", PropertyUse.IN_EFFECT));
         names.forEach((name, spelling) -> {
             if (uses.size() < ForecastRequest.MAX_NAMES && spelling.length() <= MAX_TEXT) {
-                // Each instance reports by itself what overrides the properties of its items.
-                String overrider = inItems.contains(name) ? null : layers.overriderOfUnset(name);
+                // Also if an item sets it: the delivery report of another item would not show the override.
+                String overrider = layers.overriderOfItems(name);
                 PropertyUse use = overrider == null
                         ? betweenRefreshes(() -> expected(name, consumers, layers, live))
                         : new PropertyUse(PropertyState.OVERRIDDEN, null, "set by " + overrider);

@@ -153,7 +153,7 @@ final class PropertyLayers {
 
     /** Describes the source that would win if an item set the property, null if none would. */
     @Nullable
-    String overriderOfUnset(ConfigurationPropertyName property) {
+    String overriderOfItems(ConfigurationPropertyName property) {
         Layer winner = winner(property);
         return winner != null && layers.stream()
                 .takeWhile(layer -> layer.item() == null && !layer.name().startsWith("Config resource ")

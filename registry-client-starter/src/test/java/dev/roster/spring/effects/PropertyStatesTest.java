@@ -72,6 +72,25 @@ class PropertyStatesTest {
     }
 
     @Test
+    void aForecastOmitsTheDefaultsOfPlaceholders() {
+        roster.publish("orders", "db.password: ${db.secret:hunter2}");
+        ConfigurableApplicationContext context = run();
+        assertThat(context.getEnvironment().getProperty("db.password")).isEqualTo("hunter2");
+
+        assertThat(forecast(context).toString()).contains("db.secret").doesNotContain("hunter2");
+    }
+
+    @Test
+    void aForecastNamesWhatOverridesEveryItem() {
+        roster.publish("application", "shop.live: 1");
+        roster.publish("orders", "unchanged: 1");
+
+        assertThat(forecast(run("--shop.live=2", "--logging.level.shop.cart=info")))
+                .extractingByKeys("shop.live", "logging.level.shop.cart")
+                .containsOnly("OVERRIDDEN: set by the command line");
+    }
+
+    @Test
     void theConsumerInTheWorstStateDecides() {
         // The setting, and its state.
         List<String[]> cases = """
