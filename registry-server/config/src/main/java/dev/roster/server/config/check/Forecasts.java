@@ -51,6 +51,7 @@ public final class Forecasts {
     private static final int OVERHEAD = 2048;
     private static final int MAX_DELETIONS = 500;
     private static final int MAX_INFLATED = 8 << 20;
+    private static final int MAX_LOOKUPS = 50_000;
 
     private final Store store;
     private final InstantSource clock;
@@ -127,21 +128,23 @@ public final class Forecasts {
 
     /**
      * Returns what applications expect for properties. It leaves out applications whose own item the caller may not
-     * read, and those that come after the first 8 MiB of forecasts.
+     * read, and those that come after the first 8 MiB of forecasts or 50,000 lookups in them.
      */
     public List<Expected> of(Caller caller, NamespaceName namespace, List<String> applications,
             List<String> properties) {
         List<Expected> expected = new ArrayList<>();
         ReadView view = store.view();
         long inflated = 0;
+        long lookups = 0;
         for (String application : applications.stream().distinct().toList()) {
-            if (properties.isEmpty() || inflated > MAX_INFLATED
+            if (properties.isEmpty() || inflated > MAX_INFLATED || lookups >= MAX_LOOKUPS
                     || !caller.may(Role.READER, AccessScope.of(AccessScope.Kind.ITEMS, namespace, application))) {
                 continue;
             }
             Map<String, Group> agreed = new TreeMap<>();
             for (Compressed one : current(view, CheckKeys.forecasts(namespace, application))) {
                 inflated += one.size();
+                lookups += properties.size();
                 Forecast.read(one.inflate()).of(properties)
                         .forEach((name, group) -> agreed.merge(name, group, Forecasts::agree));
             }

@@ -105,6 +105,16 @@ class ForecastsTest {
     }
 
     @Test
+    void boundsTheResultForManyApplicationsAndProperties() {
+        List<String> applications = IntStream.range(0, 20).mapToObj(i -> "app" + i).toList();
+        applications.forEach(application -> report(application, State.IN_EFFECT, "a.*"));
+
+        assertThat(forecasts.of(APPLICATION, NamespaceName.DEFAULT, applications,
+                IntStream.range(0, 10_000).mapToObj(i -> "a.p" + i).toList()).stream()
+                .map(Forecasts.Expected::application).distinct()).hasSize(5);
+    }
+
+    @Test
     void needsTheRightsOfTheApplication() {
         report("orders", State.IN_EFFECT, "a");
 
