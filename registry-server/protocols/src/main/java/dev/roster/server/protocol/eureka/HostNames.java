@@ -45,6 +45,18 @@ final class HostNames {
         return snapshot.services().stream().filter(other -> key(other.key()).equals(key)).toList();
     }
 
+    /** Returns the services that a lookup of a name reaches, by their own name or by their host name. */
+    static List<IndexedService> find(RegistrySnapshot snapshot, String name) {
+        List<IndexedService> named = snapshot.named(name);
+        if (named.stream().anyMatch(IndexedService::hasInstances)) {
+            return named;
+        }
+        List<IndexedService> sharing = sharing(snapshot, name);
+        List<IndexedService> renamed = sharing.stream().filter(service -> service.instances().stream()
+                .anyMatch(instance -> ListedInstance.of(instance, true).renamed().belongsTo(name))).toList();
+        return renamed.isEmpty() || !contested(sharing).isEmpty() ? named : renamed;
+    }
+
     /** Returns the keys that several services have. These keep their names, so that none gets another's traffic. */
     static Set<String> contested(List<IndexedService> services) {
         Set<String> seen = new HashSet<>();

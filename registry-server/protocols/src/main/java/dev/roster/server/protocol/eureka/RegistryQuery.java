@@ -17,7 +17,7 @@ sealed interface RegistryQuery {
     /** Returns the services that the client asks for by name. Fetching all of them shows no dependency on any. */
     default Stream<ServiceKey> dependencies(RegistrySnapshot snapshot) {
         return switch (this) {
-            case App app -> snapshot.named(app.name).stream().map(IndexedService::key);
+            case App app -> HostNames.find(snapshot, app.name).stream().map(IndexedService::key);
             case Vip vip -> Stream.concat(new App(vip.name).dependencies(snapshot),
                     snapshot.withAlias(EurekaInstance.PROTOCOL, EurekaInstance.alias(vip.name)).stream()
                             .map(instance -> instance.key().service()))

@@ -174,6 +174,26 @@ class ReadsTest {
     }
 
     @Test
+    void aLookupByHostNameDependsOnTheServiceThatIsListedByIt() {
+        var declared = Samples.instance("a_b--c", "a", "").declared();
+        catalog.merge(EDITOR, declared.key(NAMESPACE), null,
+                _ -> new Registration(declared.endpoint(false, Map.of()), Duration.ofHours(1), Status.UP.inRoster(),
+                        declared.traits(null, null, null, 1), List.of(), null));
+        assertThat(dependencies(new RegistryQuery.App("A-B--C"))).containsExactly("a_b--c");
+        assertThat(dependencies(new RegistryQuery.Vip(Detail.VIP, "a-b--c"))).containsExactly("a_b--c");
+
+        register("a-b--c", "b", "");
+        register("x_y--z", "keeps-its-name", "");
+
+        assertThat(dependencies(new RegistryQuery.App("A-B--C"))).containsExactly("a-b--c");
+        assertThat(dependencies(new RegistryQuery.App("X-Y--Z"))).isEmpty();
+    }
+
+    private List<String> dependencies(RegistryQuery query) {
+        return query.dependencies(index.current(EDITOR).join()).map(service -> service.name().value()).toList();
+    }
+
+    @Test
     void aMemberWithoutALeaderSendsPollersOnAndStillServesWhoStarts() {
         ready.set(false);
 
