@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -86,6 +87,12 @@ class ZooKeeperClientTest extends ClientFixture {
         assertThat(allTold()).hasSameSizeAs(paths);
         create("/last");
         assertThat(allTold()).containsExactly("NodeCreated /last");
+    }
+
+    @Test
+    void limitsTheListingsInAMulti() throws Exception {
+        assertThat(zk.multi(Collections.nCopies(1000, Op.getChildren("/")))).hasSize(1000);
+        assertRefused(Code.BADARGUMENTS, () -> zk.multi(Collections.nCopies(1001, Op.getChildren("/"))));
     }
 
     @Test

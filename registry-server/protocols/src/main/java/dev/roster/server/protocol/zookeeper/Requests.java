@@ -27,6 +27,9 @@ record Requests(Znodes znodes, Client client, Executor thread) {
     /** The response size beyond which a read multi is rejected. Clients accept 1 MiB. */
     private static final int MAX_READ_BYTES = 4 << 20;
 
+    /** Maximum steps of a read multi other than {@code getData}. Each may scan many znodes for a small result. */
+    private static final int MAX_SCANS = 1000;
+
     /** The lists of {@code setWatches2}, of which {@code setWatches} has the first three. */
     private static final List<Mode> RESTORED = List.of(Mode.DATA, Mode.EXISTS, Mode.CHILDREN, Mode.PERSISTENT,
             Mode.RECURSIVE);
@@ -139,7 +142,8 @@ record Requests(Znodes znodes, Client client, Executor thread) {
 
     /** Other connections of the thread have their turn between the steps. */
     private Request multi(List<Read> reads) {
-        if (reads.stream().anyMatch(Read::watches)) {
+        if (reads.stream().anyMatch(Read::watches)
+                || reads.stream().filter(read -> read.type != OpCode.GET_DATA).count() > MAX_SCANS) {
             throw new ZnodeException(Reason.BAD_ARGUMENTS);
         }
         return new Request(OpCode.MULTI_READ, access -> {
