@@ -264,7 +264,8 @@ class AgentTest extends CatalogServerTest {
         Counter unknown = meters.get("roster.consul.troubles").tag("kind", "unknown_key").counter();
         double before = unknown.count();
 
-        register("'Name':'$','Host':'a','IP':'b','Tags':['a'],'Tag':'a','Check':{'TTL':'1h','Colour':'red'}");
+        register(
+                "'Name':'$','Host':'a','IP':'b','Tags':['a'],'Tag':'a','Weight':0,'Check':{'TTL':'1h','Colour':'red'}");
 
         assertThat(unknown.count()).isGreaterThan(before);
         assertThat(answer("health/checks/$")).hasSize(1);
@@ -285,6 +286,22 @@ class AgentTest extends CatalogServerTest {
 
         put("catalog/deregister", "{'Node':'127-0-0-21-from-127-0-0-21'}");
         assertThat(answer("health/service/$")).isEmpty();
+    }
+
+    @Test
+    void aHostThatReturnsWithAnotherIpAddressReplacesItsEntry() {
+        for (String host : List.of("127.0.0.22", "127.0.0.23")) {
+            from(host, "PUT", "agent/service/register", "{'Name':'$','Address':'pod-0.test','Port':80}");
+        }
+
+        assertThat(each("health/service/$", "/Node/Node")).containsExactly("pod-0.test");
+    }
+
+    @Test
+    void theCatalogAcceptsKeysThatLookMisspelt() {
+        put("catalog/register", "{'Node':'$','Address':'127.0.0.1','Service':{'Service':'$','Weight':3}}");
+
+        assertThat(answer("health/service/$")).hasSize(1);
     }
 
     @Test

@@ -107,7 +107,7 @@ final class AgentWrites {
                 .anyMatch(other -> ForeignRegistration.of(other).id().equals(service.id()));
         try {
             registrar.register(caller, seen, isApart ? apart : service, replaceChecks, isStale,
-                    present -> agents.isOfAnother(present, caller));
+                    present -> agents.isOfAnother(present, caller, service.declared().port()));
         } catch (Registrar.TakenException _) {
             registrar.register(caller, seen, apart, replaceChecks, isStale, _ -> false);
         }

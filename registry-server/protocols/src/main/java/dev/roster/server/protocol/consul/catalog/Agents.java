@@ -10,6 +10,7 @@ import dev.roster.server.security.Caller;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  */
 final class Agents {
     private static final Comparator<RegisteredInstance> BY_AGE = Comparator.comparing(RegisteredInstance::registeredAt);
+    private static final Pattern ADDRESS = Pattern.compile("(?i)localhost|[0-9.]+|.*:.*");
 
     private final boolean shared;
     private final OperatorWarnings troubles;
@@ -47,9 +49,19 @@ final class Agents {
     }
 
     /** Returns whether another agent has registered an instance, so that the caller must not replace it. */
-    boolean isOfAnother(RegisteredInstance instance, Caller caller) {
-        return !shared && !ConsulTraits.details(instance).getOrDefault(DeclaredService.AGENT, caller.address())
-                .equals(caller.address());
+    boolean isOfAnother(RegisteredInstance instance, Caller caller, int port) {
+        return !shared && !mayHaveMoved(instance, port)
+                && !ConsulTraits.details(instance).getOrDefault(DeclaredService.AGENT, caller.address())
+                        .equals(caller.address());
+    }
+
+    /**
+     * A pod can keep its host name and return with another IP address. Without a TTL check its old entry would pass
+     * for ever, so it has to be replaced.
+     */
+    private static boolean mayHaveMoved(RegisteredInstance instance, int port) {
+        return !ADDRESS.matcher(host(instance)).matches() && ConsulTraits.port(instance) == port
+                && DeclaredCheck.of(instance).stream().noneMatch(check -> check.type().equals("ttl"));
     }
 
     static List<RegisteredInstance> atAddress(RegistrySnapshot snapshot, Caller caller) {

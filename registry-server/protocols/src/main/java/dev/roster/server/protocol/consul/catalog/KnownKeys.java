@@ -50,6 +50,12 @@ final class KnownKeys {
     /** Below this length, two edits make another word, as host and port show. */
     private static final int LONG_NAME = 7;
 
+    private static final Set<String> UNSET = Set.of("\"\"", "[]", "{}", "0", "false");
+
+    private enum Source {
+        FILE, REQUEST, CATALOG
+    }
+
     /** By their folded form. */
     private final Map<String, String> names;
     private final Map<String, KnownKeys> nested;
@@ -61,17 +67,21 @@ final class KnownKeys {
         this.nested = new TreeMap<>(nested);
     }
 
-    /** Returns the unknown keys of a request. A client may send a variant of a key beside the key itself. */
+    /**
+     * Returns the unknown keys of a request. A client may send a variant of a key without a value or beside the key
+     * itself, and programs that fill the catalog send whole records of their own.
+     */
     List<String> inRequest(Fields fields) {
-        return unknown(fields, false);
+        return unknown(fields, equals(CATALOG) ? Source.CATALOG : Source.REQUEST);
     }
 
     /** Returns the unknown keys of a file. */
     List<String> inFile(Fields fields) {
-        return unknown(fields, true);
+        return unknown(fields, Source.FILE);
     }
 
-    private List<String> unknown(Fields fields, boolean file) {
+    private List<String> unknown(Fields fields, Source source) {
+        boolean file = source == Source.FILE;
         List<String> unknown = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         for (String name : fields.names()) {
@@ -80,14 +90,15 @@ final class KnownKeys {
                 throw ConsulError.invalid("key", name, "each key once, in any spelling");
             }
             if (!names.containsKey(folded)) {
-                intended(folded).filter(key -> file || !fields.has(key)).ifPresent(key -> {
-                    throw new ConsulError(400, "Unknown key '%.100s': did you mean %s?".formatted(name, key));
-                });
+                intended(folded).filter(key -> file || (source == Source.REQUEST && !fields.has(key)
+                        && !UNSET.contains(fields.node(name).toString()))).ifPresent(key -> {
+                            throw new ConsulError(400, "Unknown key '%.100s': did you mean %s?".formatted(name, key));
+                        });
                 unknown.add(name);
             }
         }
         nested.forEach(
-                (name, keys) -> fields.objects(name).forEach(inner -> unknown.addAll(keys.unknown(inner, file))));
+                (name, keys) -> fields.objects(name).forEach(inner -> unknown.addAll(keys.unknown(inner, source))));
         return unknown;
     }
 

@@ -80,35 +80,38 @@ final class NodeCheckInstances {
         if (seen.changedAt() == copiedAt) {
             return;
         }
-        seen.withAlias(ConsulTraits.PROTOCOL, DeclaredService.NODE_CHECK).stream().map(NodeCheckInstances::agentOf)
-                .distinct().forEach(this::copyResultsOf);
-        copiedAt = seen.changedAt();
+        long failed = seen.withAlias(ConsulTraits.PROTOCOL, DeclaredService.NODE_CHECK).stream()
+                .map(NodeCheckInstances::agentOf)
+                .distinct().mapToLong(this::copyResultsOf).sum();
+        copiedAt = failed == 0 ? seen.changedAt() : -1;
     }
 
     /** Applies a client's change at once if it was to such a check, whatever version the leader has. Thread-safe. */
     void afterChange(RegisteredInstance instance) {
         if (isNodeCheck(instance)) {
-            copyResultsOf(agentOf(instance));
+            var _ = copyResultsOf(agentOf(instance));
         }
     }
 
-    private void copyResultsOf(String agent) {
+    /** Returns how many services could not be changed. */
+    private long copyResultsOf(String agent) {
         Map<String, String> results = results(registrar, agent);
-        registrar.current(MEMBER).withAlias(ConsulTraits.PROTOCOL, DeclaredService.agentAlias(agent)).stream()
+        return registrar.current(MEMBER).withAlias(ConsulTraits.PROTOCOL, DeclaredService.agentAlias(agent)).stream()
                 .filter(instance -> !isNodeCheck(instance) && agentOf(instance).equals(agent))
                 .filter(instance -> !DeclaredCheck.copiedDetails(ConsulTraits.details(instance)).equals(results))
-                .forEach(instance -> copy(instance.key(), agent));
+                .filter(instance -> !copy(instance.key(), agent)).count();
     }
 
-    private void copy(InstanceKey key, String agent) {
+    private boolean copy(InstanceKey key, String agent) {
         try {
-            var _ = AuditContext.outside(() -> {
+            return AuditContext.outside(() -> {
                 registrar.amend(MEMBER, key, service -> service.withNodeResults(results(registrar, agent)));
-                return key;
+                return true;
             });
         } catch (RegistryException | InvalidArgumentException | ConsulError e) {
             troubles.note(OperatorWarnings.Kind.UNSUPPORTED_CHECK, MEMBER,
                     "the checks of its node are not applied to " + key + ": " + e.getMessage());
+            return false;
         }
     }
 
