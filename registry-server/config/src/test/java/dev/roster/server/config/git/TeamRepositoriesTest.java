@@ -213,6 +213,13 @@ class TeamRepositoriesTest extends GitFixture {
     }
 
     @Test
+    void warnsOfANoBreakSpaceAfterAKey() {
+        assertThat(push(Map.of("orders.yml", "server:\n  port:\u00a08080\n"))).isNull();
+
+        assertThat(notes()).singleElement().asString().contains("line=2", "non-ASCII space");
+    }
+
+    @Test
     void locatesBytesThatAreNotUtf8() {
         String text = GitHost.LATIN_1 + "b: 1\na: Büro";
 
