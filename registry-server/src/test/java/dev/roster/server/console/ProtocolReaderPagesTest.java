@@ -33,7 +33,8 @@ class ProtocolReaderPagesTest extends ConsoleTest {
 
     @Test
     void aNacosServiceHasItsOriginalNameAndItsSubscribers() throws InterruptedException {
-        String instance = "/nacos/v1/ns/instance?ip=127.0.0.1&port=1&ephemeral=false&namespaceId=" + namespace
+        String instance = "/nacos/v1/ns/instance?ip=127.0.0.1&port=" + port() + "&ephemeral=false&namespaceId="
+                + namespace
                 + "&serviceName=" + DUBBO;
         foreign(Protocol.NACOS, "POST", instance);
         register("checkout", "a", "");
