@@ -31,10 +31,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.core.JacksonException;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
-import tools.jackson.databind.json.JsonMapper;
 
 /** Publishes and removes by group and data id, under all rules of the namespace. Thread-safe; blocks on the store. */
 public final class NacosPublisher {
@@ -165,12 +161,10 @@ public final class NacosPublisher {
                 : new Publication(type.format(), edit.content, null);
     }
 
+    /** The format takes an array only as the value of a property. */
     private static boolean isArray(String content) {
-        try (JsonParser parser = JsonMapper.shared().createParser(content)) {
-            return parser.nextToken() == JsonToken.START_ARRAY && parser.skipChildren().nextToken() == null;
-        } catch (JacksonException e) {
-            return false;
-        }
+        return content.strip().startsWith("[")
+                && typedOrText(NacosType.JSON, "{\"a\":" + content + "}").format() == DocumentFormat.JSON;
     }
 
     /** Clients get secrets without their markers, so content that they edit and republish would expose them. */

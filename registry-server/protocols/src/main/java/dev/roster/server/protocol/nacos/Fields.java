@@ -3,6 +3,7 @@ package dev.roster.server.protocol.nacos;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.registry.Origin;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +28,14 @@ public final class Fields {
     }
 
     static Fields of(HttpExchange exchange, Map<String, String> ofPath) {
+        Charset charset = Charset.forName(exchange.declaredCharset(), null);
+        if (charset == null) {
+            throw new InvalidArgumentException("Content-Type", exchange.declaredCharset(),
+                    "a known charset, such as UTF-8");
+        }
         ObjectNode all = Json.object();
         try {
-            exchange.form().forEach((name, values) -> all.put(name, values.getFirst()));
+            exchange.form(charset).forEach((name, values) -> all.put(name, values.getFirst()));
             exchange.query().forEach((name, values) -> all.put(name, values.getFirst()));
         } catch (IllegalArgumentException e) {
             // Its message has the whole query, and so the token.

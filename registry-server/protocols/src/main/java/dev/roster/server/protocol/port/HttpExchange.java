@@ -1,7 +1,6 @@
 package dev.roster.server.protocol.port;
 
 import dev.roster.server.admission.AuthorizationHeader;
-import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.protocol.Limit;
 import dev.roster.server.protocol.Peer;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
@@ -126,13 +125,18 @@ public final class HttpExchange implements Peer {
 
     /** Returns the parameters of the body, none if it is no form; throws {@link IllegalArgumentException} if it is malformed. */
     public Map<String, List<String>> form() {
+        return form(StandardCharsets.UTF_8);
+    }
+
+    /** Like {@link #form()}, in another charset. */
+    public Map<String, List<String>> form(Charset charset) {
         return AsciiString.contentEqualsIgnoreCase(HttpUtil.getMimeType(request), "application/x-www-form-urlencoded")
-                ? form(charset())
+                ? decodeForm(charset)
                 : Map.of();
     }
 
     /** Unescapes to bytes first, since only some bytes of a character may be escaped, as in GBK. */
-    private Map<String, List<String>> form(Charset charset) {
+    private Map<String, List<String>> decodeForm(Charset charset) {
         UnaryOperator<String> decode = bytes -> new String(bytes.getBytes(StandardCharsets.ISO_8859_1), charset);
         Map<String, List<String>> form = new LinkedHashMap<>();
         parameters(new String(body, StandardCharsets.ISO_8859_1), StandardCharsets.ISO_8859_1)
@@ -140,14 +144,10 @@ public final class HttpExchange implements Peer {
         return form;
     }
 
-    private Charset charset() {
+    /** Returns the name of the charset in {@code Content-Type}, UTF-8 if it has none. */
+    public String declaredCharset() {
         CharSequence declared = HttpUtil.getCharsetAsSequence(request);
-        String name = declared == null ? "UTF-8" : declared.toString().replace("\"", "").strip();
-        Charset charset = Charset.forName(name, null);
-        if (charset == null) {
-            throw new InvalidArgumentException("Content-Type", name, "a known charset, such as UTF-8");
-        }
-        return charset;
+        return declared == null ? "UTF-8" : declared.toString().replace("\"", "").strip();
     }
 
     /** Escapes '#', which the decoder would treat as the end. */

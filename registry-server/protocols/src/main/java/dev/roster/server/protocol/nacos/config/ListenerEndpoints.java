@@ -17,7 +17,6 @@ import dev.roster.server.protocol.nacos.Request;
 import dev.roster.server.protocol.nacos.Responses;
 import dev.roster.server.protocol.port.Response;
 import dev.roster.server.security.Caller;
-import dev.roster.server.store.Outcome;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +47,7 @@ final class ListenerEndpoints implements Calls {
     }
 
     private Map<String, String> digests(Caller caller, Request request) {
-        Reading reading = Outcome.await(items.read(caller, request.namespace(), GrayClient.UNKNOWN));
+        Reading reading = items.read(caller, request.namespace(), GrayClient.UNKNOWN).join();
         return reading.find(Configs.name(request.fields())).map(found -> digests(reading, found)).orElse(Map.of());
     }
 
