@@ -4,6 +4,8 @@ import dev.roster.server.store.StoreException.InvalidCommandException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,6 +99,11 @@ public final class Value implements Comparable<Value> {
     /** Returns the bytes for reading. Only a value that lies in several pieces is copied for it. */
     public ByteBuffer asBuffer() {
         return ByteBuffer.wrap(bytes()).asReadOnlyBuffer();
+    }
+
+    /** Returns the arrays that hold the bytes, in order and without copying. <b>They must not be changed.</b> */
+    public List<byte[]> unsafePieces() {
+        return more == null ? List.of(first) : Stream.concat(Stream.of(first), Arrays.stream(more)).toList();
     }
 
     /** Copies the bytes into an array, from an offset on. */

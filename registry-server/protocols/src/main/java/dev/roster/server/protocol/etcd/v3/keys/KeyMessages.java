@@ -20,9 +20,6 @@ public final class KeyMessages {
     /** As the end of a range: no end. As its beginning: the least key. */
     public static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
-    /** Up to here a copy of a value costs less than a view of it. */
-    private static final int COPIED_BYTES = 256;
-
     /** Maximum bytes of a key in an audit entry. */
     private static final int AUDITED_BYTES = 200;
 
@@ -54,11 +51,12 @@ public final class KeyMessages {
     }
 
     static KeyValuePair pair(KeyValue stored) {
-        Value value = stored.value();
-        return KeyValuePair.newBuilder().setKey(bytes(stored.key()))
-                .setValue(value.size() <= COPIED_BYTES
-                        ? UnsafeByteOperations.unsafeWrap(value.toBytes())
-                        : UnsafeByteOperations.unsafeWrap(value.asBuffer()))
+        // Protobuf would copy a read-only buffer, and the copies of large responses make garbage collections long.
+        ByteString value = ByteString.EMPTY;
+        for (byte[] piece : stored.value().unsafePieces()) {
+            value = value.concat(UnsafeByteOperations.unsafeWrap(piece));
+        }
+        return KeyValuePair.newBuilder().setKey(bytes(stored.key())).setValue(value)
                 .setCreateRevision(stored.created().value()).setModRevision(stored.modified().value())
                 .setVersion(stored.version()).setLease(stored.lease().value()).build();
     }
