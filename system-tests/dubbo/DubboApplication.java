@@ -38,6 +38,8 @@ public final class DubboApplication {
         service.setInterface(OrderQueryFacadeService.class);
         service.setVersion(VERSION);
         service.setRef(() -> name);
+        // The shortest warm-up, or a new provider would get few of the calls for ten minutes.
+        service.setWarmup(1);
         DubboBootstrap.getInstance().service(service).start();
     }
 

@@ -102,7 +102,8 @@ final class DubboApplications implements AutoCloseable {
         Path hosts = Files.writeString(home.resolve("hosts"), "127.0.0.1 localhost " + HOST + "\n");
         List<String> command = new ArrayList<>(List.of("-Xmx192m", "-Duser.home=" + home,
                 "-Djdk.net.hosts.file=" + hosts, "-DDUBBO_IP_TO_BIND=" + HOST, "-DDUBBO_IP_TO_REGISTRY=" + HOST,
-                "-Dcom.alibaba.nacos.client.local.ip=127.0.0.1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=warn",
+                "-Dcom.alibaba.nacos.client.local.ip=127.0.0.1", "-Dorg.slf4j.simpleLogger.defaultLogLevel=info",
+                "-Dorg.slf4j.simpleLogger.showDateTime=true",
                 "-Ddubbo.application.logger=slf4j", "-Ddubbo.application.qos-enable=false",
                 "-Ddubbo.application.name=" + application, "-Ddubbo.application.hostname=" + HOST,
                 "-Ddubbo.protocol.name=dubbo",
