@@ -173,6 +173,8 @@ public final class RosterProcess implements AutoCloseable {
         List<ProcessHandle> all = Stream.concat(running.descendants(), Stream.of(running.toHandle())).toList();
         all.forEach(ProcessHandle::destroyForcibly);
         all.forEach(handle -> handle.onExit().join());
+        // The Process learns of the exit after its handle, and counts as alive until then.
+        running.onExit().join();
         paused = false;
     }
 
