@@ -117,14 +117,16 @@ class WatchApiTest extends ServerTest {
         try (EventReader events = watch(interest("resumed", "resumed", null))) {
             seen = events.next(PATIENCE).id();
         }
-        for (int version = 1; version <= 3; version++) {
-            publish("resumed", "\"" + version + "\"", Integer.toString(version + 1));
-        }
+        // Only one change of the item, since its queued versions may be coalesced to the last.
+        publish("resumed", "\"1\"", "2");
+        register("resumed", "i1", "127.0.0.1");
+        register("resumed", "i2", "127.0.0.2");
 
         try (EventReader events = watch(interest("resumed", "resumed", seen))) {
-            for (int version = 2; version <= 4; version++) {
+            assertThat(nextChange(events).configs().getFirst().item().version()).isEqualTo(2);
+            for (int number = 1; number <= 2; number++) {
                 WatchChange change = nextChange(events);
-                assertThat(change.configs().getFirst().item().version()).isEqualTo(version);
+                assertThat(change.instances()).singleElement().asString().contains("127.0.0." + number);
                 seen = Long.toString(change.revision());
             }
         }
