@@ -36,10 +36,13 @@
         <module>registry-server/core</module>
         <module>registry-server/registry</module>
         <module>registry-server/config</module>
+        <module>registry-server/sources</module>
+        <module>registry-server/rollout</module>
         <module>registry-server/kv</module>
         <module>registry-server/operations</module>
         <module>registry-server/http</module>
         <module>registry-server/protocols</module>
+        <module>registry-server/etcd</module>
         <module>registry-server/agent</module>
         <module>registry-server</module>
         <module>registry-test</module>
@@ -210,6 +213,16 @@
             </dependency>
             <dependency>
                 <groupId>dev.roster</groupId>
+                <artifactId>registry-server-sources</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-rollout</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
                 <artifactId>registry-server-kv</artifactId>
                 <version>${project.version}</version>
             </dependency>
@@ -226,6 +239,11 @@
             <dependency>
                 <groupId>dev.roster</groupId>
                 <artifactId>registry-server-protocols</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-etcd</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

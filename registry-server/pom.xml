@@ -55,6 +55,14 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>registry-server-sources</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-rollout</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>registry-server-kv</artifactId>
         </dependency>
         <dependency>
@@ -68,6 +76,10 @@
         <dependency>
             <groupId>dev.roster</groupId>
             <artifactId>registry-server-protocols</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-etcd</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
@@ -259,6 +271,10 @@
             <!-- Describes the protocols' properties to Spring Boot's processor, for which javac does not find these files in a jar. -->
             <resource>
                 <directory>protocols/target/classes/META-INF/spring/configuration-metadata</directory>
+                <targetPath>META-INF/spring/configuration-metadata</targetPath>
+            </resource>
+            <resource>
+                <directory>etcd/target/classes/META-INF/spring/configuration-metadata</directory>
                 <targetPath>META-INF/spring/configuration-metadata</targetPath>
             </resource>
         </resources>
@@ -453,6 +469,13 @@
                 </dependency>
                 <dependency>
                     <groupId>dev.roster</groupId>
+                    <artifactId>registry-server-sources</artifactId>
+                    <version>${project.version}</version>
+                    <type>test-jar</type>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>dev.roster</groupId>
                     <artifactId>registry-server-operations</artifactId>
                     <version>${project.version}</version>
                     <type>test-jar</type>
@@ -468,6 +491,13 @@
                 <dependency>
                     <groupId>dev.roster</groupId>
                     <artifactId>registry-server-protocols</artifactId>
+                    <version>${project.version}</version>
+                    <type>test-jar</type>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>dev.roster</groupId>
+                    <artifactId>registry-server-etcd</artifactId>
                     <version>${project.version}</version>
                     <type>test-jar</type>
                     <scope>test</scope>

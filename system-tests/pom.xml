@@ -47,6 +47,11 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>registry-server-etcd</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>registry-server-store</artifactId>
             <scope>test</scope>
         </dependency>
@@ -63,6 +68,11 @@
         <dependency>
             <groupId>dev.roster</groupId>
             <artifactId>registry-server-config</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-sources</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

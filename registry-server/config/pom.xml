@@ -13,7 +13,7 @@
 
     <artifactId>registry-server-config</artifactId>
     <name>Roster server: configuration center</name>
-    <description>Versioned configuration, its formats, checks, secrets and Git sources</description>
+    <description>Versioned configuration, its formats, checks and secrets</description>
 
     <dependencies>
         <dependency>
@@ -31,18 +31,6 @@
         <dependency>
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-core</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.apache.sshd</groupId>
-            <artifactId>sshd-osgi</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.eclipse.jgit</groupId>
-            <artifactId>org.eclipse.jgit</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.eclipse.jgit</groupId>
-            <artifactId>org.eclipse.jgit.ssh.apache</artifactId>
         </dependency>
         <dependency>
             <groupId>org.slf4j</groupId>

@@ -34,6 +34,14 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>registry-server-sources</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-rollout</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>registry-server-kv</artifactId>
         </dependency>
         <dependency>

@@ -13,7 +13,7 @@
 
     <artifactId>registry-server-protocols</artifactId>
     <name>Roster server: foreign protocols</name>
-    <description>The protocols of etcd, Consul, Nacos, ZooKeeper, Eureka, Apollo, Config server and DNS</description>
+    <description>The protocols of Consul, Nacos, ZooKeeper, Eureka, Apollo, Config server and DNS</description>
 
     <dependencies>
         <dependency>
@@ -31,6 +31,14 @@
         <dependency>
             <groupId>dev.roster</groupId>
             <artifactId>registry-server-config</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-sources</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-rollout</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
@@ -160,28 +168,6 @@
             <scope>test</scope>
         </dependency>
     </dependencies>
-
-    <build>
-        <plugins>
-            <!-- The messages of foreign protocols, from src/main/proto. -->
-            <plugin>
-                <groupId>io.github.ascopes</groupId>
-                <artifactId>protobuf-maven-plugin</artifactId>
-                <version>${protobuf-plugin.version}</version>
-                <configuration>
-                    <protoc>${protoc.version}</protoc>
-                    <ignoreProjectDependencies>true</ignoreProjectDependencies>
-                </configuration>
-                <executions>
-                    <execution>
-                        <goals>
-                            <goal>generate</goal>
-                        </goals>
-                    </execution>
-                </executions>
-            </plugin>
-        </plugins>
-    </build>
 
     <profiles>
         <profile>
