@@ -333,7 +333,7 @@ class WatchTest {
             later.watch().config("app", this::see);
             assertThat(orders.origin()).isEqualTo(Origin.LAST_GOOD);
             assertThat(orders.current().orElseThrow().instances()).hasSize(1);
-            Stream stream = other.stream();
+            Stream stream = following(other, "app");
             assertThat(stream.request()).doesNotContain("since");
             stream.send("snapshot", 9, snapshot(9, service("orders", 5, "a"), config("app", 8L)));
 
