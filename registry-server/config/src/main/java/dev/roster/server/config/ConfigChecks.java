@@ -92,7 +92,7 @@ public final class ConfigChecks {
      *
      * @param publishable whether publishing it would be accepted
      * @param findings at most {@value #MAX_FINDINGS} rule violations; those that prevent publishing are kept first
-     * @param hints lint warnings
+     * @param hints lint warnings, and those of the item's kind
      */
     public record Result(boolean publishable, List<CheckFinding> findings, List<DocumentError> hints) {
         public Result {
@@ -117,11 +117,20 @@ public final class ConfigChecks {
                 other -> caller.may(Role.READER, other.place()), readsMetadata(caller, item.namespace()));
         List<CheckFinding> findings = checks.check(item.namespace(), item.name().value(), document.format(),
                 document.content());
+        List<DocumentError> hints = new ArrayList<>(hints(document));
+        for (CheckFinding one : checks.checkKind(item.namespace(), item.name().value(), document.format(),
+                document.content(), scope -> caller.may(Role.READER, scope))) {
+            if (one.rejects()) {
+                findings.add(one);
+            } else if (hints.size() < MAX_FINDINGS) {
+                hints.add(new DocumentError(one.line(), one.column(), one.problem(), one.expected()));
+            }
+        }
         if (findings.size() > MAX_FINDINGS) {
             findings = findings.stream().sorted(Comparator.comparing(one -> !one.rejects())).limit(MAX_FINDINGS)
                     .toList();
         }
-        return new Result(findings.stream().noneMatch(CheckFinding::rejects), findings, hints(document));
+        return new Result(findings.stream().noneMatch(CheckFinding::rejects), findings, hints);
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.roster.server.config.check;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Application;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.ReadView;
@@ -11,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -19,6 +21,9 @@ import java.util.stream.Stream;
  * {@code orders} and {@code orders-production} both belong to the application {@code orders}. Not thread-safe.
  */
 public final class DocumentChecks {
+
+    private static final List<ItemKind> KINDS = ServiceLoader.load(ItemKind.class, ItemKind.class.getClassLoader())
+            .stream().map(ServiceLoader.Provider::get).toList();
 
     private final ReadView view;
     private final TokenReader tokens;
@@ -60,6 +65,14 @@ public final class DocumentChecks {
         return findings;
     }
 
+    /** Returns the errors and warnings of the item's {@link ItemKind}; none for an ordinary item. */
+    public List<CheckFinding> checkKind(NamespaceName namespace, String item, DocumentFormat format, String content,
+            Predicate<AccessScope> readable) {
+        return KINDS.stream().filter(kind -> kind.covers(item)).findFirst()
+                .map(kind -> kind.check(new ItemKind.Document(view, namespace, item, format, content, readable)))
+                .orElse(List.of());
+    }
+
     /** Returns the first reason not to publish a document, if there is one. */
     public Optional<DocumentError> firstFault(NamespaceName namespace, String item, DocumentFormat format,
             String content) {
@@ -68,6 +81,7 @@ public final class DocumentChecks {
         if (supplied(sources).refuses() || uploaded(sources).refuses()) {
             findings.addAll(metadata(sources, item, format, content));
         }
+        findings.addAll(checkKind(namespace, item, format, content, _ -> false));
         return findings.stream().filter(CheckFinding::rejects).findFirst()
                 .map(one -> new DocumentError(one.line(), one.column(), one.problem(), one.expected()));
     }
@@ -85,7 +99,7 @@ public final class DocumentChecks {
     public boolean hasRulesFor(NamespaceName namespace, String item) {
         Sources sources = sources(namespace, item);
         return view.find(CheckKeys.schema(namespace, item)).isPresent() || !sources.uploaded.isEmpty()
-                || supplied(sources).refuses();
+                || supplied(sources).refuses() || KINDS.stream().anyMatch(kind -> kind.covers(item));
     }
 
     private List<CheckFinding> schema(NamespaceName namespace, String item, DocumentFormat format, String content) {
