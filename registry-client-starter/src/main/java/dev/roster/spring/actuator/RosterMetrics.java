@@ -23,8 +23,6 @@ import org.springframework.context.event.EventListener;
 
 /** How the application stands with Roster, as meters. All gauges read what is known; none asks anybody. */
 final class RosterMetrics implements MeterBinder {
-    private static final String REFRESHES = "roster.config.refreshes";
-
     private final RosterClient client;
     private final @Nullable RosterServiceRegistry registry;
     private final @Nullable ServiceView view;
@@ -46,15 +44,15 @@ final class RosterMetrics implements MeterBinder {
     @Override
     public void bindTo(MeterRegistry meters) {
         Gauge.builder("roster.client.connected", client, all -> all.watch().status().connected() ? 1 : 0)
-                .description("Whether changes are heard from Roster").register(meters);
+                .description("1 while the watch stream to Roster is connected").register(meters);
         Gauge.builder("roster.client.revision", client, all -> all.watch().status().revision())
-                .description("Revision of the store up to which everything followed is known").register(meters);
+                .description("Store revision up to which all subscriptions are current").register(meters);
         Gauge.builder("roster.client.token.remaining", client,
                 all -> all.tokenStatus().map(token -> (double) token.remaining().toSeconds()).orElse(Double.NaN))
-                .baseUnit("seconds").description("Time for which the token in use is still valid").register(meters);
+                .baseUnit("seconds").description("Time until the token expires; NaN if unknown or with other credentials").register(meters);
         Gauge.builder("roster.client.token.warning", client,
                 all -> all.tokenStatus().map(TokenStatus::warning).isPresent() ? 1 : 0)
-                .description("Whether somebody has to replace the token or mend its renewal").register(meters);
+                .description("1 while the token needs replacing or its renewal fails").register(meters);
         for (AddressStatus server : client.addresses()) {
             Gauge.builder("roster.client.server.failures", client, all -> failures(all, server.address()))
                     .description("Failed attempts at an address since the last that succeeded")
@@ -62,15 +60,15 @@ final class RosterMetrics implements MeterBinder {
         }
         if (registry != null) {
             Gauge.builder("roster.registrations", registry, all -> registrations(all, true)).tag("registered", "true")
-                    .description("Instances that the application registers").register(meters);
+                    .description("Instances that are registered (true), or missing or blocked (false)").register(meters);
             Gauge.builder("roster.registrations", registry, all -> registrations(all, false)).tag("registered", "false")
-                    .description("Instances that the application registers").register(meters);
+                    .description("Instances that are registered (true), or missing or blocked (false)").register(meters);
         }
         if (view != null) {
             Gauge.builder("roster.discovery.services", view, all -> all.followed().size())
-                    .description("Services that are followed").register(meters);
+                    .description("Subscribed services").register(meters);
             Gauge.builder("roster.discovery.instances", view, RosterMetrics::instances)
-                    .description("Instances of the services that are followed").register(meters);
+                    .description("Instances of subscribed services").register(meters);
         }
         if (source != null) {
             bind(source, meters);
@@ -82,7 +80,7 @@ final class RosterMetrics implements MeterBinder {
                 .description("Configuration items that the application imports").register(meters);
         Gauge.builder("roster.config.outdated", items,
                 all -> all.reports().stream().filter(report -> report.applied() != report.current()).count())
-                .description("Configuration items of which the application runs with another version than the current")
+                .description("Imported items whose applied version is not the current one")
                 .register(meters);
         Gauge.builder("roster.config.last.good", items,
                 all -> all.reports().stream().filter(report -> report.origin() == Watched.Origin.LAST_GOOD).count())
@@ -100,7 +98,7 @@ final class RosterMetrics implements MeterBinder {
     }
 
     private static Counter counter(String outcome, MeterRegistry meters) {
-        return Counter.builder(REFRESHES).description("Refreshes of the configuration").tag("outcome", outcome)
+        return Counter.builder("roster.config.refreshes").description("Configuration refreshes: applied or rejected").tag("outcome", outcome)
                 .register(meters);
     }
 

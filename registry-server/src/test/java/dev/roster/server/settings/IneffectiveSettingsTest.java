@@ -166,7 +166,7 @@ class IneffectiveSettingsTest {
     void knowsEveryPropertyOfTheReference() throws IOException {
         String reference = Files.readString(Path.of("../docs/reference/properties.md"));
         List<String> documented = Pattern.compile("(?m)^\\| `(roster\\.[^`]+)` \\| `")
-                .matcher(reference.substring(0, reference.indexOf("properties of registry-client-starter"))).results()
+                .matcher(reference.substring(0, reference.indexOf("generated: registry-client-starter"))).results()
                 .map(row -> row.group(1)).toList();
 
         assertThat(PropertyNames.types().keySet().stream().map(name -> name.replaceFirst("\\.\\*.*", "")))

@@ -112,15 +112,16 @@ public final class Renderer implements AutoCloseable {
     private void add(String name, FileKeeper keeper, Consumer<FileReport> news) {
         Map<Outcome, Counter> runs = new EnumMap<>(Outcome.class);
         for (Outcome outcome : Outcome.values()) {
-            runs.put(outcome, Counter.builder("roster.render.runs").description("Attempts to bring a file up to date")
+            runs.put(outcome, Counter.builder("roster.render.runs").description("Render attempts: written, unchanged, waiting, template_failed, check_failed,"
+                        + " write_failed or reload_failed")
                     .tag("file", name).tag("outcome", outcome.tag()).register(registry));
         }
         meters.addAll(runs.values());
         meters.add(Gauge.builder("roster.render.behind", keeper, FileKeeper::secondsBehind).baseUnit("seconds")
-                .description("For how long a file lacks what the servers have told").tag("file", name)
+                .description("Time for which a file has been out of date; 0 while it is current").tag("file", name)
                 .register(registry));
         meters.add(Gauge.builder("roster.render.kept.services", keeper, FileKeeper::keptServices)
-                .description("Services without instances whose last ones a file keeps").tag("file", name)
+                .description("Empty services whose last instances remain in a file").tag("file", name)
                 .register(registry));
         AtomicReference<FileReport> last = new AtomicReference<>(keeper.report());
         keepers.add(keeper);

@@ -15,11 +15,11 @@ final class ConfigMetrics {
     ConfigMetrics(MeterRegistry registry) {
         for (Action action : Action.values()) {
             changes.put(action, Counter.builder("roster.config.versions")
-                    .description("Versions of configuration items that this member has made")
+                    .description("Versions created by this member: published, rolled_back, deleted, staged or promoted")
                     .tag("action", action.name().toLowerCase(Locale.ROOT)).register(registry));
         }
         emergencies = Counter.builder("roster.config.emergencies")
-                .description("Publications of this member without the review that the namespace asks for")
+                .description("Emergency publications that skipped a required review")
                 .register(registry);
     }
 

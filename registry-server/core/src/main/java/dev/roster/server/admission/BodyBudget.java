@@ -32,9 +32,9 @@ public final class BodyBudget {
         this.small = new Pool(bytes / SMALL_PART);
         this.large = new Pool(bytes - bytes / SMALL_PART);
         this.refused = Counter.builder("roster.bodies.refused")
-                .description("Bodies that were not read, since others took up the memory for them").register(meters);
+                .description("Request bodies rejected for lack of memory").register(meters);
         Gauge.builder("roster.bodies.memory", this, BodyBudget::taken).baseUnit("bytes")
-                .description("Memory taken for bodies of requests").register(meters);
+                .description("Memory held by request bodies").register(meters);
     }
 
     /** Returns the memory that one body can take at most. */

@@ -23,7 +23,7 @@ public final class CallerQuota {
         this.max = max;
         this.retryAfter = retryAfter;
         this.refused = Counter.builder("roster.caller.refused").tag("what", what)
-                .description("Refusals because a caller had its share").register(meters);
+                .description("Requests and streams rejected by a caller's concurrency limit").register(meters);
     }
 
     /** Returns the key under which a caller is counted. */

@@ -37,7 +37,7 @@ public final class NamespaceLoad {
         this.limit = limit;
         this.retryAfter = retryAfter;
         this.refused = Counter.builder("roster.namespace.refused").tag("what", what)
-                .description("Refusals because a namespace had as much as its quota allows").register(meters);
+                .description("Requests and streams rejected by a namespace's quota").register(meters);
     }
 
     /** Takes one in a namespace, as {@link #take(Collection)} does. */

@@ -49,11 +49,11 @@ public final class FairCpuExecutor implements AutoCloseable {
         this.threads = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
                 new SynchronousQueue<>(), HeavyThread::new);
         this.refused = Counter.builder("roster.work.refused")
-                .description("Heavy tasks that were refused, since too many were there").register(meters);
+                .description("CPU-heavy tasks rejected because the queue was full").register(meters);
         Gauge.builder("roster.work.waiting", this, FairCpuExecutor::waiting)
-                .description("Heavy tasks that wait to begin")
+                .description("Queued CPU-heavy tasks")
                 .register(meters);
-        Gauge.builder("roster.work.computing", this, FairCpuExecutor::computing).description("Heavy tasks that compute")
+        Gauge.builder("roster.work.computing", this, FairCpuExecutor::computing).description("Running CPU-heavy tasks, such as validating a large document")
                 .register(meters);
     }
 

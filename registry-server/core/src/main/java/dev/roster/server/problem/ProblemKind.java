@@ -5,70 +5,209 @@ import java.util.Locale;
 import org.slf4j.event.Level;
 
 /**
- * All problems, with code, HTTP status, title and log level. Codes are part of the API; a test compares them with
- * {@code docs/reference/errors.md}.
+ * All problems, with code, HTTP status, title and log level. Codes are part of the API.
+ * {@code docs/reference/errors.md} is generated from the constants' comments.
  */
 public enum ProblemKind {
-    MALFORMED_REQUEST(400, "The request is not valid HTTP", Level.DEBUG), //
-    INVALID_ARGUMENT(400, "An argument is not valid", Level.DEBUG), //
-    MALFORMED_JSON(400, "The body is not valid JSON", Level.DEBUG), //
-    INVALID_DOCUMENT(400, "The document cannot be parsed", Level.DEBUG), //
-    UNAUTHENTICATED(401, "Valid credentials are needed", Level.DEBUG), //
-    FORBIDDEN(403, "The role of the caller does not allow this", Level.DEBUG), //
-    CROSS_SITE_REQUEST(403, "A page of another site has made the request", Level.INFO), //
-    NOT_FOUND(404, "There is nothing at this path", Level.DEBUG), //
-    INSTANCE_NOT_FOUND(404, "There is no such instance", Level.DEBUG), //
-    SERVICE_NOT_FOUND(404, "There is no such service", Level.DEBUG), //
-    CHECK_NOT_FOUND(404, "There is no such check", Level.DEBUG), //
-    WATCH_NOT_FOUND(404, "There is no such stream", Level.DEBUG), //
-    CONFIG_NOT_FOUND(404, "There is no such configuration item", Level.DEBUG), //
-    VERSION_NOT_FOUND(404, "There is no such version", Level.DEBUG), //
-    CHANGE_SET_NOT_FOUND(404, "There is no such change set", Level.DEBUG), //
-    GIT_SOURCE_NOT_FOUND(404, "The namespace follows no Git repository", Level.DEBUG), //
-    GRAY_RELEASE_NOT_FOUND(404, "There is no such gray release", Level.DEBUG), //
-    DRAFT_NOT_FOUND(404, "The change set has no such draft", Level.DEBUG), //
-    USER_NOT_FOUND(404, "There is no such user", Level.DEBUG), //
-    HOLDER_NOT_FOUND(404, "There is nobody of this name who can be granted something", Level.DEBUG), //
-    TOKEN_NOT_FOUND(404, "There is no such token", Level.DEBUG), //
-    SESSION_NOT_FOUND(404, "There is no such session", Level.DEBUG), //
-    CLAIM_NOT_FOUND(404, "There is no such claim", Level.DEBUG), //
-    SEMAPHORE_NOT_FOUND(404, "There is no such semaphore", Level.DEBUG), //
-    BARRIER_NOT_FOUND(404, "There is no such barrier", Level.DEBUG), //
-    KEY_NOT_FOUND(404, "There is no such key", Level.DEBUG), //
-    LEASE_NOT_FOUND(404, "There is no such lease", Level.DEBUG), //
-    MEMBER_NOT_FOUND(404, "There is no such member", Level.DEBUG), //
-    METHOD_NOT_ALLOWED(405, "The path does not have this method", Level.DEBUG), //
-    NOT_ACCEPTABLE(406, "The answer is not available in a media type that the request accepts", Level.DEBUG), //
-    BODY_TOO_SLOW(408, "The body did not come in time", Level.DEBUG), //
-    CONFLICT(409, "The change contradicts the present state", Level.DEBUG), //
-    FOLLOWS_GIT(409, "The namespace follows a Git repository", Level.DEBUG), //
-    GRAY_RELEASE_RUNNING(409, "A gray release of the item runs", Level.DEBUG), //
-    ALREADY_HELD(409, "Others hold it", Level.DEBUG), //
-    LIMIT_MISMATCH(409, "There are not as many permits", Level.DEBUG), //
-    COUNTER_MISMATCH(409, "The counter says something else", Level.DEBUG), //
-    QUEUE_FULL(409, "The queue is full", Level.DEBUG), //
-    BARRIER_BROKEN(409, "One has gone before all had arrived", Level.DEBUG), //
-    PARTIES_MISMATCH(409, "The barrier is for another number of parties", Level.DEBUG), //
-    PROPERTY_NOT_EDITABLE(409, "The property cannot be edited on its own", Level.DEBUG), //
-    REVIEW_REQUIRED(409, "The namespace asks for review", Level.DEBUG), //
-    REVISION_COMPACTED(410, "The revision is no longer kept", Level.DEBUG), //
-    VERSION_MISMATCH(412, "The version is not the current one", Level.DEBUG), //
-    KEY_MISMATCH(412, "The key is not as the condition says", Level.DEBUG), //
-    BODY_TOO_LARGE(413, "The body is too large", Level.DEBUG), //
-    URI_TOO_LONG(414, "The URI is too long", Level.DEBUG), //
-    UNSUPPORTED_MEDIA_TYPE(415, "The body is of a media type that is not supported", Level.DEBUG), //
-    PRECONDITION_REQUIRED(428, "The request must name the version that it changes", Level.DEBUG), //
-    TOO_MANY_REQUESTS(429, "There are too many requests", Level.INFO), //
-    HEADERS_TOO_LARGE(431, "The headers are too large", Level.DEBUG), //
-    INTERNAL_ERROR(500, "The server has failed", Level.ERROR), //
-    OVERLOADED(503, "The server has too much to do", Level.WARN), //
-    DISK_FULL(503, "The disk is nearly full", Level.WARN), //
-    STATE_FULL(503, "The store is full", Level.WARN), //
-    SECRETS_UNAVAILABLE(503, "Secrets cannot be encrypted or decrypted", Level.WARN), //
-    NO_LEADER(503, "The cluster has no leader", Level.INFO), //
-    GIT_UNAVAILABLE(503, "The Git repository cannot be reached now", Level.INFO), //
-    PROVIDER_AWAY(503, "The provider that knows the caller does not answer", Level.WARN), //
-    REVISION_AHEAD(503, "This member has not reached the revision", Level.INFO), //
+    /**
+     * The request is not valid HTTP, its path or a header contains {@code %2F}, {@code ;} or {@code //}, or its query
+     * is not UTF-8. Fix: Correct the request.
+     */
+    MALFORMED_REQUEST(400, "The request is not valid HTTP", Level.DEBUG),
+    /**
+     * A field, path variable, parameter or header is missing, unknown, of the wrong type or out of range. Fix: See
+     * {@code violations}.
+     */
+    INVALID_ARGUMENT(400, "An argument is not valid", Level.DEBUG),
+    /**
+     * The body is not JSON, has a duplicate field, or continues after the object. Fix: See {@code violations} for line
+     * and column.
+     */
+    MALFORMED_JSON(400, "The body is not valid JSON", Level.DEBUG),
+    /**
+     * A configuration item cannot be parsed in its format, or an archive or its entries are malformed. Fix: See
+     * {@code violations} for entry, line and column.
+     */
+    INVALID_DOCUMENT(400, "The document cannot be parsed", Level.DEBUG),
+    /** Credentials are missing, wrong or expired. Fix: Send a valid bearer token, or Basic credentials. */
+    UNAUTHENTICATED(401, "Valid credentials are needed", Level.DEBUG),
+    /**
+     * The caller lacks the role, or may not read the secrets that it requests or copies. Fix: Grant what
+     * {@code detail} names, or use another user or token.
+     */
+    FORBIDDEN(403, "The role of the caller does not allow this", Level.DEBUG),
+    /**
+     * A browser sent the request for another site's page, with a saved password or while security is off. Fix: Open
+     * the URL directly; use a token in browser scripts.
+     */
+    CROSS_SITE_REQUEST(403, "A page of another site has made the request", Level.INFO),
+    /** The path does not exist, or this member has no import with that ID. Fix: See docs/reference/operations.md. */
+    NOT_FOUND(404, "There is nothing at this path", Level.DEBUG),
+    /** The instance is not registered, or has expired. Fix: Register it again. */
+    INSTANCE_NOT_FOUND(404, "There is no such instance", Level.DEBUG),
+    /** The service has no instances and no definition. */
+    SERVICE_NOT_FOUND(404, "There is no such service", Level.DEBUG),
+    /** The instance has no check of that name that accepts reports. Fix: List the instance's checks. */
+    CHECK_NOT_FOUND(404, "There is no such check", Level.DEBUG),
+    /** The acknowledged stream has ended, or belongs to another caller. Fix: Acknowledge the current stream. */
+    WATCH_NOT_FOUND(404, "There is no such stream", Level.DEBUG),
+    /** The configuration item does not exist. */
+    CONFIG_NOT_FOUND(404, "There is no such configuration item", Level.DEBUG),
+    /** The item has no such version. */
+    VERSION_NOT_FOUND(404, "There is no such version", Level.DEBUG),
+    /** The change set does not exist, or is no longer retained. */
+    CHANGE_SET_NOT_FOUND(404, "There is no such change set", Level.DEBUG),
+    /** The namespace is not synced with a Git repository. */
+    GIT_SOURCE_NOT_FOUND(404, "The namespace follows no Git repository", Level.DEBUG),
+    /** The gray release does not exist, or is no longer retained. */
+    GRAY_RELEASE_NOT_FOUND(404, "There is no such gray release", Level.DEBUG),
+    /** The change set has no draft of the item. */
+    DRAFT_NOT_FOUND(404, "The change set has no such draft", Level.DEBUG),
+    /** The user does not exist. */
+    USER_NOT_FOUND(404, "There is no such user", Level.DEBUG),
+    /** The user, group or application does not exist, or has no grants there. */
+    HOLDER_NOT_FOUND(404, "There is no such user, group or application", Level.DEBUG),
+    /** The token does not exist, or belongs to another user. */
+    TOKEN_NOT_FOUND(404, "There is no such token", Level.DEBUG),
+    /**
+     * The session has ended or expired and holds nothing, or belongs to another user. Fix: Open a new session and
+     * claim again.
+     */
+    SESSION_NOT_FOUND(404, "There is no such session", Level.DEBUG),
+    /**
+     * The claim ended, was revoked or never existed; the session does not hold the queue item; or no such party waits
+     * at the barrier. Fix: Claim again.
+     */
+    CLAIM_NOT_FOUND(404, "There is no such claim", Level.DEBUG),
+    /** The semaphore's number of permits has not been set. Fix: Pass {@code limit}. */
+    SEMAPHORE_NOT_FOUND(404, "There is no such semaphore", Level.DEBUG),
+    /** No party has arrived at the barrier, or it was removed. */
+    BARRIER_NOT_FOUND(404, "There is no such barrier", Level.DEBUG),
+    /** The key does not exist. Fix: Check the leading slash: {@code a} and {@code /a} are different keys. */
+    KEY_NOT_FOUND(404, "There is no such key", Level.DEBUG),
+    /**
+     * The lease has expired with its keys, belongs to another namespace, or is the private lease of a key's
+     * {@code ttl}. Fix: Put the key again with {@code ttl}.
+     */
+    LEASE_NOT_FOUND(404, "There is no such lease", Level.DEBUG),
+    /** The member does not exist, or is a learner and cannot lead. Fix: See {@code GET /api/v1/cluster}. */
+    MEMBER_NOT_FOUND(404, "There is no such member", Level.DEBUG),
+    /** The path does not support the method. Fix: Use a method from the {@code Allow} header. */
+    METHOD_NOT_ALLOWED(405, "The path does not have this method", Level.DEBUG),
+    /** The {@code Accept} header excludes the response's media type. Fix: Accept {@code application/json}. */
+    NOT_ACCEPTABLE(406, "The response is not available in an accepted media type", Level.DEBUG),
+    /** The request body stalled or arrived too slowly. Fix: Send it again without pauses. */
+    BODY_TOO_SLOW(408, "The body did not come in time", Level.DEBUG),
+    /**
+     * For example, deleting the last admin, importing items that exist with other content, or starting a second
+     * import. Fix: See {@code detail}.
+     */
+    CONFLICT(409, "The change conflicts with the current state", Level.DEBUG),
+    /**
+     * The change is not possible while the namespace is synced with Git. Fix: See {@code detail}; usually, make the
+     * change in the repository.
+     */
+    FOLLOWS_GIT(409, "The namespace follows a Git repository", Level.DEBUG),
+    /** The item cannot be changed during its gray release. Fix: Promote or abort the release. */
+    GRAY_RELEASE_RUNNING(409, "A gray release of the item is in progress", Level.DEBUG),
+    /**
+     * The lock, leadership or permits are taken, and the request does not wait. Fix: Wait in the queue, or retry
+     * later.
+     */
+    ALREADY_HELD(409, "Another session holds it", Level.DEBUG),
+    /** The semaphore has a different limit, or fewer permits than requested. Fix: See {@code detail}. */
+    LIMIT_MISMATCH(409, "The number of permits does not match", Level.DEBUG),
+    /** The counter does not have the expected value. Fix: Read it and retry. */
+    COUNTER_MISMATCH(409, "The counter has a different value", Level.DEBUG),
+    /** The queue has reached its capacity. Fix: Retry later. */
+    QUEUE_FULL(409, "The queue is full", Level.DEBUG),
+    /**
+     * A waiting party left the barrier, or its session ended. Fix: Have all parties leave, then remove the barrier; or
+     * use another name.
+     */
+    BARRIER_BROKEN(409, "A party left before all had arrived", Level.DEBUG),
+    /** The barrier was created for a different number of parties. Fix: See {@code detail}. */
+    PARTIES_MISMATCH(409, "The barrier is for another number of parties", Level.DEBUG),
+    /**
+     * Editing the property would change others, or the item cannot be read as properties. Fix: See {@code violations},
+     * and edit the item as text.
+     */
+    PROPERTY_NOT_EDITABLE(409, "The property cannot be edited on its own", Level.DEBUG),
+    /**
+     * The change does not come from an approved change set. Fix: Use a change set, or give a reason for an emergency
+     * publication.
+     */
+    REVIEW_REQUIRED(409, "The namespace requires review", Level.DEBUG),
+    /** The requested revision is older than {@code oldestRevision}. Fix: Take a snapshot and watch from there. */
+    REVISION_COMPACTED(410, "The revision is no longer kept", Level.DEBUG),
+    /** {@code If-Match} or {@code expectedVersion} differs from {@code currentVersion}. Fix: Read, merge and retry. */
+    VERSION_MISMATCH(412, "The version is not the current one", Level.DEBUG),
+    /**
+     * A condition of a key write failed. If the key exists, {@code ETag} is its current one. Fix: Read the key and
+     * retry.
+     */
+    KEY_MISMATCH(412, "The key does not meet the condition", Level.DEBUG),
+    /** The request body exceeds its limit. Fix: See docs/reference/api.md. */
+    BODY_TOO_LARGE(413, "The body is too large", Level.DEBUG),
+    /** The request line exceeds {@code server.max-http-request-header-size}. */
+    URI_TOO_LONG(414, "The URI is too long", Level.DEBUG),
+    /** The body is not {@code application/json}. Fix: Set {@code Content-Type}. */
+    UNSUPPORTED_MEDIA_TYPE(415, "The body is of a media type that is not supported", Level.DEBUG),
+    /**
+     * An update of a configuration item does not name the version that it replaces. Fix: Send {@code currentVersion}
+     * as {@code If-Match}, or as {@code expectedVersion} in a batch.
+     */
+    PRECONDITION_REQUIRED(428, "The request must name the version that it changes", Level.DEBUG),
+    /**
+     * Rate limit: too many failed logins for the user or address, or too many concurrent requests or streams. Fix:
+     * Retry after {@code Retry-After}.
+     */
+    TOO_MANY_REQUESTS(429, "There are too many requests", Level.INFO),
+    /** The headers exceed {@code server.max-http-request-header-size}. */
+    HEADERS_TOO_LARGE(431, "The headers are too large", Level.DEBUG),
+    /** The server failed unexpectedly. Fix: Find the request ID in its log, and report the bug. */
+    INTERNAL_ERROR(500, "The server has failed", Level.ERROR),
+    /**
+     * Too many writes, heavy requests or password checks are queued, or request bodies have used up their memory
+     * ({@code roster.work.*}). Nothing was changed. Fix: Retry after {@code Retry-After}.
+     */
+    OVERLOADED(503, "The server is overloaded", Level.WARN),
+    /**
+     * This member's disk is nearly full. Nothing was changed; reads continue. Fix: Free disk space or use another
+     * member; see docs/operating/recovery.md.
+     */
+    DISK_FULL(503, "The disk is nearly full", Level.WARN),
+    /**
+     * The store has reached its size limit. Nothing was changed; reads, deletions and heartbeats continue. Fix: Delete
+     * data; see docs/operating/recovery.md.
+     */
+    STATE_FULL(503, "The store is full", Level.WARN),
+    /**
+     * This member lacks the required master key, or a stored secret was damaged or moved. Fix: See {@code detail} and
+     * docs/operating/security.md.
+     */
+    SECRETS_UNAVAILABLE(503, "Secrets cannot be encrypted or decrypted", Level.WARN),
+    /**
+     * An election is in progress, or this member has not caught up since its start. Nothing was changed. Fix: Retry
+     * after {@code Retry-After}, possibly at another member.
+     */
+    NO_LEADER(503, "The cluster has no leader", Level.INFO),
+    /**
+     * An edit cannot be pushed, the member is busy fetching, or a Config client asks before the first commit. Nothing
+     * was changed. Fix: Retry after {@code Retry-After}.
+     */
+    GIT_UNAVAILABLE(503, "The Git repository cannot be reached now", Level.INFO),
+    /**
+     * This member cannot reach the caller's identity provider, directory or Kubernetes cluster. Local users and tokens
+     * still work. Fix: Retry after {@code Retry-After}.
+     */
+    PROVIDER_AWAY(503, "The identity provider is unreachable", Level.WARN),
+    /**
+     * This member has not reached the requested revision. Fix: Retry after {@code Retry-After}. If it persists, the
+     * data was replaced: take a new snapshot.
+     */
+    REVISION_AHEAD(503, "This member has not reached the revision", Level.INFO),
+    /** The write timed out and may have been committed. Fix: Read the current state before retrying. */
     OUTCOME_UNKNOWN(503, "The change may or may not have been made", Level.WARN);
 
     private final int status;

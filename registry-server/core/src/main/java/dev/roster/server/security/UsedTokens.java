@@ -59,8 +59,8 @@ public final class UsedTokens {
         this.store = store;
         this.clock = clock;
         this.remaining = MultiGauge.builder("roster.token.remaining").baseUnit("seconds")
-                .description(
-                        "Time until a token ends that was shown to this member within a day; below 0 when it has ended")
+                .description("Time until a token expires that was used here within a day, by its ID; negative once"
+                        + " expired")
                 .register(meters);
     }
 

@@ -119,7 +119,7 @@ public final class Barriers {
 
     private void count(BarrierPhase phase) {
         Counter.builder("roster.coordination.arrivals").tag("outcome", phase.label())
-                .description("Requests of those who arrive at barriers").register(meters).increment();
+                .description("Arrivals at barriers: open, waiting or broken").register(meters).increment();
     }
 
     /**

@@ -10,6 +10,6 @@ public final class CoordinationCounts {
     public CoordinationCounts(Store store, MeterRegistry meters) {
         Gauge.builder("roster.coordination.sessions", store,
                 replica -> replica.view().count(CoordinationKeys.sessions()))
-                .description("Sessions by which locks and the like are held").register(meters);
+                .description("Open coordination sessions").register(meters);
     }
 }

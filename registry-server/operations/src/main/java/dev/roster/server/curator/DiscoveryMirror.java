@@ -76,7 +76,7 @@ public final class DiscoveryMirror {
         this.catalog = catalog;
         this.threads = threads;
         skipped = Counter.builder("roster.zookeeper.discovery.skipped")
-                .description("Times that a znode of Curator's discovery was not copied to the registry")
+                .description("Curator znodes not copied to the registry: invalid, forbidden or refused")
                 .withRegistry(meters);
         // Registered at 0, so that the first skip shows as an increase.
         List.of("invalid", "forbidden", "refused").forEach(cause -> skipped.withTag("cause", cause));

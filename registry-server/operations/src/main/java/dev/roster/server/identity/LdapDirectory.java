@@ -79,7 +79,7 @@ public final class LdapDirectory implements Directory {
 
     private Timer timer(MeterRegistry meters, String outcome) {
         return Timer.builder("roster.provider.directory").tag("provider", settings.name()).tag("outcome", outcome)
-                .description("How long the directory took to check a password, or to be given up").register(meters);
+                .description("Duration of LDAP password checks: answered or away").register(meters);
     }
 
     private static Map<String, Object> environment(@Nullable SSLSocketFactory tls, Duration connect, Duration read) {

@@ -75,10 +75,10 @@ public final class TokenProvider implements Provider {
         processor.setJWSKeySelector(new JWSVerificationKeySelector<>(ALGORITHMS, keys));
         processor.setJWTClaimsSetVerifier(new Claims(issuer, clock));
         this.refused = Counter.builder("roster.provider.refused").tag("provider", issuer.name())
-                .description("Credentials of the provider that were not valid").register(meters);
+                .description("Rejected credentials of an identity provider").register(meters);
         Gauge.builder("roster.provider.keys.age", keys, SigningKeys::age).baseUnit("seconds")
                 .tag("provider", issuer.name())
-                .description("Since when the keys are known by which tokens of the provider are checked")
+                .description("Age of the cached signing keys of an identity provider")
                 .register(meters);
     }
 

@@ -16,7 +16,7 @@ public record NotificationMetrics(Counter sent, Counter failed, Counter dropped)
 
     private static Counter counter(MeterRegistry meters, String outcome) {
         return Counter.builder("roster.notifications")
-                .description("Events that a receiver took, that an attempt failed to bring, or that were given up")
+                .description("Events per receiver: sent, failed (for each attempt) or dropped")
                 .tag("outcome", outcome).register(meters);
     }
 }

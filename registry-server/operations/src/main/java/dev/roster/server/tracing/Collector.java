@@ -31,7 +31,7 @@ final class Collector implements SpanExporter {
     }
 
     private static Counter counter(MeterRegistry meters, String outcome) {
-        return Counter.builder("roster.tracing.spans").description("Spans that the collector has taken, or has not")
+        return Counter.builder("roster.tracing.spans").description("Spans sent to the collector: exported or failed")
                 .tag("outcome", outcome).register(meters);
     }
 

@@ -166,7 +166,7 @@ public final class CallPipeline {
     }
 
     private Timer timer(Series series) {
-        return Timer.builder("roster.protocol.calls").description("Calls by foreign protocols that have ended")
+        return Timer.builder("roster.protocol.calls").description("Finished calls by other protocols: done, cancelled, failed or an error code")
                 .tags("protocol", protocol.label(), "operation", series.operation, "outcome", series.outcome)
                 .register(parts.meters());
     }

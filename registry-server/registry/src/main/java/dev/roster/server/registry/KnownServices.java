@@ -61,7 +61,7 @@ public final class KnownServices {
         this.store = store;
         this.maxOfANamespace = maxOfANamespace;
         Gauge.builder("roster.registry.services.untracked", this, known -> known.unremembered)
-                .description("Services whose loss would go unnoticed, because too many others are remembered")
+                .description("Services beyond the limit of lost-service tracking; leader only")
                 .register(meters);
     }
 

@@ -39,7 +39,7 @@ public final class RegistryCounts {
                 .description("Services whose callers are given all instances because too few are healthy")
                 .register(meters);
         Gauge.builder("roster.registry.instances.flapping", this, census -> census.counts.flapping())
-                .description("Instances that stay out because they change too often").register(meters);
+                .description("Instances excluded because their health changes too often").register(meters);
         Gauge.builder("roster.registry.instances.unhealthy", this, census -> census.unhealthy)
                 .description("Instances that report failing health indicators").register(meters);
         Gauge.builder("roster.registry.instances.duplicate", this, census -> census.counts.duplicates())
@@ -48,7 +48,7 @@ public final class RegistryCounts {
         for (InstanceStatus status : InstanceStatus.values()) {
             Gauge.builder("roster.registry.instances", this,
                     census -> census.counts.instances().getOrDefault(status, 0))
-                    .description("Instances").tag("status", status.label()).register(meters);
+                    .description("Instances by status, without the unhealthy ones").tag("status", status.label()).register(meters);
         }
     }
 

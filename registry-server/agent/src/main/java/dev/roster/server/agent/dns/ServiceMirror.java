@@ -98,7 +98,7 @@ public final class ServiceMirror implements FailureSource, AutoCloseable {
         restore();
         Gauge.builder("roster.agent.dns.age", () -> Duration.between(confirmedAt, clock.instant()).toSeconds())
                 .baseUnit("seconds")
-                .description("Time since a server has last confirmed what DNS answers").register(meters);
+                .description("Time since a server last confirmed the DNS data").register(meters);
     }
 
     /** Returns how many services it has a copy of. */

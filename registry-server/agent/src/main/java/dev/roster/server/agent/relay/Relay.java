@@ -51,7 +51,7 @@ public final class Relay {
         for (Outcome outcome : Outcome.values()) {
             counters.put(outcome,
                     Counter.builder("roster.agent.requests").tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
-                            .description("Requests of the API to the agent, by who has answered").register(meters));
+                            .description("API requests served by a server (passed), the cache (stale) or neither (refused)").register(meters));
         }
     }
 

@@ -58,10 +58,10 @@ public final class Servers implements FailureSource, AutoCloseable {
         addresses.forEach(address -> order.add(new Upstream(address, http)));
         Collections.shuffle(order, random);
         Gauge.builder("roster.agent.servers.reachable", () -> reachable().size())
-                .description("Servers that answer the agent")
+                .description("Servers that the agent can reach")
                 .register(meters);
         Gauge.builder("roster.agent.servers.away", this::awaySeconds).baseUnit("seconds")
-                .description("For how long no server has answered the agent").register(meters);
+                .description("Time for which no server has been reachable").register(meters);
         probers = order.stream().map(server -> threads.newThread(() -> keepProbing(server))).toList();
         probers.forEach(Thread::start);
     }

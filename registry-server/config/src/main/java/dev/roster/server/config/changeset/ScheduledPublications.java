@@ -46,7 +46,7 @@ public final class ScheduledPublications {
 
     private static Counter counter(MeterRegistry meters, String outcome) {
         return Counter.builder("roster.config.scheduled")
-                .description("Change sets that this member has published, or failed to publish, when they were due")
+                .description("Scheduled change sets that came due: done or failed")
                 .tag("outcome", outcome).register(meters);
     }
 

@@ -109,15 +109,16 @@ public final class DeliveryReports {
         this.health = health;
         this.clock = clock;
         this.received = Counter.builder("roster.config.reports")
-                .description("Reports of applications on their configuration that this member has got")
+                .description("Configuration reports received from applications")
                 .register(meters);
         this.refused = Counter.builder("roster.config.reports.refused")
-                .description("Reports that this member has refused because too many came at once").register(meters);
+                .description("Reports rejected because too many arrived at once").register(meters);
         Gauge.builder("roster.config.reporting", this, DeliveryReports::size)
-                .description("Applications whose report on their configuration this member keeps").register(meters);
+                .description("Applications whose configuration report this member holds").register(meters);
         for (DeliveryState state : DeliveryState.values()) {
             Gauge.builder("roster.config.clients", this, all -> all.size(state))
-                    .description("Clients that report to this member, by the most urgent state of their properties")
+                    .description("Reporting clients by their worst property state: rejected, needs_restart, overridden,"
+                        + " unknown, loaded, not_used or in_effect")
                     .tag("state", state.name().toLowerCase(Locale.ROOT)).register(meters);
         }
     }

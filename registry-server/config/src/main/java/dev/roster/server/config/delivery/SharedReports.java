@@ -82,7 +82,7 @@ public final class SharedReports implements AutoCloseable {
         this.random = random;
         this.alone = alone;
         this.written = Counter.builder("roster.config.reports.shared")
-                .description("Transactions by which this member has told the others of reports").register(meters);
+                .description("Transactions that shared reports with other members").register(meters);
     }
 
     /** Writes the summaries that have changed since the last call. */

@@ -68,11 +68,11 @@ public final class GrayDriver {
         this.audit = audit;
         for (Kind kind : List.of(Kind.ADVANCED, Kind.PROMOTED, Kind.ROLLED_BACK)) {
             done.put(kind, Counter.builder("roster.config.gray.steps")
-                    .description("What this member has done to gray releases by itself")
+                    .description("Automatic steps of gray releases: advanced, promoted or rolled_back")
                     .tag("step", kind.name().toLowerCase(Locale.ROOT)).register(meters));
         }
         Gauge.builder("roster.config.gray.running", this, driver -> driver.running)
-                .description("Gray releases that this member, which leads, looks after").register(meters);
+                .description("Gray releases in progress; leader only").register(meters);
     }
 
     /** Evaluates every gray release. After a store failure it is retried in a later round. */

@@ -64,7 +64,8 @@ public final class SecretVault {
 
     private static Counter counter(MeterRegistry meters, String outcome) {
         return Counter.builder("roster.config.secrets")
-                .description("Secrets that this member has encrypted, decrypted, or failed to decrypt")
+                .description("Secrets encrypted, decrypted, or failed because of a missing master key or altered"
+                        + " data")
                 .tag("outcome", outcome).register(meters);
     }
 

@@ -62,7 +62,7 @@ public final class AuditQueue implements AuditSink {
         this.writer = writer;
         this.clock = clock;
         this.leftOut = Counter.builder("roster.audit.omitted")
-                .description("Entries of the audit log that this member has left out because there were too many")
+                .description("Audit entries dropped because there were too many")
                 .register(meters);
     }
 

@@ -70,12 +70,12 @@ final class DocumentShortcut implements Shortcut {
         this.releases = releases;
         this.json = json;
         this.encoded = Counter.builder("roster.config.answers.encoded")
-                .description("Answers with documents that were encoded").register(meters);
+                .description("Document responses that had to be encoded").register(meters);
         this.shared = Counter.builder("roster.config.answers.shared")
-                .description("Answers with documents that were there already").register(meters);
+                .description("Document responses served from the cache").register(meters);
         Gauge.builder("roster.config.answers.kept", answers,
                 all -> all.policy().eviction().map(eviction -> eviction.weightedSize().orElse(0)).orElse(0L))
-                .baseUnit("bytes").description("Answers with documents that are kept").register(meters);
+                .baseUnit("bytes").description("Size of the cache of document responses").register(meters);
     }
 
     /** Records that a request asks for the current version of an item, without client or secrets parameters. */

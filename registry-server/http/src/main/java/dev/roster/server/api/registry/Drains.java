@@ -45,7 +45,7 @@ final class Drains {
     }
 
     private static Counter counter(MeterRegistry meters, String outcome) {
-        return Counter.builder("roster.registry.drains").description("Instances that were drained, by what came first")
+        return Counter.builder("roster.registry.drains").description("Finished drains: acknowledged or deadline")
                 .tag("outcome", outcome).register(meters);
     }
 

@@ -44,12 +44,12 @@ final class PreparedResponses {
         this.json = json;
         this.clock = clock;
         this.encoded = Counter.builder("roster.registry.answers.encoded")
-                .description("Answers about services that were encoded").register(meters);
+                .description("Lookup responses that had to be encoded").register(meters);
         this.shared = Counter.builder("roster.registry.answers.shared")
-                .description("Answers about services that were there already").register(meters);
+                .description("Lookup responses served from the cache").register(meters);
         Gauge.builder("roster.registry.answers.kept", answers,
                 all -> all.policy().eviction().map(eviction -> eviction.weightedSize().orElse(0)).orElse(0L))
-                .baseUnit("bytes").description("Answers about services that are kept").register(meters);
+                .baseUnit("bytes").description("Size of the cache of lookup responses, at most 64 MiB").register(meters);
     }
 
     /**

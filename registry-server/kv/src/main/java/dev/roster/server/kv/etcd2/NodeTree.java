@@ -67,7 +67,7 @@ public final class NodeTree implements AutoCloseable {
         Gauge.builder("roster.kv.nodes.watches", window, EventWindow::watches)
                 .description("Watches of etcd v2 at this member").register(meters);
         FunctionCounter.builder("roster.kv.nodes.expired", expiry, NodeExpiry::expired)
-                .description("Keys and directories of etcd v2 that this member has let expire").register(meters);
+                .description("etcd v2 keys and directories that this member expired as leader").register(meters);
     }
 
     public NamespaceName namespace() {

@@ -87,7 +87,7 @@ final class TreeWriter {
         this.clock = clock;
         this.executor = executor;
         this.conflicts = Counter.builder("roster.kv.nodes.conflicts")
-                .description("Batches of changes that were decided anew because another member was first")
+                .description("Batches of etcd v2 writes retried after a conflict with another member")
                 .register(meters);
     }
 

@@ -82,7 +82,7 @@ final class ZnodeWriter {
         this.txns = new LargeTxn(store, parts.random(), layout.tree.own("parts/").utf8());
         this.executor = parts.executor();
         this.conflicts = Counter.builder("roster.zookeeper.conflicts")
-                .description("Batches of writes that were decided anew because another member was first")
+                .description("Batches of znode writes retried after a conflict with another member")
                 .register(parts.meters());
     }
 

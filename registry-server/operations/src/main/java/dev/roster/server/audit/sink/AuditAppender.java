@@ -59,7 +59,7 @@ final class AuditAppender implements AutoCloseable {
         this.pause = pause;
         this.omission = omission;
         this.unsent = Counter.builder("roster.audit.unsent")
-                .description("Entries of the audit log that this member has not sent to its file or receiver")
+                .description("Audit entries not delivered to the file or receiver")
                 .tag("outlet", kind).register(meters);
         this.thread = threads.newThread(this::run);
         this.thread.start();

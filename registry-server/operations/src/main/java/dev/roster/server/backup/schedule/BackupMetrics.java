@@ -18,17 +18,17 @@ public final class BackupMetrics {
         verified = runs("verified", meters);
         failed = runs("failed", meters);
         Gauge.builder("roster.backup.overdue", reading(known -> known.overdue().toSeconds())).baseUnit("seconds")
-                .description("For how long a verified backup has been owed by the schedule").register(meters);
+                .description("Time since a verified backup became due; also above 0 while it runs").register(meters);
         for (Condition condition : Condition.values()) {
             Gauge.builder("roster.backup.kept", reading(known -> known.own().stock().count(condition)))
                     .tag("state", condition.label())
-                    .description("Backups of this cluster in the storage").register(meters);
+                    .description("Stored backups of this cluster: verified, unverified or damaged").register(meters);
         }
     }
 
     private static Counter runs(String outcome, MeterRegistry meters) {
         return Counter.builder("roster.backup.runs").tag("outcome", outcome)
-                .description("Attempts of this member to take a backup into the storage").register(meters);
+                .description("Backup attempts of this member: verified or failed").register(meters);
     }
 
     private Supplier<Number> reading(ToLongFunction<BackupScheduler> value) {

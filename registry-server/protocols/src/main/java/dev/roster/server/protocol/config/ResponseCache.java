@@ -90,7 +90,7 @@ public final class ResponseCache {
         this.caughtUp = caughtUp;
         this.heavy = heavy;
         this.made = Counter.builder("roster.protocol.config.made")
-                .description("Answers to clients of Spring Cloud Config that were made anew").register(meters);
+                .description("Spring Cloud Config responses that were not in the cache").register(meters);
         this.unconfirmed = Counter.builder("roster.protocol.config.unconfirmed")
                 .description("Reads of clients of Spring Cloud Config that no leader confirmed as current")
                 .register(meters);

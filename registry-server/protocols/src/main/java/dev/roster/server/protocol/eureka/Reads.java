@@ -27,7 +27,7 @@ final class Reads {
         this.pollers = pollers;
         this.ready = ready;
         this.refusedDeltas = Counter.builder("roster.eureka.deltas.refused")
-                .description("Polls of Eureka's clients that were told to fetch the whole registry").register(meters);
+                .description("Eureka delta polls that got 403, which forces a full fetch").register(meters);
     }
 
     CompletableFuture<Reply> answer(Caller caller, RegistryQuery question, Document.Format format) {

@@ -58,12 +58,12 @@ public final class Connections {
         Gauge.builder("roster.protocol.connections", all, Set::size)
                 .description("Open connections of foreign protocols").register(meters);
         Gauge.builder("roster.protocol.memory", bytes, AtomicLong::get).baseUnit("bytes")
-                .description("Memory that requests and unsent answers of foreign protocols hold").register(meters);
+                .description("Memory held by requests and unsent responses of other protocols").register(meters);
     }
 
     private static Counter dropped(String limit, MeterRegistry meters) {
         return Counter.builder("roster.protocol.dropped").tag("limit", limit)
-                .description("Connections that were closed because of a limit").register(meters);
+                .description("Connections closed by a limit: connections or memory").register(meters);
     }
 
     /** Adds a connection, which must be removed in any case; returns whether it is within the limits. */

@@ -26,7 +26,8 @@ final class Rejections {
         this.nanos = meters.config().clock()::monotonicTime;
         for (Limit limit : Limit.values()) {
             Counter counter = Counter.builder("roster.protocol.rejected").tag("limit", limit.label())
-                    .description("Calls and connections of foreign protocols that a limit has rejected")
+                    .description("Rejections by a limit: request-size, response-size, calls, watches, connections,"
+                        + " memory or storage")
                     .register(meters);
             series.put(limit, new Series(counter, new AtomicLong(nanos.getAsLong())));
         }

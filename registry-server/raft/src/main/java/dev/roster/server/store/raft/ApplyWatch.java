@@ -47,7 +47,7 @@ final class ApplyWatch {
         this.threads = threads;
         this.movedAt = nanoTime.getAsLong();
         Gauge.builder("roster.store.apply.stuck", this, watch -> watch.stuck ? 1 : 0)
-                .description("1 while committed entries have not been applied for " + STUCK_AFTER.toSeconds() + " s")
+                .description("1 while this member has stopped applying committed entries")
                 .register(meters);
     }
 

@@ -58,7 +58,7 @@ public final class DiskWatch {
         this.nanoTime = nanoTime;
         this.lookedAt = nanoTime.getAsLong() - LOOK_NANOS;
         Gauge.builder("roster.store.disk.usable", this, watch -> watch.usable).baseUnit("bytes")
-                .description("Room that the log has on its disk").register(meters);
+                .description("Free space on the log's disk").register(meters);
         look();
     }
 

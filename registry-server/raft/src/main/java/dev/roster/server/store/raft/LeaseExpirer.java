@@ -241,16 +241,16 @@ final class LeaseExpirer {
          */
         LeaseMetrics(MeterRegistry registry, Supplier<ExpiryState> state) {
             expired = Counter.builder("roster.lease.expired")
-                    .description("Leases that ended because nobody kept them alive")
+                    .description("Leases that expired without a heartbeat; leader only")
                     .register(registry);
             Gauge.builder("roster.lease.live", state, now -> now.get().leases())
                     .description("Leases that the leader watches, without those of keys").strongReference(true)
                     .register(registry);
             Gauge.builder("roster.lease.overdue", state, now -> now.get().overdue())
-                    .description("Leases whose time is over and that have not been ended")
+                    .description("Leases past their deadline and not yet expired; leader only")
                     .strongReference(true).register(registry);
             Gauge.builder("roster.lease.held.back", state, now -> now.get().heldBack() ? 1 : 0)
-                    .description("1 while the end of overdue leases is held back because they are so many")
+                    .description("1 while self-preservation suspends expiry; leader only")
                     .strongReference(true).register(registry);
         }
 

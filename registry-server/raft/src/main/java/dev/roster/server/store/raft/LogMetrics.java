@@ -24,15 +24,17 @@ final class LogMetrics {
     private final AtomicLong snapshotBytes;
 
     LogMetrics(MeterRegistry registry) {
-        syncs = Timer.builder("roster.store.log.sync").description("Syncs of the log to disk")
+        syncs = Timer.builder("roster.store.log.sync").description("Duration of fsync of the log; look here first when writes are slow")
                 .publishPercentileHistogram().register(registry);
         batchCommands = DistributionSummary.builder("roster.store.batch.commands")
                 .description("Commands in a log entry").register(registry);
         batchBytes = DistributionSummary.builder("roster.store.batch.size").baseUnit("bytes")
                 .description("Size of a log entry").register(registry);
-        commands = Timer.builder("roster.store.command").description("From proposal to applied on this member")
+        commands = Timer.builder("roster.store.command").description("Write latency, from proposal until applied on this member")
                 .publishPercentileHistogram().register(registry);
-        queued = registry.gauge("roster.store.queue.commands", new AtomicLong());
+        queued = new AtomicLong();
+        Gauge.builder("roster.store.queue.commands", queued, AtomicLong::get)
+                .description("Writes that wait at this member for the next log entry").register(registry);
         logBytes = new AtomicLong();
         Gauge.builder("roster.store.log.size", logBytes, AtomicLong::get).baseUnit("bytes")
                 .description("Size of the log on disk").register(registry);
@@ -41,7 +43,7 @@ final class LogMetrics {
                 .description("Entries that are committed and not applied yet").register(registry);
         handOvers = handOvers(registry, "done");
         refusedHandOvers = handOvers(registry, "refused");
-        snapshots = Timer.builder("roster.store.snapshot").description("Snapshots that were written")
+        snapshots = Timer.builder("roster.store.snapshot").description("Time spent writing snapshots")
                 .register(registry);
         failedSnapshots = Counter.builder("roster.store.snapshot.failed")
                 .description("Snapshots that could not be written").register(registry);
@@ -52,7 +54,7 @@ final class LogMetrics {
 
     private static Counter handOvers(MeterRegistry registry, String outcome) {
         return Counter.builder("roster.store.leader.handovers").tag("outcome", outcome)
-                .description("Leaders without room on their disk that asked another to lead").register(registry);
+                .description("Leadership transfers because of a full disk: done or refused").register(registry);
     }
 
     void recordHandOver(boolean done) {

@@ -103,7 +103,8 @@ final class MemberReachability {
                 .description("Time for which this member has known no leader, and may be behind; 0 while there is one")
                 .register(meters);
         this.lags = new MemberGauges(MultiGauge.builder("roster.cluster.lag")
-                .description("Committed entries that another member has not acknowledged to the leader")
+                .description("Committed entries that a member has not acknowledged; all, if it has not responded yet"
+                        + " or lost its data; leader only")
                 .register(meters));
         this.stalls = new MemberGauges(MultiGauge.builder("roster.cluster.stalled")
                 .description("1 while a member stays behind the leader without progress").register(meters));

@@ -84,9 +84,9 @@ final class StateQuota {
         this.limit = limit;
         this.reserve = limit / RESERVE_PART;
         Gauge.builder("roster.store.state.size", this, StateQuota::size).baseUnit("bytes")
-                .description("What keys, values and leases take, with their decoded copies").register(meters);
+                .description("Memory used by keys, values and leases, with their decoded copies").register(meters);
         Gauge.builder("roster.store.state.limit", () -> limit).baseUnit("bytes")
-                .description("What keys, values and leases may take").register(meters);
+                .description("Memory limit for keys, values and leases").register(meters);
     }
 
     /**

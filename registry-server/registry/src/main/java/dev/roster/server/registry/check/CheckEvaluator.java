@@ -13,6 +13,7 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.InetAddress;
 import java.time.Duration;
@@ -88,10 +89,11 @@ public final class CheckEvaluator implements AutoCloseable {
         this.caller = caller;
         this.prober = new Prober(health, caller, nanoTime, random, executor, meters);
         this.expired = Counter.builder("roster.registry.checks.expired")
-                .description("Reports of instances on themselves that did not come in time").register(meters);
+                .description("Self-reported checks that timed out").register(meters);
         this.removed = Counter.builder("roster.registry.checks.removed")
                 .description("Instances that were removed because a check was critical for too long").register(meters);
-        meters.gauge("roster.registry.checks.instances", this, keeper -> keeper.share);
+        Gauge.builder("roster.registry.checks.instances", this, keeper -> keeper.share)
+                .description("Instances whose checks this member evaluates").register(meters);
     }
 
     private record Subject(InstanceKey instance, Check check) {}

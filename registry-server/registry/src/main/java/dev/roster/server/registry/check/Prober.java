@@ -50,7 +50,7 @@ final class Prober {
         this.nanoTime = nanoTime;
         this.random = random;
         this.executor = executor;
-        this.made = Counter.builder("roster.registry.checks.made").description("Calls of instances for their checks")
+        this.made = Counter.builder("roster.registry.checks.made").description("Health probes sent by this member")
                 .register(meters);
     }
 

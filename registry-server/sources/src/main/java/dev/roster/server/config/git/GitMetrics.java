@@ -17,17 +17,18 @@ public final class GitMetrics {
 
     /** Registers all meters at 0, so that the first failure is an increase. */
     public GitMetrics(MeterRegistry meters) {
-        Gauge.builder("roster.git.following", following::get).description("Namespaces that follow a Git repository")
+        Gauge.builder("roster.git.following", following::get).description("Namespaces synced with a Git repository")
                 .register(meters);
         Gauge.builder("roster.git.failing", failing::get)
                 .description("Namespaces whose last fetch has failed, or found a commit that was not published")
                 .register(meters);
-        fetches = Counter.builder("roster.git.fetches").description("Fetches that this member has made")
+        fetches = Counter.builder("roster.git.fetches").description("Fetches: published, unchanged, unreachable, refused, unconfirmed, or failed if the"
+                        + " result could not be stored")
                 .withRegistry(meters);
-        pushes = Counter.builder("roster.git.pushes").description("Edits that this member has tried to push as commits")
+        pushes = Counter.builder("roster.git.pushes").description("Edits pushed as commits: done, failed or unknown")
                 .withRegistry(meters);
         webhooks = Counter.builder("roster.git.webhooks")
-                .description("Calls of webhooks that this member has taken or refused").withRegistry(meters);
+                .description("Webhook calls: taken or refused").withRegistry(meters);
         List.of("published", "unchanged", "unreachable", "refused", "unconfirmed", "failed")
                 .forEach(outcome -> of(fetches, outcome));
         List.of("done", "failed", "unknown").forEach(outcome -> of(pushes, outcome));

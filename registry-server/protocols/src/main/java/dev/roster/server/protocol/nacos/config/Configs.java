@@ -94,7 +94,7 @@ final class Configs {
         this.heavy = heavy;
         this.readers = readers;
         this.withheld = Counter.builder("roster.protocol.nacos.config.withheld")
-                .description("Times that a client of Nacos listened to or listed an item that it could not be given")
+                .description("Items withheld from Nacos listeners and searches")
                 .register(meters);
     }
 

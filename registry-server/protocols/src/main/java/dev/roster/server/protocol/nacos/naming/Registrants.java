@@ -51,7 +51,7 @@ public final class Registrants {
                 .description("Instances that were registered again because their connection outlived their record")
                 .register(meters);
         Gauge.builder("roster.nacos.instances", all, some -> some.stream().flatMap(Registrant::held).count())
-                .description("Instances that live by a connection to this member").register(meters);
+                .description("Instances bound to a Nacos connection to this member").register(meters);
     }
 
     /** Renews all instances, and restores those that are gone. To be called every few seconds; waits for the store. */
