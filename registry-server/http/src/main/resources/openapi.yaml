@@ -38,7 +38,7 @@ paths:
     get:
       operationId: listNamespaces
       tags: [registry, configuration]
-      summary: All namespaces
+      summary: List namespaces
       description: Those that hold an instance, an item or a key, and `default`. Role reader.
       parameters:
         - $ref: '#/components/parameters/consistency'
@@ -62,7 +62,7 @@ paths:
     get:
       operationId: listServices
       tags: [registry]
-      summary: Services by name
+      summary: List services
       description: Services that have an instance or are defined. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -94,7 +94,7 @@ paths:
     get:
       operationId: reportServices
       tags: [registry]
-      summary: Which services need somebody, and why
+      summary: Get the health report of all services
       description: |
         Of each service the worst that is to be said of it, beside its versions, zones and subscribers. The present state is
         shown on every page: a cursor tells a place in the order, not a revision. Role reader.
@@ -156,7 +156,7 @@ paths:
     get:
       operationId: getService
       tags: [registry]
-      summary: A service with its instances
+      summary: Look up a service and its instances
       description: |
         All of them, or those that the parameters choose. With `If-None-Match` and `wait` the answer comes when the service has
         changed, or is 304 when the time is over; 2,000 requests may wait at a member. Role reader.
@@ -227,7 +227,7 @@ paths:
     get:
       operationId: reportService
       tags: [registry]
-      summary: A service with all its instances, for operators
+      summary: Get the health report of a service
       description: |
         Includes unhealthy instances, with their messages for editors, and finds a service that has lost its last instance until it
         is retired. Not for routing traffic. Role reader.
@@ -279,7 +279,7 @@ paths:
     get:
       operationId: getLoadBalancing
       tags: [registry]
-      summary: Where callers of a service are to send how much
+      summary: Get the traffic shares of a service
       description: |
         All that may be called with their weights of the moment, for callers in a zone. An instance that has become healthy
         comes to its weight in tenths, over the slow start of the service. With `zone` the instances of that zone are preferred
@@ -329,7 +329,7 @@ paths:
     get:
       operationId: getServiceHistory
       tags: [registry]
-      summary: What happened to the instances of a service
+      summary: Get the instance history of a service
       description: |
         Who came, left, or got another status or weight. Each member keeps this in its memory, a moment after it happens; `since`
         says how far back the answer is whole. Role reader.
@@ -360,7 +360,7 @@ paths:
     get:
       operationId: listDependencies
       tags: [registry]
-      summary: Who follows which service
+      summary: List dependencies between services
       description: |
         The streams of all members. A stream counts for a service if it has the token of the application of that name, if its
         subscriber is called as an instance of that service alone, or if it comes from a host of that service alone. Other streams
@@ -427,7 +427,7 @@ paths:
     post:
       operationId: renewInstances
       tags: [registry]
-      summary: Keep many instances alive
+      summary: Send heartbeats for many instances
       description: Gives each its full time to live again, for the price of little more than one. Role application.
       requestBody:
         required: true
@@ -456,7 +456,7 @@ paths:
     get:
       operationId: getServiceDefinition
       tags: [registry]
-      summary: What was said of a service as a whole
+      summary: Get a service definition
       description: Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -516,7 +516,7 @@ paths:
     delete:
       operationId: undefineService
       tags: [registry]
-      summary: Take back the definition of a service
+      summary: Delete a service definition
       description: The service stays as long as it has an instance. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -537,7 +537,7 @@ paths:
     get:
       operationId: listInstances
       tags: [registry]
-      summary: Instances of a service by pages
+      summary: List the instances of a service
       description: All pages show one revision; they need the same parameters. Unhealthy instances are included, except with `healthy=true`. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -636,7 +636,7 @@ paths:
     get:
       operationId: getInstance
       tags: [registry]
-      summary: An instance
+      summary: Get an instance
       description: Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -661,7 +661,7 @@ paths:
     delete:
       operationId: deregisterInstance
       tags: [registry]
-      summary: Remove an instance at once
+      summary: Deregister an instance
       description: Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -684,7 +684,7 @@ paths:
     put:
       operationId: overrideInstance
       tags: [registry]
-      summary: Say of an instance what is to count
+      summary: Set an operator override on an instance
       description: Counts in place of what the instance and its checks say, and of what was said before, until it is taken back or the instance is gone. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -716,7 +716,7 @@ paths:
     delete:
       operationId: releaseInstance
       tags: [registry]
-      summary: Take back what was said of an instance
+      summary: Remove the override of an instance
       description: Nothing happens when nothing was said. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -742,7 +742,7 @@ paths:
     put:
       operationId: sayStatus
       tags: [registry]
-      summary: Say how an instance is
+      summary: Report the status of an instance
       description: |
         Replaces the status of its registration, such as `starting` by `up` when it is ready. What operators and checks say counts
         as before. Role application.
@@ -992,7 +992,7 @@ paths:
     get:
       operationId: getInstanceReport
       tags: [registry]
-      summary: What an instance reports about itself
+      summary: Get the report of an instance
       description: |
         An empty object if it has sent no report. Reasons are returned to editors of the service only. Services and items that the
         caller may not read are counted as omitted. Role reader.
@@ -1021,7 +1021,7 @@ paths:
     post:
       operationId: drainInstance
       tags: [registry]
-      summary: Take an instance out of the traffic, and wait until everybody knows
+      summary: Drain an instance and wait for its subscribers
       description: |
         The instance is `draining` from now on. The answer comes when everybody who follows the service by a stream and
         acknowledges has acknowledged that, at whichever member, or when the time is over; the instance stays draining in
@@ -1055,7 +1055,7 @@ paths:
     post:
       operationId: changeInstances
       tags: [registry]
-      summary: Do something to many instances, chosen by a filter or by their ids
+      summary: Apply a bulk action to instances
       description: |
         `amend` adds to what an operator has said before; `override` replaces it. So who amends the weight of an instance leaves it draining.
 
@@ -1091,7 +1091,7 @@ paths:
     get:
       operationId: listMaintenance
       tags: [registry]
-      summary: Hosts that are being worked on
+      summary: List hosts in maintenance
       description: Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -1116,7 +1116,7 @@ paths:
     put:
       operationId: beginMaintenance
       tags: [registry]
-      summary: Take a host out of service
+      summary: Start maintenance of a host
       description: All instances on it, and those that are registered later, are `out_of_service` until it ends. A namespace may have 1,000 such hosts. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -1146,7 +1146,7 @@ paths:
     delete:
       operationId: endMaintenance
       tags: [registry]
-      summary: Put a host back into service
+      summary: End maintenance of a host
       description: Nothing happens when it is not in maintenance. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -1170,7 +1170,7 @@ paths:
     put:
       operationId: reportCheck
       tags: [registry]
-      summary: Report on a check
+      summary: Report the result of a health check
       description: |
         For checks with a time to live: the report holds for that long, then the check is critical. Only a change of status is written. Role application.
       parameters:
@@ -1202,7 +1202,7 @@ paths:
     put:
       operationId: renewInstance
       tags: [registry]
-      summary: Give an instance its full time to live again
+      summary: Send a heartbeat
       description: Three heartbeats in each time to live are usual. After 404 register again. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -1225,7 +1225,7 @@ paths:
     get:
       operationId: previewMaintenance
       tags: [registry]
-      summary: What maintenance of a host would change
+      summary: Preview maintenance of a host
       description: |
         No instance is changed. Role editor.
       parameters:
@@ -1256,7 +1256,7 @@ paths:
     get:
       operationId: listConfigs
       tags: [configuration]
-      summary: Items by name, without content
+      summary: List configuration items
       description: Items that exist; deleted ones are not among them. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -1373,7 +1373,7 @@ paths:
     get:
       operationId: getConfig
       tags: [configuration]
-      summary: The current version of an item
+      summary: Get the current version of an item
       description: Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -1445,7 +1445,7 @@ paths:
     post:
       operationId: rollBackConfig
       tags: [configuration]
-      summary: Publish the document of an earlier version again
+      summary: Roll an item back to an earlier version
       description: Needs `If-Match`. Makes a new version. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -1494,7 +1494,7 @@ paths:
     get:
       operationId: listConfigVersions
       tags: [configuration]
-      summary: The history of an item, newest first
+      summary: List the versions of an item, newest first
       description: Also after the item was deleted. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -1535,7 +1535,7 @@ paths:
     get:
       operationId: getConfigVersion
       tags: [configuration]
-      summary: A version of an item
+      summary: Get a version of an item
       description: Also after the item was deleted; a version that records a deletion has no content. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -1578,7 +1578,7 @@ paths:
     post:
       operationId: undeleteConfig
       tags: [configuration]
-      summary: Publish again what a deleted item had last
+      summary: Restore a deleted item
       description: |
         Needs `If-Match` with the version that records the deletion, which is the newest of its history. Makes a new version. Role
         editor.
@@ -1629,7 +1629,7 @@ paths:
     post:
       operationId: changeConfigs
       tags: [configuration]
-      summary: Change many items together, or none
+      summary: Change many items atomically
       description: |
         All changes are made at one revision, and whoever watches is told of them at once. Each names the version that its author
         has seen: `expectedVersion`, where 0 says that the item must not exist. If one is refused nothing is changed. At most 200
@@ -1682,7 +1682,7 @@ paths:
     post:
       operationId: importConfigs
       tags: [configuration]
-      summary: Import an archive, all of it or nothing
+      summary: Import an archive atomically
       description: |
         The body is a zip that Roster, Nacos or Apollo has exported, a zip of a folder such as a Git working tree, or the JSON of
         `consul kv export`. It is read wholly first; then all changes are made by one transaction, at one revision. With `preview`
@@ -1819,7 +1819,7 @@ paths:
     get:
       operationId: getConfigImport
       tags: [configuration]
-      summary: How far an import has come
+      summary: Get the progress of an import
       description: |
         Told by the member that makes it, of its last 100 imports that were given an id. Role reader.
       parameters:
@@ -1850,7 +1850,7 @@ paths:
     post:
       operationId: setConfigMetadata
       tags: [configuration]
-      summary: Tell what properties an application has
+      summary: Upload the property metadata of an application
       description: |
         The body is a `spring-configuration-metadata.json`. From then on items of the application (`orders` and
         `orders-production` of `orders`) are checked against it: properties that it does not have though others begin alike, values
@@ -1896,7 +1896,7 @@ paths:
     get:
       operationId: getConfigMetadata
       tags: [configuration]
-      summary: What is known of the properties of an application
+      summary: Get the property metadata of an application
       description: Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -2091,7 +2091,7 @@ paths:
     get:
       operationId: getConfigDetails
       tags: [configuration]
-      summary: Labels, owner and description of an item
+      summary: Get labels, owner and description of an item
       description: |
         They belong to the name: they are there before the first version and stay when the item is deleted. `ETag` is their
         number once they were set. Role reader.
@@ -2157,7 +2157,7 @@ paths:
     get:
       operationId: getHistoryPolicy
       tags: [configuration]
-      summary: How much history the namespace keeps
+      summary: Get the history retention
       description: Without any being set, 100 versions of each item. `ETag` is the number of the policy once one is set. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -2179,7 +2179,7 @@ paths:
     put:
       operationId: setHistoryPolicy
       tags: [configuration]
-      summary: Set how much history the namespace keeps
+      summary: Set the history retention
       description: |
         What the policy leaves out goes when an item gets its next version; the current version and the one before always stay.
         Role admin.
@@ -2221,7 +2221,7 @@ paths:
     get:
       operationId: getConfigSchema
       tags: [configuration]
-      summary: The schema of an item
+      summary: Get the schema of an item
       description: Whether or not the item exists. `ETag` is the number of the schema once one was set. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -2288,7 +2288,7 @@ paths:
     get:
       operationId: getKnownProperties
       tags: [configuration]
-      summary: The properties that an item may set
+      summary: List the properties that an item may set
       description: |
         For completion in editors; the item need not exist. They come from the item's schema and from the metadata of the
         applications that read it. Metadata that the caller may not read is left out. Role reader.
@@ -2318,7 +2318,7 @@ paths:
     post:
       operationId: checkConfig
       tags: [configuration]
-      summary: What would be said of a document
+      summary: Validate a document without publishing it
       description: |
         Publishes nothing. Tells what does not fit the schema of the item and what its application says of its properties. A
         document that its format does not allow is refused as when it is published. Role reader.
@@ -2362,7 +2362,7 @@ paths:
     get:
       operationId: listConfigProperties
       tags: [configuration]
-      summary: The properties of an item
+      summary: List the properties of an item
       description: A page of the properties of a YAML, JSON or properties item, as Spring Boot reads them. Secrets are masked. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -2405,7 +2405,7 @@ paths:
     post:
       operationId: editConfigProperties
       tags: [configuration]
-      summary: The text that results from editing properties
+      summary: Preview the text after editing properties
       description: |
         Stores nothing. Sets, adds, deletes or comments properties in a copy of the item's text, and changes only their lines.
         Publish `content` as usual, with `version` in `If-Match`. Stored secrets stay encrypted in it. Role reader.
@@ -2459,7 +2459,7 @@ paths:
     get:
       operationId: getConfigPropertyHistory
       tags: [configuration]
-      summary: The versions in which one property changed
+      summary: Get the history of one property
       description: Newest first. One call examines up to 200 versions, or about 4 Mi characters. Secrets are masked. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -2502,7 +2502,7 @@ paths:
     get:
       operationId: comparePromotion
       tags: [configuration]
-      summary: What can be promoted into this namespace
+      summary: Preview a promotion into this namespace
       description: |
         Lists the properties of an application, and the items, that differ from the source. A list counts as one property. Secrets are
         always masked, and count as different unless the caller may read those of both sides. Role reader, on both sides.
@@ -2605,7 +2605,7 @@ paths:
     get:
       operationId: getEnvironmentSpecific
       tags: [configuration]
-      summary: The environment-specific properties of an item
+      summary: List the environment-specific properties of an item
       description: Promotions into or out of this namespace leave them alone. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -2718,7 +2718,7 @@ paths:
     get:
       operationId: exportConfigs
       tags: [configuration]
-      summary: All items of the namespace as a zip
+      summary: Export all items as a zip
       description: |
         At one revision: a file for each item, and `.roster.yml`, which says what they are. Equal items give equal bytes. What an
         import of it makes is equal to what was exported, but for history, comments and authors. Role reader.
@@ -2743,7 +2743,7 @@ paths:
     get:
       operationId: listEmergencyPublications
       tags: [configuration]
-      summary: What was published without review and waits for it
+      summary: List emergency publications that await review
       description: |
         Where the namespace asks for review, its admins may publish at once and say in `emergency` why. Each such version is here until
         somebody else has looked at it. All are in one answer, 1,000 at most. Role reader.
@@ -2773,7 +2773,7 @@ paths:
     post:
       operationId: reviewEmergencyPublication
       tags: [configuration]
-      summary: Say that you have looked at a version that was published without review
+      summary: Review an emergency publication
       description: |
         It leaves the list of those that wait. Not for whoever has published it. Whoever does not agree publishes another version
         besides. Role editor.
@@ -2818,7 +2818,7 @@ paths:
     get:
       operationId: getPublishRules
       tags: [configuration]
-      summary: What the namespace asks of whoever publishes
+      summary: Get the publishing rules
       description: |
         Without any being set: no review. `ETag` is the number of the rules once they are set. Role reader.
       parameters:
@@ -2844,7 +2844,7 @@ paths:
     put:
       operationId: setPublishRules
       tags: [configuration]
-      summary: Set what the namespace asks of whoever publishes
+      summary: Set the publishing rules
       description: |
         `If-Match` names the number of the rules that hold; none is needed for the first. Role admin.
       parameters:
@@ -2883,7 +2883,7 @@ paths:
     get:
       operationId: getGit
       tags: [configuration]
-      summary: The Git repository that the namespace follows
+      summary: Get the Git source and its status
       description: |
         Tells no secret. Files, authors and messages are told to those who may read all items. Role reader.
       parameters:
@@ -2914,7 +2914,7 @@ paths:
     put:
       operationId: followGit
       tags: [configuration]
-      summary: Follow a branch of a Git repository
+      summary: Sync the namespace with a Git branch
       description: |
         Stores the settings and asks for a fetch, without waiting for it. `If-Match` names the `number` of the settings that hold; none
         is needed for the first. Role admin in the whole cluster.
@@ -2954,7 +2954,7 @@ paths:
     delete:
       operationId: unfollowGit
       tags: [configuration]
-      summary: Stop following
+      summary: Stop syncing with Git
       description: |
         The items stay and can be edited again. The credentials are deleted. Role admin in the whole cluster.
       parameters:
@@ -2973,7 +2973,7 @@ paths:
     post:
       operationId: fetchGit
       tags: [configuration]
-      summary: Fetch and publish now
+      summary: Fetch from Git and publish now
       description: |
         Answers when it is done. Look at `failure`: a broken commit and a repository that does not answer are states of the namespace.
         Role editor; with `confirm`, admin of the namespace.
@@ -3007,7 +3007,7 @@ paths:
     post:
       operationId: callGitWebhook
       tags: [configuration]
-      summary: Tell of a push
+      summary: Receive a Git push webhook
       description: |
         Asks for a fetch. It needs no credentials but one of the headers, made with the webhook's secret. The body is not interpreted.
       security: []
@@ -3037,7 +3037,7 @@ paths:
     get:
       operationId: listChangeSets
       tags: [configuration]
-      summary: Change sets, newest first
+      summary: List change sets, newest first
       description: |
         The last 1,000 of the namespace, and older ones that are not finished. Role reader.
       parameters:
@@ -3077,7 +3077,7 @@ paths:
     post:
       operationId: createChangeSet
       tags: [configuration]
-      summary: Make a change set
+      summary: Create a change set
       description: |
         It is open and empty. A namespace has at most 200 that are neither published nor abandoned. Role editor.
       parameters:
@@ -3125,7 +3125,7 @@ paths:
     get:
       operationId: getChangeSet
       tags: [configuration]
-      summary: A change set
+      summary: Get a change set
       description: |
         Its drafts come without their documents. Role reader.
       parameters:
@@ -3169,7 +3169,7 @@ paths:
     put:
       operationId: saveDraft
       tags: [configuration]
-      summary: Save what is to become of an item
+      summary: Save a draft in a change set
       description: |
         In place of what was saved before. `If-Match` names the number of the change set, which must be open. A document that would
         not be published, because of its format, the schema of the item or what its application says, is refused with line and
@@ -3225,7 +3225,7 @@ paths:
     get:
       operationId: getDraft
       tags: [configuration]
-      summary: The draft of an item, with its document
+      summary: Get a draft
       description: |
         Role reader.
       parameters:
@@ -3261,7 +3261,7 @@ paths:
     delete:
       operationId: removeDraft
       tags: [configuration]
-      summary: Take an item out of a change set
+      summary: Remove a draft from a change set
       description: |
         `If-Match` names the number of the change set, which must be open. Role editor.
       parameters:
@@ -3306,7 +3306,7 @@ paths:
     post:
       operationId: actOnChangeSet
       tags: [configuration]
-      summary: Take a change set a step further
+      summary: Act on a change set, such as approving or publishing it
       description: |
         `If-Match` names the number of the change set that the caller has seen.
         
@@ -3377,7 +3377,7 @@ paths:
     get:
       operationId: compareConfigVersions
       tags: [configuration]
-      summary: How the properties of two versions differ
+      summary: Compare two versions of an item
       description: |
         By default from the current version: so `to=3` shows what a rollback to version 3 would take effect on. Also of two items, in
         two namespaces. XML and text have no properties. Role reader.
@@ -3432,7 +3432,7 @@ paths:
     get:
       operationId: getEffectiveConfig
       tags: [configuration]
-      summary: The properties that an application ends up with
+      summary: Get the effective configuration of an application
       description: |
         From the items `application`, `application-<profile>`, `<name>` and `<name>-<profile>`, later ones winning, as the starter
         takes them; each with its origin and with what it wins over. Without profiles, `default` is the one. Which documents count and
@@ -3511,7 +3511,7 @@ paths:
     get:
       operationId: compareEffectiveConfigs
       tags: [configuration]
-      summary: How the configuration of an application differs elsewhere
+      summary: Compare effective configurations
       description: |
         In another namespace, with other profiles, for another instance, or all of that. Either side that names no instance, address
         or label is what most have: so with `instance` alone the answer is what gray releases change for that instance. A secret that
@@ -3587,7 +3587,7 @@ paths:
     get:
       operationId: search
       tags: [overview]
-      summary: Where a name, an address, a property or a value is
+      summary: Search names, addresses, properties and values
       description: |
         Looks at services, instances, items and current documents that the caller may read; never into secrets. One answer reads a
         bounded amount of documents. If some are left, `nextCursor` leads to an answer that has and counts their properties only.
@@ -3627,7 +3627,7 @@ paths:
     get:
       operationId: getGlobalOverview
       tags: [overview]
-      summary: What needs attention in all namespaces
+      summary: Get the overview of all namespaces
       description: |
         Lists and counts only what the caller may read. A namespace in which the caller has a grant is listed even if it is empty.
         No other member is asked. Role reader in any namespace.
@@ -3671,7 +3671,7 @@ paths:
     get:
       operationId: getOverview
       tags: [overview]
-      summary: What needs attention, and what is under way
+      summary: Get the overview of a namespace
       description: |
         Lists and counts only what the caller may read. With `limit=0` it tells the numbers alone, and no other member is asked.
         Role reader.
@@ -3712,7 +3712,7 @@ paths:
     get:
       operationId: listRecentChanges
       tags: [overview]
-      summary: What has changed last
+      summary: List recent changes
       description: |
         Versions, events of gray releases, published change sets, maintenance that still lasts, and changes of instances: those
         that the caller may read. It is not the audit log, and tells no refusals. Role reader.
@@ -3748,7 +3748,7 @@ paths:
     get:
       operationId: searchConfigs
       tags: [configuration]
-      summary: Where a text or a property is
+      summary: Search configuration
       description: |
         In the current versions of all items. `text`: lines that contain it, upper and lower case being the same. `path`: properties
         with that path or below it, in which `*` stands for one part; together with `text` those whose value contains it. `label`: in
@@ -3807,7 +3807,7 @@ paths:
     get:
       operationId: listGrayReleases
       tags: [configuration]
-      summary: The gray releases of an item, the newest first
+      summary: List the gray releases of an item, newest first
       description: The one that runs, and the last 20 that have ended. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -3851,7 +3851,7 @@ paths:
     post:
       operationId: startGrayRelease
       tags: [configuration]
-      summary: Make a document the next version, live for some first
+      summary: Start a gray release
       description: |
         `If-Match` names the current version that the caller has seen. The document gets the next number, and whoever the first step
         chooses has it at once; everybody else has the current version. When a step has baked the next one is made, and after the
@@ -3921,7 +3921,7 @@ paths:
     get:
       operationId: getGrayRelease
       tags: [configuration]
-      summary: A gray release, how far it has come, and what happened to it
+      summary: Get a gray release with its progress
       description: Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -3979,7 +3979,7 @@ paths:
     post:
       operationId: actOnGrayRelease
       tags: [configuration]
-      summary: Move or end a gray release
+      summary: Advance or end a gray release
       description: |
         `If-Match` names the number of the gray release that the caller has seen.
 
@@ -4047,7 +4047,7 @@ paths:
     get:
       operationId: getConfigAdoption
       tags: [configuration]
-      summary: How far the current version of an item has come
+      summary: Get the adoption of the current version of an item
       description: |
         As applications say, whichever member they talk to; what they say to other members is a second old at most, and these
         name 30 applications each. Applications whose last report is older than three minutes do not count. Role reader.
@@ -4094,7 +4094,7 @@ paths:
     get:
       operationId: listConfigAdoption
       tags: [configuration]
-      summary: Items with what applications make of them, what needs somebody first
+      summary: List the adoption of all items, problems first
       description: |
         As applications say, whichever member they talk to. `failed` to `unused` count the items that `contains` and `label` ask for,
         whatever their status. Role reader.
@@ -4205,7 +4205,7 @@ paths:
     get:
       operationId: listItemClients
       tags: [configuration]
-      summary: Which applications follow an item, and which version each runs with
+      summary: List the clients of an item with their versions
       description: |
         Those that are well too. All that report to the answering member are named, and 30 of those that talk to each other one.
         Role reader.
@@ -4285,7 +4285,7 @@ paths:
     put:
       operationId: reportConfigDelivery
       tags: [configuration]
-      summary: Report what has become of configuration in an application
+      summary: Report the configuration that an application has applied
       description: |
         Of all items of the namespace that the application follows, in place of its report before. A report counts for three
         minutes: repeat it every minute, and at once after a change. Kept in memory by the member that gets it, which takes 5,000
@@ -4329,7 +4329,7 @@ paths:
     get:
       operationId: listKeyTrees
       tags: [keys]
-      summary: The trees of keys
+      summary: List key trees
       description: |
         Each kind of client has a tree of its own. Counts what the caller may read. Role reader.
       parameters:
@@ -4355,7 +4355,7 @@ paths:
     get:
       operationId: listKeys
       tags: [keys]
-      summary: Keys by prefix, or as directories
+      summary: List keys by prefix or directory
       description: |
         Leaves out what the caller may not read. A page of large values ends before its limit; only the last one has no `nextCursor`.
         Role reader.
@@ -4423,7 +4423,7 @@ paths:
     get:
       operationId: getKey
       tags: [keys]
-      summary: A key with its value
+      summary: Get a key
       description: |
         Role reader.
       parameters:
@@ -4507,7 +4507,7 @@ paths:
     post:
       operationId: appendKey
       tags: [keys]
-      summary: Make the next key of a directory
+      summary: Create a sequential key in a directory
       description: |
         The new key is the given one, a slash unless it ends with one, and 20 digits. It sorts after all that were made there in
         this way. Role application.
@@ -4569,7 +4569,7 @@ paths:
     get:
       operationId: listKeyHistory
       tags: [keys]
-      summary: What happened to a key
+      summary: Get the history of a key
       description: |
         Newest first, with deletions, as far as the history is kept. Role reader.
       parameters:
@@ -4601,7 +4601,7 @@ paths:
     post:
       operationId: transactKeys
       tags: [keys]
-      summary: Compare, read and change several keys at one revision
+      summary: Run a transaction on keys
       description: |
         Conditions that do not hold are no failure: the answer says which operations were carried out. Role reader for what is
         compared or read, and application for what either branch would change.
@@ -4639,7 +4639,7 @@ paths:
     post:
       operationId: grantKeyLease
       tags: [keys]
-      summary: Make a lease that several keys can share
+      summary: Grant a lease
       description: |
         Role application.
       parameters:
@@ -4665,7 +4665,7 @@ paths:
     get:
       operationId: getKeyLease
       tags: [keys]
-      summary: How long a lease lasts
+      summary: Get a lease
       description: |
         The leader is asked. Role reader.
       parameters:
@@ -4691,7 +4691,7 @@ paths:
     delete:
       operationId: revokeKeyLease
       tags: [keys]
-      summary: End a lease and delete its keys
+      summary: Revoke a lease and delete its keys
       description: |
         Role application, on all its keys.
       parameters:
@@ -4713,7 +4713,7 @@ paths:
     put:
       operationId: renewKeyLease
       tags: [keys]
-      summary: Give a lease its whole time again
+      summary: Renew a lease
       description: |
         Changes no key and wakes no watch. Role application.
       parameters:
@@ -4739,7 +4739,7 @@ paths:
     post:
       operationId: watch
       tags: [watch]
-      summary: Follow services, configuration and keys by one stream
+      summary: Watch services, configuration and keys in one stream
       description: |
         Server-sent events, each with its revision as `id` and one line of JSON as `data`. First, unless `since` is given, a
         `snapshot` (WatchSnapshot); then a `change` (WatchChange) for each revision that touched what is watched, in order
@@ -4793,7 +4793,7 @@ paths:
     put:
       operationId: acknowledge
       tags: [watch]
-      summary: Say up to which revision a stream is taken in
+      summary: Acknowledge a revision of a stream
       description: |
         The reader has applied all events of the stream up to the revision, and acts by them. Any member takes it. A revision that
         is lower than one before changes nothing. Role reader.
@@ -4823,7 +4823,7 @@ paths:
     get:
       operationId: getSecretKeys
       tags: [configuration]
-      summary: The keys that encrypt the secrets of a namespace
+      summary: List the data keys that encrypt secrets
       description: Never the keys themselves. Shows how far a rotation is. Role admin.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -4854,7 +4854,7 @@ paths:
     post:
       operationId: rotateSecretKey
       tags: [configuration]
-      summary: Have another key encrypt the secrets of a namespace
+      summary: Rotate the data key of a namespace
       description: |
         From then on the new key encrypts. What older ones have encrypted, history and drafts included, is encrypted anew in the
         background; meanwhile everything decrypts as before, and no watch is told of it. `409 conflict` if the namespace has no
@@ -4887,7 +4887,7 @@ paths:
     post:
       operationId: rotateMasterKey
       tags: [configuration]
-      summary: Wrap all data keys by the master key that wraps now
+      summary: Rewrap all data keys with the current master key
       description: |
         A member on its own that was given no master key makes a new one first. Otherwise whoever keeps the master keys has
         put the new one in front on all members before. Wraps 500 data keys at most: call again while `remaining` is not 0.
@@ -4910,7 +4910,7 @@ paths:
     get:
       operationId: listAuditRecords
       tags: [access]
-      summary: The audit log, newest first
+      summary: Read the audit log, newest first
       description: |
         A page looks at 5,000 entries at most, so there may be a `nextCursor` though nothing was found yet. Entries of the last
         second may be missing. Role admin.
@@ -4962,7 +4962,7 @@ paths:
     get:
       operationId: verifyAuditLog
       tags: [access]
-      summary: Whether the chain of the audit log is intact
+      summary: Verify the hash chain of the audit log
       description: |
         Computes the hash of every entry that is kept and compares it, and its link to the one before. Role admin.
       responses:
@@ -4991,7 +4991,7 @@ paths:
     get:
       operationId: getIdentity
       tags: [access]
-      summary: Who the server takes the caller for
+      summary: Get the identity of the caller
       description: Any role.
       parameters:
         - $ref: '#/components/parameters/consistency'
@@ -5014,7 +5014,7 @@ paths:
     get:
       operationId: listUsers
       tags: [access]
-      summary: Users by name
+      summary: List users
       description: Role admin.
       parameters:
         - $ref: '#/components/parameters/limit'
@@ -5043,7 +5043,7 @@ paths:
     put:
       operationId: putUser
       tags: [access]
-      summary: Make or change a user
+      summary: Create or update a user
       description: |
         Role admin; everybody may change their own password, with `role` left out, by name and present password: no token changes
         that of its user. A new password ends the user's sessions in the console; tokens of programs go on until they are
@@ -5102,7 +5102,7 @@ paths:
     post:
       operationId: issueToken
       tags: [access]
-      summary: Make a token
+      summary: Issue a token
       description: |
         Any role; the token may do at most what the caller may. One that is asked for with a token lives no longer than that one,
         and ends with it. The secret is shown this once.
@@ -5143,7 +5143,7 @@ paths:
     get:
       operationId: listTokens
       tags: [access]
-      summary: Tokens without their secrets
+      summary: List tokens without their secrets
       description: Any role; admins see those of all users, others their own.
       parameters:
         - $ref: '#/components/parameters/limit'
@@ -5190,7 +5190,7 @@ paths:
     post:
       operationId: narrowToken
       tags: [access]
-      summary: Take away from a token what it was not used for
+      summary: Remove unused permissions from a token
       description: |
         Any role for own tokens, role admin for those of others. The token keeps its secret; from now on it may do at most what `use`
         says, in the namespaces that it names.
@@ -5216,7 +5216,7 @@ paths:
     post:
       operationId: renewToken
       tags: [access]
-      summary: Make the successor of the token of an application
+      summary: Renew an application token
       description: |
         Any role, for a token that an admin has made renewable. The successor may do the same and is valid for as long as the first one was,
         but never beyond `renewableUntil`. The present token goes on until its own end; revoking one of them ends
@@ -5270,7 +5270,7 @@ paths:
     get:
       operationId: getConsoleSession
       tags: [access]
-      summary: A session of the console
+      summary: Get a session of the console
       description: |
         It needs no credentials but the handle. Reading counts as a use of the session.
       security: []
@@ -5364,7 +5364,7 @@ paths:
     get:
       operationId: listGroups
       tags: [access]
-      summary: Groups by name
+      summary: List groups
       description: Role admin.
       parameters:
         - $ref: '#/components/parameters/limit'
@@ -5390,7 +5390,7 @@ paths:
     put:
       operationId: putGroup
       tags: [access]
-      summary: Make or change a group
+      summary: Create or update a group
       description: Role admin. Members may do what the group may, besides what they may anyway.
       parameters:
         - $ref: '#/components/parameters/group'
@@ -5420,7 +5420,7 @@ paths:
     delete:
       operationId: deleteGroup
       tags: [access]
-      summary: Delete a group with all that it was granted
+      summary: Delete a group and its grants
       description: Role admin. Its members stay.
       parameters:
         - $ref: '#/components/parameters/group'
@@ -5441,7 +5441,7 @@ paths:
     get:
       operationId: listGrantsOf
       tags: [access]
-      summary: What somebody was granted, in all namespaces
+      summary: List the grants of a holder in all namespaces
       description: Role admin. For a user, that of the groups is in it too.
       parameters:
         - $ref: '#/components/parameters/holder'
@@ -5468,7 +5468,7 @@ paths:
     get:
       operationId: listGrants
       tags: [access]
-      summary: Who was granted what in the namespace
+      summary: List the grants in a namespace
       description: Role admin in the namespace.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -5495,7 +5495,7 @@ paths:
     get:
       operationId: getGrants
       tags: [access]
-      summary: What somebody was granted in the namespace
+      summary: Get the grants of a user, group or application
       description: Role admin in the namespace.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -5519,7 +5519,7 @@ paths:
     put:
       operationId: putGrants
       tags: [access]
-      summary: Say what somebody may do in the namespace
+      summary: Set the grants of a user, group or application
       description: Role admin in the namespace. What is said replaces what was granted before.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -5550,7 +5550,7 @@ paths:
     delete:
       operationId: deleteGrants
       tags: [access]
-      summary: Take away what somebody was granted in the namespace
+      summary: Revoke the grants of a user, group or application
       description: Role admin in the namespace. A role that they have everywhere stays.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -5577,7 +5577,7 @@ paths:
     get:
       operationId: whoMay
       tags: [access]
-      summary: Who may do something
+      summary: List who has a permission
       description: |
         Role admin in the namespace. Names users, groups and applications with what it follows from; members of groups are not named one by
         one.
@@ -5619,7 +5619,7 @@ paths:
     get:
       operationId: getQuota
       tags: [access]
-      summary: How much the namespace may have
+      summary: Get the quota of a namespace
       description: Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -5641,7 +5641,7 @@ paths:
     put:
       operationId: putQuota
       tags: [access]
-      summary: Say how much the namespace may have
+      summary: Set the quota of a namespace
       description: Role admin everywhere. What there is beyond a new limit stays.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -5671,7 +5671,7 @@ paths:
     get:
       operationId: listApplications
       tags: [access]
-      summary: Applications that call by themselves
+      summary: List applications
       description: Role admin in the namespace.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -5698,7 +5698,7 @@ paths:
     put:
       operationId: putApplication
       tags: [access]
-      summary: Make or change an application
+      summary: Create or update an application
       description: |
         Role admin in the namespace. The application may register instances of the service of its name, find all services of the namespace,
         read the items `application` and those of its own name, with those of its profiles, and use locks and the like that are called after it.
@@ -5752,7 +5752,7 @@ paths:
     post:
       operationId: issueApplicationToken
       tags: [access]
-      summary: Make a token of an application
+      summary: Issue an application token
       description: Role admin in the namespace. The token depends on no user. Only somebody who shows a password makes one that can be renewed.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -5785,7 +5785,7 @@ paths:
     get:
       operationId: getCluster
       tags: [cluster]
-      summary: The cluster as the member that answers sees it
+      summary: Get the cluster status as this member sees it
       description: Role reader.
       parameters:
         - $ref: '#/components/parameters/consistency'
@@ -5849,7 +5849,7 @@ paths:
     delete:
       operationId: removeMember
       tags: [cluster]
-      summary: Take a member out
+      summary: Remove a member
       description: >-
         Refused when the members that answer would be no majority any more. One that leads hands over first. It answers what
         it has begun before it is taken out, which takes some seconds, and its process ends. Asked of the member itself, the
@@ -5877,7 +5877,7 @@ paths:
     post:
       operationId: promoteMember
       tags: [cluster]
-      summary: Give a learner a vote
+      summary: Promote a learner to voter
       description: >-
         Refused while it lacks more than 1,024 entries of the log, or does not answer. Role admin.
       parameters:
@@ -5903,7 +5903,7 @@ paths:
     put:
       operationId: transferLeadership
       tags: [cluster]
-      summary: Make a member the leader
+      summary: Transfer leadership
       description: >-
         The present leader commits everything first. Role admin.
       requestBody:
@@ -5935,7 +5935,7 @@ paths:
     get:
       operationId: getLeases
       tags: [cluster]
-      summary: How the leader judges leases
+      summary: Get the status of leases and self-preservation
       description: >-
         Asks the leader, whichever member is called. When very many leases are overdue at once their end is held back:
         it is more likely that the way to their holders is cut than that all of them are gone. Role reader.
@@ -5957,7 +5957,7 @@ paths:
     post:
       operationId: releaseLeases
       tags: [cluster]
-      summary: End the leases that are held back
+      summary: Expire the leases kept by self-preservation
       description: >-
         They end within a second, and with them the instances that live by them. Those that lapse afterwards are not held
         back again before the share that lapses is a usual one. Nothing happens when none are held back. Role admin.
@@ -5979,7 +5979,7 @@ paths:
     get:
       operationId: getNotifications
       tags: [cluster]
-      summary: How the receivers of notifications stand
+      summary: Get the status of notification receivers
       description: >-
         Asks the leader, which sends. If it cannot be asked, the member that is called tells what it holds itself. Addresses and
         secrets of receivers are never shown. Role admin.
@@ -6025,7 +6025,7 @@ paths:
     get:
       operationId: backUp
       tags: [cluster]
-      summary: The whole state in one file
+      summary: Download a backup
       description: >-
         At one revision, which shows everything acknowledged before, while the cluster goes on. The file has checksums and
         a seal at its end: without that it is not whole. It holds passwords in hashed form, and configuration as it is: keep
@@ -6047,7 +6047,7 @@ paths:
     get:
       operationId: getBackups
       tags: [cluster]
-      summary: How the backups go that the cluster keeps
+      summary: Get the status of scheduled backups
       description: >-
         What the leader says, on whichever member is asked; without a leader, what this member remembers. The leader lists the
         storage after each backup and once a minute. Role admin.
@@ -6079,7 +6079,7 @@ paths:
     post:
       operationId: requestBackup
       tags: [cluster]
-      summary: Has the leader take a backup into the storage now
+      summary: Run the scheduled backup now
       description: >-
         Answers before it is taken: `running` says when it is over, and `lastRun` what came of it. Requests that come before it
         begins are answered by the same backup. Refused as a conflict unless `roster.backup.to` is set. Role admin.
@@ -6102,7 +6102,7 @@ paths:
     get:
       operationId: getClusterUsage
       tags: [cluster]
-      summary: How near the members are to their limits
+      summary: Get the resource usage of the members
       description: >-
         Asks all members, for two seconds at most, and needs no leader. Members that are away or run release d517db3 are left out. Role reader.
       responses:
@@ -6125,7 +6125,7 @@ paths:
     get:
       operationId: listProtocols
       tags: [cluster]
-      summary: The enabled protocols of other systems, and their clients
+      summary: List the enabled protocols and their clients
       description: |
         Asks all members, for two seconds at most, and needs no leader. A client is a user at an address that has called in the last
         15 minutes or has an open stream. Role reader.
@@ -6160,7 +6160,7 @@ paths:
     get:
       operationId: listAgents
       tags: [cluster]
-      summary: The agents that have reported within a day
+      summary: List the agents that reported within a day
       description: Asks all members, for two seconds at most, and needs no leader. Role reader.
       parameters:
         - {name: contains, in: query, description: 'Only agents whose host, address, user or version contains this', schema: {type: string, maxLength: 200}}
@@ -6223,7 +6223,7 @@ paths:
     get:
       operationId: listDataCenters
       tags: [cluster]
-      summary: The links to other data centers
+      summary: List links to other data centers
       description: Whom this cluster follows, who follows it, and how the links are. Needs no leader. Role reader.
       responses:
         '200':
@@ -6247,7 +6247,7 @@ paths:
     post:
       operationId: followDataCenter
       tags: [cluster]
-      summary: What has changed, for a data center that follows this one
+      summary: Fetch changes for another data center
       description: >-
         Clusters ask this of one another. It waits for up to a second if nothing has changed. Where the changes since the position cannot be
         told, a snapshot begins. The caller must be the one that `roster.federation.followers` names for the follower. Any role;
@@ -6278,7 +6278,7 @@ paths:
     post:
       operationId: inspectBackup
       tags: [cluster]
-      summary: What a backup holds, before it is restored
+      summary: Inspect a backup
       description: >-
         The file, of 1 GiB at most, is checked from end to end. Nothing is changed, and the file is not kept. Role admin.
       requestBody:
@@ -6314,7 +6314,7 @@ paths:
     post:
       operationId: restore
       tags: [cluster]
-      summary: Replace the whole state by that of a backup
+      summary: Restore a backup, replacing all data
       description: >-
         The file is checked from end to end first; then it replaces the state of all members at one moment, or not at all.
         Streams end and clients read anew; users, passwords and tokens are those of the backup; leases get a full period. Role
@@ -6352,7 +6352,7 @@ paths:
     get:
       operationId: getOpenApi
       tags: [cluster]
-      summary: This document
+      summary: Get the OpenAPI document
       description: Needs no credentials.
       security: []
       responses:
@@ -6367,7 +6367,7 @@ paths:
     get:
       operationId: listSignsOfLife
       tags: [coordination]
-      summary: When sessions were last kept alive
+      summary: List the last keep-alives of sessions
       description: |
         Asks the leader. Sessions that have ended are left out; so are those of others, unless the caller may read all keys of the
         namespace. Role reader.
@@ -6397,7 +6397,7 @@ paths:
     get:
       operationId: listSessions
       tags: [coordination]
-      summary: Sessions by id
+      summary: List sessions
       description: |
         Role reader.
       parameters:
@@ -6505,7 +6505,7 @@ paths:
     get:
       operationId: listLocks
       tags: [coordination]
-      summary: Locks by name
+      summary: List locks
       description: |
         Those that are claimed. Role reader.
       parameters:
@@ -6535,7 +6535,7 @@ paths:
     get:
       operationId: getLock
       tags: [coordination]
-      summary: Who holds a lock, and who waits
+      summary: Get the holder and waiters of a lock
       description: |
         Without claims when nobody has any. With `If-None-Match` and `wait` the answer comes when that has changed, or is 304 when the
         time is over. Role reader.
@@ -6570,7 +6570,7 @@ paths:
     put:
       operationId: claimLock
       tags: [coordination]
-      summary: Claim a lock
+      summary: Acquire a lock
       description: |
         A lock is held by one session at a time. Whoever claims gets a place in the queue, by the order in which claims were stored, and holds when
         it is at the head. With `wait` the answer comes when it holds, or when the time is over; the claim keeps its place, and the
@@ -6642,7 +6642,7 @@ paths:
     get:
       operationId: listElections
       tags: [coordination]
-      summary: Elections by name
+      summary: List elections
       description: |
         Those that are claimed. Role reader.
       parameters:
@@ -6672,7 +6672,7 @@ paths:
     get:
       operationId: getElection
       tags: [coordination]
-      summary: Who leads, and who stands for election
+      summary: Get the leader and candidates of an election
       description: |
         Without claims when nobody has any. With `If-None-Match` and `wait` the answer comes when that has changed, or is 304 when the
         time is over. Role reader.
@@ -6779,7 +6779,7 @@ paths:
     put:
       operationId: proclaim
       tags: [coordination]
-      summary: Say something else as the leader
+      summary: Update the value of the leader
       description: |
         Role application; editor for claims of other users.
       parameters:
@@ -6815,7 +6815,7 @@ paths:
     get:
       operationId: listSemaphores
       tags: [coordination]
-      summary: Semaphores by name
+      summary: List semaphores
       description: |
         Those that are claimed, and semaphores that are there. Role reader.
       parameters:
@@ -6845,7 +6845,7 @@ paths:
     get:
       operationId: getSemaphore
       tags: [coordination]
-      summary: Who holds permits, and who waits
+      summary: Get the holders and waiters of a semaphore
       description: |
         Without claims when nobody has any. With `If-None-Match` and `wait` the answer comes when that has changed, or is 304 when the
         time is over. Role reader.
@@ -6878,7 +6878,7 @@ paths:
     put:
       operationId: defineSemaphore
       tags: [coordination]
-      summary: Say how many permits a semaphore has
+      summary: Set the number of permits
       description: |
         Makes it if it is not there. Refused when more are held, or somebody waits for more. Role editor.
       parameters:
@@ -6933,7 +6933,7 @@ paths:
     put:
       operationId: claimPermits
       tags: [coordination]
-      summary: Claim permits of a semaphore
+      summary: Acquire permits of a semaphore
       description: |
         As many permits are held as there are. Whoever claims gets a place in the queue, by the order in which claims were stored, and holds when
         it is at the head. With `wait` the answer comes when it holds, or when the time is over; the claim keeps its place, and the
@@ -7005,7 +7005,7 @@ paths:
     get:
       operationId: listCounters
       tags: [coordination]
-      summary: The counters of a namespace
+      summary: List counters
       description: |
         By name, those that the caller may read. Role reader.
       parameters:
@@ -7037,7 +7037,7 @@ paths:
     get:
       operationId: getCounter
       tags: [coordination]
-      summary: What a counter says
+      summary: Get a counter
       description: |
         0 when nobody has changed it. Role reader.
       parameters:
@@ -7151,7 +7151,7 @@ paths:
     get:
       operationId: listQueues
       tags: [coordination]
-      summary: The queues of a namespace
+      summary: List queues
       description: |
         By name, those that the caller may read. Role reader.
       parameters:
@@ -7183,7 +7183,7 @@ paths:
     get:
       operationId: getQueue
       tags: [coordination]
-      summary: How full a queue is
+      summary: Get the size of a queue
       description: |
         One that nobody has made is empty, and has capacity 0. Role reader.
       parameters:
@@ -7264,7 +7264,7 @@ paths:
     post:
       operationId: takeItem
       tags: [coordination]
-      summary: Take the first item that nobody has taken
+      summary: Take the next item of a queue
       description: |
         By a session, until it is acknowledged: when the session ends before, the item is at its place again, so it is delivered at
         least once. Without a session it leaves the queue at once, so it is delivered at most once. With `wait` the answer comes when
@@ -7327,7 +7327,7 @@ paths:
     delete:
       operationId: giveItemBack
       tags: [coordination]
-      summary: Give an item back
+      summary: Return an item to its queue
       description: |
         It is at its place again, for others to take. Role application.
       parameters:
@@ -7351,7 +7351,7 @@ paths:
     get:
       operationId: listBarriers
       tags: [coordination]
-      summary: Barriers by name
+      summary: List barriers
       description: |
         Those that are there, open and broken ones too. Role reader.
       parameters:
@@ -7381,7 +7381,7 @@ paths:
     get:
       operationId: getBarrier
       tags: [coordination]
-      summary: What has become of a barrier, and who stands at it
+      summary: Get a barrier and its parties
       description: |
         Role reader.
       parameters:
