@@ -49,7 +49,8 @@ final class RosterMetrics implements MeterBinder {
                 .description("Store revision up to which all subscriptions are current").register(meters);
         Gauge.builder("roster.client.token.remaining", client,
                 all -> all.tokenStatus().map(token -> (double) token.remaining().toSeconds()).orElse(Double.NaN))
-                .baseUnit("seconds").description("Time until the token expires; NaN if unknown or with other credentials").register(meters);
+                .baseUnit("seconds")
+                .description("Time until the token expires; NaN if unknown or with other credentials").register(meters);
         Gauge.builder("roster.client.token.warning", client,
                 all -> all.tokenStatus().map(TokenStatus::warning).isPresent() ? 1 : 0)
                 .description("1 while the token needs replacing or its renewal fails").register(meters);
@@ -60,9 +61,11 @@ final class RosterMetrics implements MeterBinder {
         }
         if (registry != null) {
             Gauge.builder("roster.registrations", registry, all -> registrations(all, true)).tag("registered", "true")
-                    .description("Instances that are registered (true), or missing or blocked (false)").register(meters);
+                    .description("Instances that are registered (true), or missing or blocked (false)")
+                    .register(meters);
             Gauge.builder("roster.registrations", registry, all -> registrations(all, false)).tag("registered", "false")
-                    .description("Instances that are registered (true), or missing or blocked (false)").register(meters);
+                    .description("Instances that are registered (true), or missing or blocked (false)")
+                    .register(meters);
         }
         if (view != null) {
             Gauge.builder("roster.discovery.services", view, all -> all.followed().size())
@@ -98,7 +101,8 @@ final class RosterMetrics implements MeterBinder {
     }
 
     private static Counter counter(String outcome, MeterRegistry meters) {
-        return Counter.builder("roster.config.refreshes").description("Configuration refreshes: applied or rejected").tag("outcome", outcome)
+        return Counter.builder("roster.config.refreshes").description("Configuration refreshes: applied or rejected")
+                .tag("outcome", outcome)
                 .register(meters);
     }
 

@@ -150,7 +150,8 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         AgentEnvironment host = new AgentEnvironment(properties);
         new JvmMemoryMetrics().bindTo(meters);
         new UptimeMetrics().bindTo(meters);
-        Gauge.builder("roster.agent.troubles", () -> troubles().size()).description("Problems in the agent's health; alert if it stays above 0")
+        Gauge.builder("roster.agent.troubles", () -> troubles().size())
+                .description("Problems in the agent's health; alert if it stays above 0")
                 .register(meters);
         AnswerCache cache = start(host.cache("answers", meters));
         int port = serveApi(host, cache);

@@ -30,7 +30,8 @@ final class CertificateMetrics {
     static void register(String shownTo, Supplier<Instant> end, InstantSource clock, MeterRegistry meters) {
         Gauge.builder("roster.certificate.remaining",
                 () -> Duration.between(clock.instant(), end.get()).toSeconds()).tag("shown.to", shownTo)
-                .baseUnit("seconds").description("Time until the chain in use for clients, members or management expires; negative once"
+                .baseUnit("seconds")
+                .description("Time until the chain in use for clients, members or management expires; negative once"
                         + " expired, absent without TLS")
                 .register(meters);
     }

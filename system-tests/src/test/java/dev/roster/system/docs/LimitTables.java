@@ -60,7 +60,7 @@ final class LimitTables {
         return switch (value) {
             case Duration time -> inLargestUnit(time.toMillis(), TIMES);
             case Number size when name.contains("BYTES") -> inLargestUnit(size.longValue(), SIZES);
-            case Integer _, Long _ -> String.format(Locale.ROOT, "%,d", ((Number) value).longValue());
+            case Integer _,Long _ -> String.format(Locale.ROOT, "%,d", ((Number) value).longValue());
             case Number fraction -> fraction.toString();
             default -> throw new IllegalArgumentException(name + " is neither a number nor a Duration");
         };

@@ -112,9 +112,11 @@ public final class Renderer implements AutoCloseable {
     private void add(String name, FileKeeper keeper, Consumer<FileReport> news) {
         Map<Outcome, Counter> runs = new EnumMap<>(Outcome.class);
         for (Outcome outcome : Outcome.values()) {
-            runs.put(outcome, Counter.builder("roster.render.runs").description("Render attempts: written, unchanged, waiting, template_failed, check_failed,"
-                        + " write_failed or reload_failed")
-                    .tag("file", name).tag("outcome", outcome.tag()).register(registry));
+            runs.put(outcome,
+                    Counter.builder("roster.render.runs")
+                            .description("Render attempts: written, unchanged, waiting, template_failed, check_failed,"
+                                    + " write_failed or reload_failed")
+                            .tag("file", name).tag("outcome", outcome.tag()).register(registry));
         }
         meters.addAll(runs.values());
         meters.add(Gauge.builder("roster.render.behind", keeper, FileKeeper::secondsBehind).baseUnit("seconds")

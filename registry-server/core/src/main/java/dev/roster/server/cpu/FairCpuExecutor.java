@@ -53,7 +53,8 @@ public final class FairCpuExecutor implements AutoCloseable {
         Gauge.builder("roster.work.waiting", this, FairCpuExecutor::waiting)
                 .description("Queued CPU-heavy tasks")
                 .register(meters);
-        Gauge.builder("roster.work.computing", this, FairCpuExecutor::computing).description("Running CPU-heavy tasks, such as validating a large document")
+        Gauge.builder("roster.work.computing", this, FairCpuExecutor::computing)
+                .description("Running CPU-heavy tasks, such as validating a large document")
                 .register(meters);
     }
 

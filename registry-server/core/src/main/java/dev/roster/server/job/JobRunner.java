@@ -46,9 +46,11 @@ final class JobRunner {
         this.clock = clock;
         // The tag is not called "job", because Prometheus sets that label itself.
         this.failures = Counter.builder("roster.job.failures").tag("name", job.name)
-                .description("Failed runs of a background job; a few are normal at startup and during elections").register(meters);
+                .description("Failed runs of a background job; a few are normal at startup and during elections")
+                .register(meters);
         Gauge.builder("roster.job.last.success", this, runner -> runner.lastSuccess).tag("name", job.name)
-                .baseUnit("seconds").description("Unix time of a job's last success; 0 until a run succeeds, NaN before the first run"
+                .baseUnit("seconds")
+                .description("Unix time of a job's last success; 0 until a run succeeds, NaN before the first run"
                         + " and while this member skips the job")
                 .register(meters);
     }

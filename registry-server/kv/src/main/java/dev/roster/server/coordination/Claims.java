@@ -84,7 +84,8 @@ public final class Claims {
         ClaimStatus status = room.await(caller, Role.APPLICATION, target.place(),
                 new Turn(store, target, id, terms.session()), wait);
         Counter.builder("roster.coordination.claims").tag("kind", target.kind().label())
-                .tag("outcome", status.isHeld() ? "held" : "waiting").description("Requests for locks, leadership and permits: held or waiting")
+                .tag("outcome", status.isHeld() ? "held" : "waiting")
+                .description("Requests for locks, leadership and permits: held or waiting")
                 .register(meters).increment();
         return status;
     }

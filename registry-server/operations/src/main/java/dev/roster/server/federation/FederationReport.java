@@ -47,12 +47,14 @@ public final class FederationReport {
             Gauge.builder("roster.federation.silent", () -> seconds(links.link(partner).silent())).baseUnit("seconds")
                     .description("Time since the last contact with the other data center").tags(tags).register(meters);
             Gauge.builder("roster.federation.lag", () -> seconds(links.link(partner).lag())).baseUnit("seconds")
-                    .description("Maximum age of the copied state; grows while the link is down, NaN until known").tags(tags)
+                    .description("Maximum age of the copied state; grows while the link is down, NaN until known")
+                    .tags(tags)
                     .register(meters);
         }
         for (Topology.Source source : topology.follows()) {
             Gauge.builder("roster.federation.failovers", () -> failovers(store.view(), source).size())
-                    .description("Services without a healthy local instance that the other data center serves").tag("datacenter", source.name())
+                    .description("Services without a healthy local instance that the other data center serves")
+                    .tag("datacenter", source.name())
                     .register(meters);
             Gauge.builder("roster.federation.held.items", () -> held(source))
                     .description("Items of the other data center that cannot be proposed")

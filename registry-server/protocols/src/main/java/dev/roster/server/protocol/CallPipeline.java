@@ -166,7 +166,8 @@ public final class CallPipeline {
     }
 
     private Timer timer(Series series) {
-        return Timer.builder("roster.protocol.calls").description("Finished calls by other protocols: done, cancelled, failed or an error code")
+        return Timer.builder("roster.protocol.calls")
+                .description("Finished calls by other protocols: done, cancelled, failed or an error code")
                 .tags("protocol", protocol.label(), "operation", series.operation, "outcome", series.outcome)
                 .register(parts.meters());
     }

@@ -48,7 +48,8 @@ public final class RegistryCounts {
         for (InstanceStatus status : InstanceStatus.values()) {
             Gauge.builder("roster.registry.instances", this,
                     census -> census.counts.instances().getOrDefault(status, 0))
-                    .description("Instances by status, without the unhealthy ones").tag("status", status.label()).register(meters);
+                    .description("Instances by status, without the unhealthy ones").tag("status", status.label())
+                    .register(meters);
         }
     }
 

@@ -110,7 +110,8 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
         this.random = random;
         String name = directory.getFileName().toString();
         this.evictions = Counter.builder("roster.agent.cache.evictions").tag("cache", name)
-                .description("Responses evicted or not cached for lack of space; raise max-size if it grows").register(meters);
+                .description("Responses evicted or not cached for lack of space; raise max-size if it grows")
+                .register(meters);
         files.readAll(limits.maxBytes(), this::restore);
         Gauge.builder("roster.agent.cache.size", this::bytes).tag("cache", name).baseUnit("bytes")
                 .description("Size of each cache: answers or dns").register(meters);

@@ -51,7 +51,9 @@ public final class Relay {
         for (Outcome outcome : Outcome.values()) {
             counters.put(outcome,
                     Counter.builder("roster.agent.requests").tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
-                            .description("API requests served by a server (passed), the cache (stale) or neither (refused)").register(meters));
+                            .description(
+                                    "API requests served by a server (passed), the cache (stale) or neither (refused)")
+                            .register(meters));
         }
     }
 

@@ -118,7 +118,7 @@ public final class DeliveryReports {
         for (DeliveryState state : DeliveryState.values()) {
             Gauge.builder("roster.config.clients", this, all -> all.size(state))
                     .description("Reporting clients by their worst property state: rejected, needs_restart, overridden,"
-                        + " unknown, loaded, not_used or in_effect")
+                            + " unknown, loaded, not_used or in_effect")
                     .tag("state", state.name().toLowerCase(Locale.ROOT)).register(meters);
         }
     }

@@ -49,7 +49,8 @@ final class PreparedResponses {
                 .description("Lookup responses served from the cache").register(meters);
         Gauge.builder("roster.registry.answers.kept", answers,
                 all -> all.policy().eviction().map(eviction -> eviction.weightedSize().orElse(0)).orElse(0L))
-                .baseUnit("bytes").description("Size of the cache of lookup responses, at most 64 MiB").register(meters);
+                .baseUnit("bytes").description("Size of the cache of lookup responses, at most 64 MiB")
+                .register(meters);
     }
 
     /**

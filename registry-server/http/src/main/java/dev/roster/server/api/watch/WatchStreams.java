@@ -68,7 +68,8 @@ final class WatchStreams implements SmartLifecycle {
         this.dropped = Counter.builder("roster.watch.dropped")
                 .description("Watch streams that were cut off because their reader did not keep up")
                 .register(meters);
-        this.coalesced = Counter.builder("roster.watch.coalesced").description("Configuration changes not sent because a later one replaced them")
+        this.coalesced = Counter.builder("roster.watch.coalesced")
+                .description("Configuration changes not sent because a later one replaced them")
                 .register(meters);
         Gauge.builder("roster.watch.spread", this, all -> all.jitter.window(all.streams.size()).toNanos() / NANOS)
                 .description("Time over which a configuration change is spread to all streams").baseUnit("seconds")

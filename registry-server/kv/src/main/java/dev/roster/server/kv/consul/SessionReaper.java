@@ -65,7 +65,8 @@ public final class SessionReaper {
 
     private static Counter counter(String cause, MeterRegistry meters) {
         return Counter.builder("roster.consul.sessions.invalidated")
-                .description("Consul sessions invalidated by this member: ttl or check").tag("cause", cause).register(meters);
+                .description("Consul sessions invalidated by this member: ttl or check").tag("cause", cause)
+                .register(meters);
     }
 
     /** Ends the sessions that are due, and waits for that. For the leader. */

@@ -127,7 +127,8 @@ public final class NameServer {
 
     private void count(boolean byUdp, String outcome) {
         counters.computeIfAbsent(new Series(byUdp, outcome),
-                _ -> Counter.builder("roster.dns.queries").description("DNS queries by lower-case response code, limited, or ignored if not a query")
+                _ -> Counter.builder("roster.dns.queries")
+                        .description("DNS queries by lower-case response code, limited, or ignored if not a query")
                         .tags("transport", byUdp ? "udp" : "tcp", "outcome", outcome.toLowerCase(Locale.ROOT))
                         .register(meters))
                 .increment();

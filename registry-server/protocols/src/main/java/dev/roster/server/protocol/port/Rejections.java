@@ -27,7 +27,7 @@ final class Rejections {
         for (Limit limit : Limit.values()) {
             Counter counter = Counter.builder("roster.protocol.rejected").tag("limit", limit.label())
                     .description("Rejections by a limit: request-size, response-size, calls, watches, connections,"
-                        + " memory or storage")
+                            + " memory or storage")
                     .register(meters);
             series.put(limit, new Series(counter, new AtomicLong(nanos.getAsLong())));
         }

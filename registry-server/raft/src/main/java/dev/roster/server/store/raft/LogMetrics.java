@@ -24,13 +24,15 @@ final class LogMetrics {
     private final AtomicLong snapshotBytes;
 
     LogMetrics(MeterRegistry registry) {
-        syncs = Timer.builder("roster.store.log.sync").description("Duration of fsync of the log; look here first when writes are slow")
+        syncs = Timer.builder("roster.store.log.sync")
+                .description("Duration of fsync of the log; look here first when writes are slow")
                 .publishPercentileHistogram().register(registry);
         batchCommands = DistributionSummary.builder("roster.store.batch.commands")
                 .description("Commands in a log entry").register(registry);
         batchBytes = DistributionSummary.builder("roster.store.batch.size").baseUnit("bytes")
                 .description("Size of a log entry").register(registry);
-        commands = Timer.builder("roster.store.command").description("Write latency, from proposal until applied on this member")
+        commands = Timer.builder("roster.store.command")
+                .description("Write latency, from proposal until applied on this member")
                 .publishPercentileHistogram().register(registry);
         queued = new AtomicLong();
         Gauge.builder("roster.store.queue.commands", queued, AtomicLong::get)

@@ -152,14 +152,16 @@ public final class RegistryIndex {
 
     List<Meter> measure(MeterRegistry meters) {
         Meter size = Gauge.builder("roster.registry.index.size", this, RegistryIndex::bytes).baseUnit("bytes")
-                .tag("namespace", namespace.value()).description("Estimated heap of the registry index; part of the state size")
+                .tag("namespace", namespace.value())
+                .description("Estimated heap of the registry index; part of the state size")
                 .register(meters);
         Meter waiting = Gauge.builder("roster.registry.index.waiters", waiters, Waiters::count)
                 .tag("namespace", namespace.value())
                 .description("Calls by foreign protocols that wait for a change of the registry").register(meters);
         Meter builds = FunctionCounter.builder("roster.registry.index.builds", follower, IndexFollower::builds)
                 .tag("namespace", namespace.value())
-                .description("Full index builds: at startup, after a restore or after falling far behind").register(meters);
+                .description("Full index builds: at startup, after a restore or after falling far behind")
+                .register(meters);
         return List.of(size, waiting, builds);
     }
 

@@ -22,7 +22,8 @@ public final class GitMetrics {
         Gauge.builder("roster.git.failing", failing::get)
                 .description("Namespaces whose last fetch has failed, or found a commit that was not published")
                 .register(meters);
-        fetches = Counter.builder("roster.git.fetches").description("Fetches: published, unchanged, unreachable, refused, unconfirmed, or failed if the"
+        fetches = Counter.builder("roster.git.fetches")
+                .description("Fetches: published, unchanged, unreachable, refused, unconfirmed, or failed if the"
                         + " result could not be stored")
                 .withRegistry(meters);
         pushes = Counter.builder("roster.git.pushes").description("Edits pushed as commits: done, failed or unknown")

@@ -72,7 +72,8 @@ final class OperatorWarnings {
     }
 
     private Counter counter(Kind kind) {
-        return Counter.builder("roster.consul.troubles").description("Problems of Consul clients, with examples in the log: refused_registration,"
+        return Counter.builder("roster.consul.troubles")
+                .description("Problems of Consul clients, with examples in the log: refused_registration,"
                         + " unsupported_check, unknown_id, ambiguous_id, broken_definitions or unknown_key")
                 .tag("kind", kind.name().toLowerCase(Locale.ROOT)).register(meters);
     }
