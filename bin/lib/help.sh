@@ -22,7 +22,7 @@ Run and build:
                                 serve this host's programs, also while the servers are down (docs/operating/agent.md)
   samples [--url=… …]           start the two sample applications against the running server
   stop                          stop everything that this script started
-  certificates FOLDER HOST…     create an authority, and one certificate for these members (docs/operating/security.md)
+  certificates FOLDER HOST…     create an authority, and one certificate for these members (docs/operating/tls.md)
   build                         build the server, if its sources changed, and a cache that makes starts faster
   install [FOLDER]              put starters, client and test kit into Maven's local repository, or into one in a folder
                                 (docs/start/packages.md)

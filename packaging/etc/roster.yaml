@@ -11,7 +11,7 @@ roster:
   #   bind-address: 0.0.0.0
   #   join-token-file: /etc/roster/join-token
 
-# For clients on other machines (docs/operating/security.md):
+# For clients on other machines (docs/operating/tls.md):
 # server:
 #   address: 0.0.0.0
 #   ssl:

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Servers that people have extended as {@code docs/operating/security.md} says go on working: what they may use of ours has all
+ * Servers that people have extended as {@code docs/operating/encryption-keys.md} says go on working: what they may use of ours has all
  * members that it had in each released version, and wants no more of them.
  */
 class ReleasedExtensionPointsTest {

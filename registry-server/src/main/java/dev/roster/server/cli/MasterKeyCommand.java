@@ -46,7 +46,7 @@ final class MasterKeyCommand implements Callable<String> {
                 Copy it to every member, readable by the server's user alone, and name it there in
                   --roster.secrets.master-key-file=%s
                 Keep a copy apart from the backups: without it nobody can read the secrets in them.
-                How to replace a master key: docs/operating/security.md."""
+                How to replace a master key: docs/operating/encryption-keys.md."""
                 .formatted(file, MasterKeys.valueOf(key).id(), file.toAbsolutePath().normalize());
     }
 }

@@ -70,7 +70,7 @@ final class CertificateCheck {
             return new Finding(local ? Level.GOOD : Level.WARNING, CHECK,
                     name + " has none, and the server listens " + (local ? "on loopback only" : "beyond this machine"),
                     "TLS beyond loopback", "Passwords and tokens travel in clear text: set " + name
-                            + ", unless a proxy in front adds TLS (docs/operating/security.md).");
+                            + ", unless a proxy in front adds TLS (docs/operating/tls.md).");
         }
         try {
             SslBundles bundles = settings.sslBundles();

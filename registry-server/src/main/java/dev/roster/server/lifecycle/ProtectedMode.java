@@ -71,7 +71,7 @@ public final class ProtectedMode {
         }
         if (!hasTls(environment)) {
             log.warn("Listening on {} without TLS: passwords and tokens travel in clear text, unless a proxy in front "
-                    + "adds TLS (docs/operating/security.md)", shown);
+                    + "adds TLS (docs/operating/tls.md)", shown);
         }
     }
 
@@ -161,7 +161,7 @@ public final class ProtectedMode {
                             + " everything.",
                     "Make a join token with 'bin/roster join-token', copy it to all members and name it in"
                             + " roster.cluster.join-token-file; or give certificates of your own in"
-                            + " roster.cluster.tls.certificate, private-key and ca (docs/operating/cluster.md). Or run"
+                            + " roster.cluster.tls.certificate, private-key and ca (docs/operating/tls.md). Or run"
                             + " all members on this machine: set roster.cluster.bind-address=127.0.0.1.");
         }
     }

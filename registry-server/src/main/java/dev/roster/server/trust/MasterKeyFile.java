@@ -51,7 +51,7 @@ final class MasterKeyFile {
         } catch (MasterKeyUnavailableException e) {
             throw new StartRefusedException("Master key: " + e.getMessage() + " (roster.secrets.master-key-file).",
                     "Copy the file from another member, readable by the server's user alone (chmod 600); or make one for"
-                            + " all of them: bin/roster master-key (docs/operating/security.md).");
+                            + " all of them: bin/roster master-key (docs/operating/encryption-keys.md).");
         }
         return keys;
     }

@@ -12,7 +12,7 @@ import java.util.List;
 
 /** A real nginx in front of three members, with the configuration of the manual: only the addresses differ. */
 final class Nginx implements AutoCloseable {
-    private static final Path MANUAL = Path.of("../docs/concepts/console.md");
+    private static final Path MANUAL = Path.of("../docs/operating/load-balancer.md");
 
     private final int port = FreePorts.next();
     private final Path directory;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two of three disks are lost, and all three members serve again: by the commands that docs/operating/cluster.md has. */
+/** Two of three disks are lost, and all three members serve again: by the commands that docs/operating/disaster-recovery.md has. */
 @Tag("long")
 class SurvivorIT {
     private static final Duration PATIENCE = Duration.ofSeconds(90);
