@@ -6219,6 +6219,76 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/controllers:
+    get:
+      operationId: listControllers
+      tags: [cluster]
+      summary: List Kubernetes controllers and their rollouts
+      description: Has the rollouts of items that the caller may read. Problems need access to the whole namespace. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The controllers
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ControllerListing'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/controllers/{cluster}:
+    put:
+      operationId: reportController
+      tags: [cluster]
+      summary: Report the state of a Kubernetes controller
+      description: Replaces its last report. An equal report causes no write. Needs access to all services. Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: cluster, in: path, required: true, description: 'The name of the Kubernetes cluster, a DNS label', schema: {type: string}, example: east}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ControllerReport'}
+            example: {replica: roster-controller-0, version: 0.2.0, problems: [], rollouts: []}
+      responses:
+        '204':
+          description: The report is stored
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: removeController
+      tags: [cluster]
+      summary: Remove the report of a retired Kubernetes controller
+      description: Its instances stay registered. A running controller reappears with its next report. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: cluster, in: path, required: true, description: 'The name of the Kubernetes cluster, a DNS label', schema: {type: string}, example: east}
+      responses:
+        '204':
+          description: There is no report any more
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/datacenters:
     get:
       operationId: listDataCenters
@@ -10664,6 +10734,50 @@ components:
         files: {type: integer, format: int32, minimum: 0, description: 'Files that it renders; absent if it has no folder of definitions'}
         troubles: {type: integer, format: int32, minimum: 0, description: 'How many problems its health endpoint lists'}
         stopped: {type: boolean, description: 'Whether it is shutting down'}
+
+    ControllerListing:
+      type: object
+      required: [controllers]
+      properties:
+        controllers: {type: array, items: {$ref: '#/components/schemas/ControllerStatus'}, description: 'Ordered by cluster'}
+
+    ControllerStatus:
+      type: object
+      required: [cluster, reportedBy, report]
+      properties:
+        cluster: {type: string}
+        reportedBy: {type: string, description: 'The user or application that sent the report'}
+        silentSince: {type: string, format: date-time, description: 'Approximately when the last report arrived; absent until 45 seconds have passed without one'}
+        report: {$ref: '#/components/schemas/ControllerReport'}
+
+    ControllerReport:
+      type: object
+      required: [replica, problems, rollouts]
+      properties:
+        replica: {type: string, description: 'The name of the reporting pod'}
+        version: {type: string, description: 'The version of its program'}
+        kubernetesUnreachableSince: {type: string, format: date-time, description: 'Absent while it can use the Kubernetes API'}
+        problems: {type: array, maxItems: 20, items: {type: string}, description: 'What it cannot synchronize; each is truncated to 300 characters'}
+        rollouts: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/DeploymentRollout'}, description: 'The latest for each Deployment and item'}
+
+    RolloutCause: {type: string, enum: [properties, files], description: 'Properties need a restart, or a ConfigMap or Secret changed'}
+    RolloutState: {type: string, enum: [progressing, complete, failed]}
+
+    DeploymentRollout:
+      type: object
+      required: [kubernetesNamespace, deployment, item, version, cause, state, startedAt, replicas, updatedReplicas, availableReplicas]
+      properties:
+        kubernetesNamespace: {type: string}
+        deployment: {type: string}
+        item: {type: string}
+        version: {type: integer, format: int64, description: 'The version of the item that caused the restart'}
+        cause: {$ref: '#/components/schemas/RolloutCause'}
+        state: {$ref: '#/components/schemas/RolloutState'}
+        startedAt: {type: string, format: date-time}
+        replicas: {type: integer, format: int32, description: 'How many pods the Deployment should have'}
+        updatedReplicas: {type: integer, format: int32, description: 'How many have the new pod template'}
+        availableReplicas: {type: integer, format: int32, description: 'How many are available, old or new'}
+        message: {type: string, description: 'Why it failed'}
 
     DataCenters:
       type: object

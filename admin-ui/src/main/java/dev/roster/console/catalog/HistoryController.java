@@ -9,6 +9,7 @@ import dev.roster.api.config.PropertyOrigin;
 import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Slice;
 import java.util.List;
@@ -60,6 +61,7 @@ class HistoryController {
         model.addAttribute("page", page).addAttribute("rows", rows);
         model.addAttribute("here", Address.of(ns, "configs", item, "history"));
         model.addAttribute("newest", rows.stream().filter(Row::hasContent).findFirst().orElse(null));
+        KubernetesView.addTo(model, ns, api);
         return "console/catalog/history";
     }
 
@@ -72,6 +74,7 @@ class HistoryController {
         model.addAttribute("shown", shown).addAttribute("listing",
                 Listing.around(line, shown.content(), new LineNotes()));
         model.addAttribute("here", Address.of(ns, "configs", item, "versions", Long.toString(version)));
+        KubernetesView.addTo(model, ns, api);
         return "console/catalog/version";
     }
 

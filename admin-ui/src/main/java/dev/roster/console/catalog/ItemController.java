@@ -9,6 +9,7 @@ import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
 import dev.roster.console.delivery.PropertyTable;
 import dev.roster.console.gateway.Api;
+import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Slice;
 import jakarta.servlet.http.HttpServletResponse;
@@ -81,6 +82,7 @@ class ItemController {
             }
         }
         model.addAttribute("listing", Listing.around(line, current.content(), notes));
+        KubernetesView.addTo(model, ns, api);
         return "console/catalog/item";
     }
 

@@ -15,7 +15,7 @@ import org.springframework.context.support.ResourceBundleMessageSource;
 public final class Texts {
     /** Names of the files. No key is in two of them. */
     static final List<String> SUBJECTS = List.of("frame", "refusals", "overview", "inventory", "search", "services",
-            "actions",
+            "actions", "kubernetes",
             "loglevels",
             "configs", "delivery", "promotion",
             "editor", "table", "changes", "git", "namespaces", "coordination", "keys", "cluster", "datacenters",

@@ -19,6 +19,7 @@ import dev.roster.console.access.DeniedAccess;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.Roster;
+import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.loglevels.LogLevelCard;
 import dev.roster.console.session.Rights;
@@ -56,6 +57,7 @@ class ServicesController {
                 ServiceReport.class);
         model.addAttribute("list", new ServiceList(query, report));
         model.addAttribute("registers", rights.maySome(Role.APPLICATION, ns, Kind.SERVICES));
+        KubernetesView.addTo(model, ns, api);
         return "console/services/list";
     }
 
@@ -73,6 +75,7 @@ class ServicesController {
         InstancePage instances = InstancePage.of(found.instances(), filter, page);
         ServiceHistory history = history(ns, service, api);
         model.addAttribute("timeline", Timeline.of(history, _ -> true));
+        KubernetesView.addTo(model, ns, api);
         model.addAttribute("found", found);
         model.addAttribute("denied", DeniedAccess.of(ns, service, found.instances(), rights, roster));
         nacosName(found).ifPresent(name -> model.addAttribute("nacosName", name));

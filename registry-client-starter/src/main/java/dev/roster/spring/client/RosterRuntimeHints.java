@@ -144,6 +144,7 @@ import dev.roster.api.coordination.ValueRequest;
 import dev.roster.api.federation.DataCenters;
 import dev.roster.api.federation.FollowRequest;
 import dev.roster.api.federation.FollowedChanges;
+import dev.roster.api.kubernetes.ControllerListing;
 import dev.roster.api.kv.KeyLease;
 import dev.roster.api.kv.KeyListing;
 import dev.roster.api.kv.KeyTransactionRequest;
@@ -290,7 +291,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ApplicationTokenRequest.class, Grant.class, GrantsRequest.class, Group.class, GroupRequest.class,
             HolderGrants.class, NamespaceGrants.class, Quota.class, TokenUse.class,
             SearchResult.class, Overview.class, RecentChanges.class, ServiceHistory.class, ServiceDependencies.class,
-            GlobalOverview.class, ProtocolListing.class, AgentListing.class, SignOfLife.class, ClusterUsage.class,
+            GlobalOverview.class, ProtocolListing.class, AgentListing.class, ControllerListing.class, SignOfLife.class,
+            ClusterUsage.class,
             BackupContents.class, BackupStatus.class,
             InstanceLogLevels.class, LogLevelReportRequest.class, LogLevelRequest.class, TemporaryLogLevel.class,
             DataCenters.class, FollowRequest.class, FollowedChanges.class,

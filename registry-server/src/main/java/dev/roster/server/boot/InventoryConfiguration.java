@@ -7,9 +7,15 @@ import dev.roster.server.inventory.ProtocolClients;
 import dev.roster.server.inventory.ProtocolInventory;
 import dev.roster.server.inventory.ProtocolInventory.Listener;
 import dev.roster.server.inventory.ProtocolReaders;
+import dev.roster.server.job.Job;
+import dev.roster.server.kubernetes.ControllerReports;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.port.Ports;
 import dev.roster.server.settings.ProtocolProperties;
+import dev.roster.server.store.Store;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +23,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** The lists of protocol clients and agents. A member without protocols responds too, with an empty list. */
+/** The lists of protocol clients, agents and controllers. A member without protocols responds too, with an empty list. */
 @Configuration(proxyBeanMethods = false)
 @Import({ProtocolClients.class, AgentInventory.class})
 class InventoryConfiguration {
@@ -33,6 +39,16 @@ class InventoryConfiguration {
             ProtocolProperties properties) {
         return new ProtocolInventory(peers, cluster,
                 () -> ports.map(open -> listeners(open, properties)).orElse(List.of()), clients);
+    }
+
+    @Bean
+    ControllerReports controllerReports(Store store, InstantSource clock, SecureRandom random) {
+        return new ControllerReports(store, clock, random);
+    }
+
+    @Bean
+    Job silentControllersJob(ControllerReports reports) {
+        return Job.every("silent-controllers", Duration.ofSeconds(2), reports::markSilent).leaderOnly();
     }
 
     private static List<Listener> listeners(Ports ports, ProtocolProperties properties) {
