@@ -17,6 +17,10 @@ public record LogLevelRequest(@Nullable String logger, @Nullable String level, @
     /** The levels that can be set, the most verbose first. */
     public static final List<String> LEVELS = List.of("TRACE", "DEBUG", "INFO", "WARN", "ERROR", "OFF");
 
-    /** The longest duration. The server and the instance both enforce it. */
+    /**
+     * Limit (Service discovery): Longest duration of a temporary log level.
+     *
+     * <p>The server and the instance both enforce it.
+     */
     public static final Duration MAX_DURATION = Duration.ofHours(4);
 }

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record FailingIndicator(String name, @Nullable String message) {
 
-    /** Maximum number of failing indicators of an instance. */
+    /** Limit (Service discovery): Failing health indicators reported for an instance. */
     public static final int MAX_INDICATORS = 10;
 
-    /** Longest name. */
+    /** Limit (Service discovery): Characters of a health indicator's name. */
     public static final int MAX_NAME_CHARACTERS = 128;
 
-    /** Longest message that is kept. */
+    /** Limit (Service discovery): Characters kept of a health indicator's message. */
     public static final int MAX_MESSAGE_CHARACTERS = 500;
 
     /** Returns a copy whose name and message are single lines within their limits, with credentials masked. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record HealthTree(String status, @Nullable String group, List<ComponentHealth> components, Integer omitted) {
 
-    /** Maximum number of components. */
+    /** Limit (Service discovery): Health components in an instance's report. */
     public static final int MAX_COMPONENTS = 64;
 
     /** Longest status. */

@@ -11,7 +11,7 @@ import java.util.List;
  */
 public record InstanceImports(String client, List<String> items, Integer omitted) {
 
-    /** Maximum number of items. */
+    /** Limit (Service discovery): Imported items in an instance's report. */
     public static final int MAX_ITEMS = 20;
 
     public InstanceImports {

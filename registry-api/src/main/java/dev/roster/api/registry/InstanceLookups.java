@@ -10,7 +10,7 @@ import java.util.List;
  */
 public record InstanceLookups(List<String> services, Integer omitted) {
 
-    /** Maximum number of names. */
+    /** Limit (Service discovery): Looked-up services in an instance's report. */
     public static final int MAX_SERVICES = 100;
 
     public InstanceLookups {

@@ -33,7 +33,11 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
 /** Reads file definitions. Values are read as text, because YAML would parse 0640 and 640 as different numbers. */
 final class DefinitionReader {
 
-    /** Each has a thread, and a set of meters. */
+    /**
+     * Limit (Agent): Rendered files of a folder.
+     *
+     * <p>Each has a thread, and a set of meters.
+     */
     private static final int MAX_FILES = 200;
 
     private static final Duration LONGEST_TIME = Duration.ofHours(1);

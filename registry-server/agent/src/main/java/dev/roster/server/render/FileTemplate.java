@@ -30,7 +30,11 @@ import org.jspecify.annotations.Nullable;
 /** A parsed, sandboxed template. It can reach only {@link TemplateFunctions} and the templates beside it. */
 final class FileTemplate {
 
-    /** Sixteen times the largest document; more indicates an endless loop. */
+    /**
+     * Limit (Agent): Characters of a rendered file.
+     *
+     * <p>Sixteen times the largest document; more indicates an endless loop.
+     */
     static final int MAX_CHARACTERS = 16 * 1024 * 1024;
 
     /** How long to wait for an interrupted run. One inside a regular expression ignores the interrupt. */

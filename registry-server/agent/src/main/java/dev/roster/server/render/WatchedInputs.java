@@ -36,7 +36,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class WatchedInputs implements Inputs, AutoCloseable {
 
-    /** Each has a connection and a thread of its own. */
+    /**
+     * Limit (Agent): Keys and prefixes that a template reads.
+     *
+     * <p>Each has a connection and a thread of its own.
+     */
     static final int MAX_KEY_WATCHES = 32;
 
     private static final int MAX_WARNINGS = 5;

@@ -24,13 +24,17 @@ public record ChangePlan(String author, List<ItemChange> changes, List<Compare> 
         Function<List<ReleaseEntry>, List<Operation>> further, Size size, @Nullable Emergency emergency) {
 
     /**
-     * Maximum changes per plan. Each takes four of a transaction's 1,024 compares. With pruning, an emergency or Git it
-     * can take more than five operations; the plan is then committed in parts.
+     * Limit (Configuration): Items changed together, also by a change set.
+     *
+     * <p>Each takes four of a transaction's 1,024 compares. With pruning, an emergency or Git it can take more than
+     * five operations; the plan is then committed in parts.
      */
     public static final int MAX_CHANGES = 200;
 
     /**
-     * Maximum total content, as counted by {@link #weight}. A command may have 2.3 million bytes, of which names,
+     * Limit (Configuration): Content changed together.
+     *
+     * <p>Maximum total content, as counted by {@link #weight}. A command may have 2.3 million bytes, of which names,
      * timestamps and other overhead take at most 300,000.
      */
     public static final int MAX_CONTENT_BYTES = 1536 * 1024;

@@ -28,6 +28,7 @@ import java.util.function.Predicate;
 /** Validates documents without publishing them. Thread-safe. */
 public final class ConfigChecks {
     private static final String SHARED = "application";
+    /** Limit (Configuration): Findings returned by a check. */
     private static final int MAX_FINDINGS = 500;
     private static final int MAX_RELATED_ITEMS = 100;
     private static final int MAX_RELATED_CHARACTERS = 4 * 1024 * 1024;

@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record Emergency(String by, String reason, long changeSet) {
 
-    /** Maximum length of the reason, so that it fits the audit log untruncated. */
+    /**
+     * Limit (Configuration): Characters of the reason for an emergency publication.
+     *
+     * <p>Maximum length of the reason, so that it fits the audit log untruncated.
+     */
     public static final int MAX_REASON_CHARACTERS = 200;
 
     /** The action name in the audit log. */

@@ -108,14 +108,24 @@ public final class HistoryPolicies {
      */
     public record HistoryPolicy(int maxVersions, @Nullable Duration maxAge, long number) {
 
-        /** Lower bound of {@code maxVersions}: the current version and one to roll back to. */
+        /**
+         * Limit (Configuration): Versions of an item that are always kept.
+         *
+         * <p>The current version and one to roll back to.
+         */
         public static final int MIN_VERSIONS = 2;
 
-        /** Upper bound of {@code maxVersions}, because the documents are kept in memory. */
+        /**
+         * Limit (Configuration): Highest {@code maxVersions} of a history policy.
+         *
+         * <p>Upper bound of {@code maxVersions}, because the documents are kept in memory.
+         */
         public static final int MAX_VERSIONS = 1000;
 
+        /** Limit (Configuration): Longest {@code maxAge} of a history policy. */
         static final Duration MAX_AGE = Duration.ofDays(3650);
 
+        /** Limit (Configuration): Shortest {@code maxAge} of a history policy. */
         private static final Duration MIN_AGE = Duration.ofDays(1);
 
         /** The policy of a namespace that sets none. */

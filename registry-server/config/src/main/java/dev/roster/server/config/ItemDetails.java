@@ -21,12 +21,16 @@ import org.jspecify.annotations.Nullable;
 public record ItemDetails(SortedMap<String, String> labels, @Nullable String owner, @Nullable String description,
         long number) {
 
+    /** Limit (Configuration): Labels of an item, with keys of up to 63 of {@code a-z 0-9 . _ / -}. */
     public static final int MAX_LABELS = 32;
 
+    /** Limit (Configuration): Characters of an item's label value. */
     public static final int MAX_VALUE_CHARACTERS = 128;
 
+    /** Limit (Configuration): Characters of an item's owner. */
     public static final int MAX_OWNER_CHARACTERS = 200;
 
+    /** Limit (Configuration): Characters of an item's description. */
     public static final int MAX_DESCRIPTION_CHARACTERS = 2000;
 
     /** The details of an item that has none set. */

@@ -23,9 +23,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record Publication(DocumentFormat format, String content, @Nullable String comment, boolean uniqueKeys) {
 
-    /** Largest document, in bytes of UTF-8: larger ones are data, not configuration. Half of what the store takes. */
+    /**
+     * Limit (Configuration): Size of a document in UTF-8, with its secrets encrypted (about 100 characters more each).
+     *
+     * <p>Largest document, in bytes of UTF-8: larger ones are data, not configuration. Half of what the store takes.
+     */
     public static final int MAX_CONTENT_BYTES = 1024 * 1024;
 
+    /** Limit (Configuration): Characters of a version's comment. */
     public static final int MAX_COMMENT_CHARACTERS = 500;
 
     private static final String BYTE_ORDER_MARK = "\uFEFF";

@@ -21,7 +21,7 @@ import java.util.SequencedMap;
 
 /** Keeps the reports of agents, and lists those of all members. Thread-safe; a listing blocks for at most two seconds. */
 public final class AgentInventory {
-    /** Maximum reports at one member. */
+    /** Limit (Agent): Agents that a member lists, for a day or until it restarts. */
     static final int MAX_AGENTS = 5000;
 
     static final Duration KEPT = Duration.ofDays(1);

@@ -15,7 +15,7 @@ public final class ProtocolClients {
     /** How long a client without streams is listed after its last call. */
     static final Duration KEPT = Duration.ofMinutes(15);
 
-    /** Maximum clients of one protocol. */
+    /** Limit (Protocols): Clients that a member lists for each protocol. */
     static final int MAX_CLIENTS = 2000;
 
     /** A full table is searched for idle clients at most this often. */

@@ -24,8 +24,9 @@ public final class ProtocolReads {
     /** How long a client without a watch is listed after a read. Apollo's clients read every five minutes. */
     static final Duration KEPT = Duration.ofMinutes(6);
 
-    /** Maximum pairs of client and resource. */
+    /** Limit (Protocols): Pairs of client and service or item that a member lists. */
     static final int MAX_ENTRIES = 50_000;
+    /** Limit (Protocols): Pairs of client and service or item listed for one user at one address. */
     static final int MAX_ENTRIES_OF_SENDER = 5000;
 
     private static final int MAX_TEXT_CHARACTERS = 64;

@@ -30,10 +30,16 @@ import org.jspecify.annotations.Nullable;
 /** Manages the grants of a namespace, on behalf of its admins. Thread-safe; writes block on the store. */
 public final class Grants {
 
-    /** Maximum number of grants per grantee and namespace. */
+    /**
+     * Limit (Security): Grants of a user, group or application in a namespace; the kind {@code all} counts as four.
+     */
     public static final int MAX_OF_A_HOLDER = 200;
 
-    /** Maximum number of namespaces in which one grantee has grants. Concurrent writes may exceed it slightly. */
+    /**
+     * Limit (Security): Namespaces in which a user, group or application has grants.
+     *
+     * <p>Concurrent writes may exceed it slightly.
+     */
     static final int MAX_NAMESPACES = 1_000;
 
     private static final int READ_AT_ONCE = 500;

@@ -15,7 +15,11 @@ import java.util.regex.Pattern;
  */
 public final class KeyNames {
 
-    /** Maximum name length in a grant, without its {@code *}; up to 200 grants share one stored value. */
+    /**
+     * Limit (Security): Characters of the percent-encoded key in a grant.
+     *
+     * <p>Up to 200 grants share one stored value.
+     */
     static final int MAX_CHARACTERS = 512;
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();

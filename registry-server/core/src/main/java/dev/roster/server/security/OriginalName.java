@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
  * @param value 1 to 1,024 characters of any kind
  */
 public record OriginalName(String value) {
+    /** Limit (Security): Characters of a user or role name from an etcd client. */
     private static final int MAX_CHARACTERS = 1024;
     private static final int READABLE_CHARACTERS = 40;
     private static final int HASH_BYTES = 8;

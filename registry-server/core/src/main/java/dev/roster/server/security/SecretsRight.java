@@ -16,7 +16,11 @@ import java.util.stream.Collectors;
  */
 public record SecretsRight(boolean everywhere, SortedSet<NamespaceName> namespaces) {
 
-    /** Maximum number of named namespaces; for more, use the right for all. */
+    /**
+     * Limit (Security): Namespaces in {@code secretNamespaces}.
+     *
+     * <p>For more, use the right for all.
+     */
     public static final int MAX_NAMESPACES = 100;
 
     public static final SecretsRight NONE = new SecretsRight(false, Collections.emptySortedSet());

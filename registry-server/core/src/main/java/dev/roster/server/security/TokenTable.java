@@ -21,7 +21,11 @@ import java.util.function.Predicate;
 /** Storage operations on tokens: add, find and delete. Does no access check. */
 final class TokenTable {
 
-    /** Maximum number of tokens per user, so that a program that issues one per request is noticed. */
+    /**
+     * Limit (Security): Tokens of a user.
+     *
+     * <p>Maximum number of tokens per user, so that a program that issues one per request is noticed.
+     */
     static final int MAX_PER_USER = 1000;
 
     /**

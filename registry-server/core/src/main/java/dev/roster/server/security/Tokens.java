@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Tokens {
 
-    /** Longest time to live. */
+    /** Limit (Security): Longest lifetime of a token. */
     static final Duration MAX_TTL = Duration.ofDays(366);
 
-    /** Shortest time to live. */
+    /** Limit (Security): Shortest lifetime of a token. */
     static final Duration MIN_TTL = Duration.ofMinutes(1);
 
     /** The default TTL: a working day. */

@@ -62,10 +62,18 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Barriers {
 
-    /** Maximum parties, because the last arrival compares all others in one transaction. */
+    /**
+     * Limit (Coordination): Parties of a barrier.
+     *
+     * <p>Maximum parties, because the last arrival compares all others in one transaction.
+     */
     public static final int MAX_PARTIES = 1000;
 
-    /** Maximum barriers per namespace. Racing requests may exceed it. */
+    /**
+     * Limit (Coordination): Barriers of a namespace.
+     *
+     * <p>Racing requests may exceed it.
+     */
     public static final int MAX_BARRIERS = 10_000;
 
     private final Store store;

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClaimTerms(SessionId session, boolean queue, int permits, @Nullable Integer limit, String value) {
 
+    /** Limit (Coordination): Permits of a semaphore. */
     public static final int MAX_PERMITS = 10_000;
 
     /** Rejects values out of range with {@link InvalidArgumentException}. */

@@ -30,10 +30,18 @@ import java.util.function.LongSupplier;
  */
 public final class ClaimWaiters {
 
-    /** Maximum wait: below the 30 s idle timeout of many proxies and of the server itself. */
+    /**
+     * Limit (Coordination): Longest {@code wait} of a request.
+     *
+     * <p>Below the 30 s idle timeout of many proxies and of the server itself.
+     */
     public static final Duration MAX_WAIT = Duration.ofSeconds(25);
 
-    /** Maximum waiting requests per member; each holds a thread, a connection and a watch. */
+    /**
+     * Limit (Coordination): Waiting requests of a member.
+     *
+     * <p>Each holds a thread, a connection and a watch.
+     */
     public static final int MAX_WAITING = 4000;
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);

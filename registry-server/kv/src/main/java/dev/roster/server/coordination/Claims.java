@@ -50,7 +50,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Claims {
 
-    /** Maximum claims per name, so that all can be listed. Racing requests may exceed it. */
+    /**
+     * Limit (Coordination): Claims on one lock, election or semaphore.
+     *
+     * <p>Maximum claims per name, so that all can be listed. Racing requests may exceed it.
+     */
     public static final int MAX_CLAIMS = 1000;
 
     private final Store store;

@@ -6,10 +6,14 @@ import java.nio.charset.StandardCharsets;
 /** Length limits for free text from clients. */
 final class CoordinationText {
 
-    /** Maximum length of a claim's value: enough for an address or a small JSON object. */
+    /**
+     * Limit (Coordination): Characters of a claim's value.
+     *
+     * <p>Enough for an address or a small JSON object.
+     */
     static final int MAX_VALUE_CHARACTERS = 4096;
 
-    /** Longest name of a session. */
+    /** Limit (Coordination): Characters of the name of a session, as for locks and claims. */
     static final int MAX_NAME_CHARACTERS = 128;
 
     private CoordinationText() {}

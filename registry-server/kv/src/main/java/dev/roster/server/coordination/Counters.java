@@ -32,7 +32,11 @@ import org.jspecify.annotations.Nullable;
 /** Shared 64-bit counters. Thread-safe; writes block on the store. */
 public final class Counters {
 
-    /** Maximum counters per namespace. Racing requests may exceed it. */
+    /**
+     * Limit (Coordination): Counters of a namespace.
+     *
+     * <p>Racing requests may exceed it.
+     */
     public static final int MAX_COUNTERS = 10_000;
 
     private static final int VERSION = 1;

@@ -45,11 +45,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Queues {
 
+    /** Limit (Coordination): Items of a queue; the default capacity is 1,000. */
     public static final int MAX_CAPACITY = 10_000;
 
     public static final int DEFAULT_CAPACITY = 1000;
 
-    /** Maximum item length. Store larger payloads elsewhere and queue a reference. */
+    /**
+     * Limit (Coordination): Characters of a queue's item.
+     *
+     * <p>Store larger payloads elsewhere and queue a reference.
+     */
     public static final int MAX_ITEM_CHARACTERS = 65_536;
 
     /** Items read per page while searching for one that is not taken. */

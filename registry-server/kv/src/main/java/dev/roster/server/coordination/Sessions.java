@@ -43,13 +43,25 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Sessions {
 
-    /** Maximum sessions per namespace. Racing requests may exceed it. */
+    /**
+     * Limit (Coordination): Sessions of a namespace.
+     *
+     * <p>Racing requests may exceed it.
+     */
     public static final int MAX_SESSIONS = 10_000;
 
-    /** Minimum TTL: a client sends three keep-alives per TTL, over a network that may lose one. */
+    /**
+     * Limit (Coordination): Shortest time to live of a session.
+     *
+     * <p>A client sends three keep-alives per TTL, over a network that may lose one.
+     */
     public static final Duration MIN_TTL = Duration.ofSeconds(1);
 
-    /** Maximum TTL, which bounds how long a dead client can hold a lock. */
+    /**
+     * Limit (Coordination): Longest time to live of a session.
+     *
+     * <p>Maximum TTL, which bounds how long a dead client can hold a lock.
+     */
     public static final Duration MAX_TTL = Duration.ofHours(1);
 
     /** Maximum sessions per keep-alive status query; each costs a request to the leader. */

@@ -9,36 +9,64 @@ import dev.roster.server.store.Value;
 /** Size limits of keys, transactions and responses. */
 public final class KeyLimits {
 
-    /** Maximum key length: the store's limit minus the longest tree prefix. */
+    /**
+     * Limit (Key-value store): Size of a key.
+     *
+     * <p>The store's limit minus the longest tree prefix.
+     */
     public static final int MAX_KEY_BYTES = 4000;
 
-    /** Maximum value length: etcd's default request limit. */
+    /**
+     * Limit (Key-value store): Size of a value.
+     *
+     * <p>etcd's default request limit.
+     */
     public static final int MAX_VALUE_BYTES = 1536 * 1024;
 
     /**
-     * Maximum number of operations in a transaction, including both branches and nested ones, and also of compares.
-     * Each may become three in the store (see {@link TreeTxn}), and the audit log needs some too.
+     * Limit (Key-value store): Operations, and conditions, of a transaction including nested ones; it may take 2.3 MB.
+     *
+     * <p>Each may become three in the store (see {@link TreeTxn}), and the audit log needs some too.
      */
     public static final int MAX_OPERATIONS = 320;
 
-    /** Deepest nesting, 1 being none. Guards and the audit log take the store's other two levels. */
+    /**
+     * Limit (Key-value store): Nesting depth of a transaction.
+     *
+     * <p>Guards and the audit log take the store's other two levels.
+     */
     public static final int MAX_DEPTH = Txn.MAX_DEPTH - 2;
 
+    /** Limit (Key-value store): Keys in a response, except for reads by etcd v3. */
     public static final int MAX_ANSWER_KEYS = 100_000;
 
-    /** Maximum bytes of keys and values in one response; an edge holds a copy until they are sent. */
+    /**
+     * Limit (Key-value store): Size of a response, except for reads by etcd v3.
+     *
+     * <p>An edge holds a copy until they are sent.
+     */
     public static final int MAX_ANSWER_BYTES = 32 * 1024 * 1024;
 
     /**
-     * Maximum number of keys that a transaction's ranges scan, not counting the largest range that it reads or deletes.
-     * Other commands wait some tens of milliseconds for this many.
+     * Limit (Key-value store): Keys in a transaction's ranges besides the largest; deleted keys count while in the
+     * history.
+     *
+     * <p>Other commands wait some tens of milliseconds for this many.
      */
     public static final int MAX_SPAN = 250_000;
 
-    /** Limit on a lease's keys if the caller has grants on only some keys, since each put then checks them all. */
+    /**
+     * Limit (Key-value store): Keys of a lease, for callers with grants on only some keys.
+     *
+     * <p>Limit on a lease's keys if the caller has grants on only some keys, since each put then checks them all.
+     */
     public static final int MAX_CHECKED_LEASE_KEYS = 10_000;
 
-    /** Maximum number of watches of a member, besides those of waiting candidates: about 50 MB. */
+    /**
+     * Limit (Key-value store): etcd v3 watches of a member; one user at one address may have half.
+     *
+     * <p>About 50 MB.
+     */
     public static final int MAX_WATCHES = 50_000;
 
     /** Limit per user and address, so that a client that leaks watches leaves some for others. */

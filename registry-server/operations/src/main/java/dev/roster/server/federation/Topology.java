@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record Topology(@Nullable String name, List<Source> follows, Map<String, String> followers,
         Duration brokenAfter) {
-    /** Maximum number of followed namespaces per data center, for services and for configuration each. */
+    /** Limit (Cluster): Namespaces in {@code services} or {@code configs} of a followed data center. */
     public static final int MAX_NAMESPACES = 100;
 
     public Topology {

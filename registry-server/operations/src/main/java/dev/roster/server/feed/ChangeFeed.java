@@ -42,8 +42,14 @@ import org.jspecify.annotations.Nullable;
  * and repeats nothing. Thread-safe and non-blocking.
  */
 public final class ChangeFeed {
-    /** Limits on a snapshot's keys. For more, a client lists them in pages and subscribes from that revision. */
+    /**
+     * Limit (Key-value store): Keys in a watch's first snapshot; list more than that first, and watch from that
+     * revision.
+     *
+     * <p>For more, a client lists them in pages and subscribes from that revision.
+     */
     private static final int MAX_SNAPSHOT_KEYS = 10_000;
+    /** Limit (Key-value store): Size of the keys in a watch's first snapshot. */
     private static final int MAX_SNAPSHOT_BYTES = 4 * 1024 * 1024;
 
     private final Store store;

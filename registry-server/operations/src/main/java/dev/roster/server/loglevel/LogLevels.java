@@ -59,11 +59,20 @@ import org.jspecify.annotations.Nullable;
  * confirmed.
  */
 public final class LogLevels {
-    /** Maximum number of loggers with a level on one instance. As many again may be ending. */
+    /**
+     * Limit (Service discovery): Temporary log levels of an instance.
+     *
+     * <p>As many again may be ending.
+     */
     static final int MAX_LEVELS = 10;
 
-    /** Maximum numbers of instances with levels. Concurrent requests can exceed them by their number. */
+    /**
+     * Limit (Service discovery): Instances with temporary log levels in a namespace.
+     *
+     * <p>Concurrent requests can exceed them by their number.
+     */
     static final int MAX_INSTANCES_PER_NAMESPACE = 200;
+    /** Limit (Service discovery): Instances with temporary log levels in the cluster. */
     static final int MAX_INSTANCES = 2000;
 
     private static final String ROOT = "log-levels/";

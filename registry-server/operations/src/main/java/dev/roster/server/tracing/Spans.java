@@ -39,6 +39,7 @@ final class Spans {
     static final int MAX_PER_SECOND = 20;
     /** Maximum number of versions of one commit that are named. */
     private static final int MAX_NAMED = 20;
+    /** Limit (Cluster): Trace spans that wait for the collector. */
     private static final int MAX_QUEUED = 8_192;
 
     private final SdkTracerProvider provider;

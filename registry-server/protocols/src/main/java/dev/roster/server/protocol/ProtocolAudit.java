@@ -17,7 +17,11 @@ public final class ProtocolAudit {
     /** Bounds the summaries to a few megabytes; further writes get an entry each. */
     private static final int MAX_SUMS = 10_000;
 
-    /** Audited calls per caller, action and period; further ones, as from a script in a loop, are summarized. */
+    /**
+     * Limit (Protocols): Compactions or range deletions of a caller that are audited individually per minute.
+     *
+     * <p>Audited calls per caller, action and period; further ones, as from a script in a loop, are summarized.
+     */
     static final int MAX_ALIKE = 60;
 
     private final AuditLog log;

@@ -15,10 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record Check(CheckId id, CheckMethod method, CheckStatus initial, @Nullable Duration deregisterAfter) {
 
-    /** Minimum {@code deregisterAfter}, as in Consul. For shorter times, use a TTL. */
+    /**
+     * Limit (Service discovery): Shortest {@code deregisterAfter}.
+     *
+     * <p>Minimum {@code deregisterAfter}, as in Consul. For shorter times, use a TTL.
+     */
     public static final Duration MIN_DEREGISTER_AFTER = Duration.ofMinutes(1);
 
-    /** Maximum {@code deregisterAfter}. */
+    /** Limit (Service discovery): Longest {@code deregisterAfter}. */
     public static final Duration MAX_DEREGISTER_AFTER = Duration.ofDays(365);
 
     /** Rejects out-of-range values with {@link InvalidArgumentException}. */

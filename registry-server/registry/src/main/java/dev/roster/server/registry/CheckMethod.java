@@ -70,7 +70,7 @@ public sealed interface CheckMethod {
     record Http(String path, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule,
             CheckRequest request) implements Call {
 
-        /** Longest path. */
+        /** Limit (Service discovery): Characters of an HTTP check's path. */
         public static final int MAX_PATH_CHARACTERS = 512;
 
         /** Rejects out-of-range values with {@link InvalidArgumentException}. */
@@ -101,7 +101,7 @@ public sealed interface CheckMethod {
      */
     record Grpc(String service, @Nullable Integer port, @Nullable CheckTls tls, Schedule schedule) implements Call {
 
-        /** Longest name of a service. */
+        /** Limit (Service discovery): Characters of a gRPC check's service. */
         public static final int MAX_SERVICE_CHARACTERS = 256;
 
         /** Rejects out-of-range values with {@link InvalidArgumentException}. */
@@ -133,11 +133,14 @@ public sealed interface CheckMethod {
         /** The default failure threshold. A single failure may be just a GC pause. */
         public static final int DEFAULT_FAILURES = 2;
 
-        /** Upper limit for both thresholds. */
+        /** Limit (Service discovery): Highest {@code successes} or {@code failures} of a check. */
         public static final int MAX_IN_A_ROW = 10;
 
+        /** Limit (Service discovery): Shortest interval of a check. */
         private static final Duration MIN_INTERVAL = Duration.ofSeconds(1);
+        /** Limit (Service discovery): Longest interval of a check. */
         private static final Duration MAX_INTERVAL = Duration.ofHours(1);
+        /** Limit (Service discovery): Shortest timeout of a check; the longest is its interval. */
         private static final Duration MIN_TIMEOUT = Duration.ofMillis(100);
 
         /** Rejects out-of-range values with {@link InvalidArgumentException}. */

@@ -13,7 +13,11 @@ import java.time.Instant;
  */
 public record CheckState(Check check, CheckStatus status, String output, Instant since) {
 
-    /** Longest output that is kept: enough for the line that names the cause. */
+    /**
+     * Limit (Service discovery): Characters kept of a check's output.
+     *
+     * <p>Enough for the line that names the cause.
+     */
     public static final int MAX_OUTPUT_CHARACTERS = 512;
 
     public CheckState {

@@ -50,10 +50,18 @@ public record CheckTls(Trust trust, @Nullable String serverName) {
      */
     public record Authorities(String pem) implements Trust {
 
-        /** Maximum PEM length; it is stored with every instance. */
+        /**
+         * Limit (Service discovery): Characters of a check's {@code ca}.
+         *
+         * <p>It is stored with every instance.
+         */
         public static final int MAX_CHARACTERS = 8192;
 
-        /** Allows a CA and its successor during rotation, each with an intermediate. */
+        /**
+         * Limit (Service discovery): Certificates in a check's {@code ca}.
+         *
+         * <p>Allows a CA and its successor during rotation, each with an intermediate.
+         */
         public static final int MAX_CERTIFICATES = 4;
 
         private static final String BEGIN = "-----BEGIN CERTIFICATE-----";

@@ -17,7 +17,11 @@ import java.util.TreeMap;
  */
 public record Endpoint(String host, int port, boolean secure, Map<String, Integer> ports) {
 
-    /** Maximum number of additional ports; no process has been seen to need more. */
+    /**
+     * Limit (Service discovery): Additional named ports of an instance.
+     *
+     * <p>No process has been seen to need more.
+     */
     public static final int MAX_PORTS = 16;
 
     private static final int MAX_PORT = 65535;

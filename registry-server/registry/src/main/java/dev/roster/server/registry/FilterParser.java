@@ -11,10 +11,14 @@ import java.util.Optional;
 /** Parses the syntax described at {@link InstanceFilter#parse}. Single use. */
 final class FilterParser {
 
-    /** Allows about twenty comparisons, and bounds the cost of matching. */
+    /**
+     * Limit (Service discovery): Characters of a filter.
+     *
+     * <p>Allows about twenty comparisons, and bounds the cost of matching.
+     */
     private static final int MAX_CHARACTERS = 1024;
 
-    /** Deepest nesting of parentheses and negations. */
+    /** Limit (Service discovery): Nesting depth of a filter. */
     private static final int MAX_DEPTH = 16;
 
     private static final String METADATA = "metadata";

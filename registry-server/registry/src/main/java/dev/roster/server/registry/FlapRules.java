@@ -12,11 +12,18 @@ import java.time.Duration;
  */
 public record FlapRules(int changes, Duration window, Duration quiet) {
 
-    /** Upper limit for {@code changes}; a timestamp is stored for each. */
+    /**
+     * Limit (Service discovery): Highest {@code changes} of a flapping rule; the lowest is 2.
+     *
+     * <p>A timestamp is stored for each.
+     */
     public static final int MAX_CHANGES = 20;
 
+    /** Limit (Service discovery): Shortest flapping window. */
     private static final Duration MIN_WINDOW = Duration.ofSeconds(10);
+    /** Limit (Service discovery): Shortest quiet time after flapping. */
     private static final Duration MIN_QUIET = Duration.ofSeconds(1);
+    /** Limit (Service discovery): Longest flapping window or quiet time. */
     private static final Duration MAX = Duration.ofDays(1);
 
     /** The default: down and up three times within five minutes. */

@@ -8,13 +8,21 @@ import org.jspecify.annotations.Nullable;
 /** Limits on free-form text in instances, services and overrides. */
 final class FreeText {
 
-    /** Maximum number of entries of metadata: with the longest values, some 64 KiB. */
+    /**
+     * Limit (Service discovery): Metadata entries of an instance or service.
+     *
+     * <p>With the longest values, some 64 KiB.
+     */
     static final int MAX_ENTRIES = 64;
 
-    /** Longest name: of an entry, a zone, a cluster, a tag, a version. */
+    /**
+     * Limit (Service discovery): Characters of a zone, cluster, version, tag or metadata name.
+     *
+     * <p>Of an entry, a zone, a cluster, a tag, a version.
+     */
     static final int MAX_NAME_CHARACTERS = 63;
 
-    /** Longest value of an entry. */
+    /** Limit (Service discovery): Characters of a metadata value. */
     static final int MAX_VALUE_CHARACTERS = 1024;
 
     private static final String NAME_FORM = "1 to " + MAX_NAME_CHARACTERS

@@ -34,7 +34,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HostMaintenances {
 
-    /** Maximum number of hosts in maintenance per namespace, so that they fit into one response. */
+    /**
+     * Limit (Service discovery): Hosts in maintenance in a namespace.
+     *
+     * <p>Maximum number of hosts in maintenance per namespace, so that they fit into one response.
+     */
     public static final int MAX_HOSTS = 1000;
 
     private final Store store;

@@ -6,7 +6,11 @@ import java.util.regex.Pattern;
 /** Validates the host of an instance, without a DNS lookup. */
 final class HostName {
 
-    /** RFC 1035 section 2.3.4, as text without the final dot. */
+    /**
+     * Limit (Service discovery): Characters of a host name.
+     *
+     * <p>RFC 1035 section 2.3.4, as text without the final dot.
+     */
     private static final int MAX_CHARACTERS = 253;
 
     /** Labels of RFC 1123, and underscores, which container networks use in names. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /** Applies operator actions to instances, in batched transactions. */
 final class InstanceChanges {
 
-    /** Maximum number of instances of a transaction. */
+    /** Limit (Service discovery): Instances that a bulk action changes atomically. */
     static final int MAX_TOGETHER = 250;
 
     /** Maximum number of bytes of records in a transaction: half of the largest command. */

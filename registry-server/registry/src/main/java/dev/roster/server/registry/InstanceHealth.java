@@ -35,7 +35,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InstanceHealth {
 
-    /** Longest output of a report; of it {@link CheckState#MAX_OUTPUT_CHARACTERS} are kept. */
+    /**
+     * Limit (Service discovery): Characters accepted as a check's output.
+     *
+     * <p>Of it {@link CheckState#MAX_OUTPUT_CHARACTERS} are kept.
+     */
     public static final int MAX_OUTPUT_CHARACTERS = 4096;
 
     /** The output of a check whose instance gave no reason. */

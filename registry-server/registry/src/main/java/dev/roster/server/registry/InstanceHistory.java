@@ -27,10 +27,18 @@ import org.jspecify.annotations.Nullable;
  * it, and heartbeats cost it nothing. Call {@link #follow} and {@link #close} from one thread; the rest is thread-safe.
  */
 public final class InstanceHistory implements AutoCloseable {
-    /** Per-service limit, so that a flapping service does not evict the history of others. */
+    /**
+     * Limit (Service discovery): Changes in a service's timeline.
+     *
+     * <p>Per-service limit, so that a flapping service does not evict the history of others.
+     */
     static final int MAX_OF_A_SERVICE = 100;
 
-    /** Total limit, about 10 MB. Beyond it, the least recently changed service is evicted. */
+    /**
+     * Limit (Service discovery): Changes in all service timelines of a member.
+     *
+     * <p>Total limit, about 10 MB. Beyond it, the least recently changed service is evicted.
+     */
     private static final int MAX_CHANGES = 20_000;
 
     private final Store store;

@@ -36,10 +36,18 @@ import org.slf4j.LoggerFactory;
  * were registered by an older member, or while they were being retired.
  */
 public final class KnownServices {
-    /** Maximum number of remembered services of a namespace. Concurrent registrations may exceed both limits. */
+    /**
+     * Limit (Service discovery): Services of a namespace that are reported when they lose their last instance.
+     *
+     * <p>Concurrent registrations may exceed both limits.
+     */
     static final int MAX_OF_A_NAMESPACE = 10_000;
 
-    /** Maximum number of remembered services in all: about 20 MB, without original names. */
+    /**
+     * Limit (Service discovery): Services of the cluster that are reported when they lose their last instance.
+     *
+     * <p>About 20 MB, without original names.
+     */
     static final int MAX_SERVICES = 100_000;
 
     private static final int MAX_TOGETHER = 500;

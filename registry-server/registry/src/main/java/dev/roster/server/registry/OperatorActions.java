@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OperatorActions {
 
-    /** Maximum number of instances that one action changes. */
+    /** Limit (Service discovery): Instances changed by one bulk action. */
     public static final int MAX_INSTANCES = 10_000;
 
     private final Store store;

@@ -35,7 +35,11 @@ public record OperatorOverrides(@Nullable OperatorOverride override, @Nullable H
             Map<String, String> metadata,
             String reason, String by, Instant at) {
 
-        /** Longest reason: a sentence and the number of a ticket. */
+        /**
+         * Limit (Service discovery): Characters of the reason for an override or maintenance.
+         *
+         * <p>A sentence and the number of a ticket.
+         */
         public static final int MAX_REASON_CHARACTERS = 200;
 
         /** Rejects out-of-range values and empty overrides with {@link InvalidArgumentException}. */

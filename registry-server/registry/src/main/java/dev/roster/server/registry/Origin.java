@@ -19,10 +19,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record Origin(String protocol, ForeignRegistration declared, Map<String, String> details, Set<String> aliases) {
 
-    /** Maximum number of bytes of all texts together, in UTF-8: as much as the metadata of an instance. */
+    /**
+     * Limit (Service discovery): Size of the original registration that is kept for a client of another protocol.
+     *
+     * <p>As much as the metadata of an instance.
+     */
     public static final int MAX_BYTES = 65_536;
 
-    /** Maximum number of tags, of metadata entries and of details. */
+    /** Limit (Service discovery): Tags, and additional metadata entries, from a client of another protocol. */
     public static final int MAX_ENTRIES = 256;
 
     /** Maximum number of aliases: each is an entry in the index of every member. */

@@ -26,7 +26,11 @@ public record Registration(Endpoint endpoint, @Nullable Duration ttl, InstanceSt
     /** The default TTL: three heartbeats at the usual 10 s. */
     public static final Duration DEFAULT_TTL = Duration.ofSeconds(30);
 
-    /** Maximum number of checks per instance; each is recurring work for a member. */
+    /**
+     * Limit (Service discovery): Health checks of an instance.
+     *
+     * <p>Each is recurring work for a member.
+     */
     public static final int MAX_CHECKS = 8;
 
     /** Rejects out-of-range values with {@link InvalidArgumentException}, which names the field. */

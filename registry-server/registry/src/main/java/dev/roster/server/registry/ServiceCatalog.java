@@ -62,12 +62,17 @@ import org.slf4j.LoggerFactory;
 public final class ServiceCatalog {
 
     /**
-     * Maximum number of instances of a service: a list of them stays below some 5 MB of JSON. Racing registrations may
-     * exceed it.
+     * Limit (Service discovery): Instances of a service.
+     *
+     * <p>A list of them stays below some 5 MB of JSON. Racing registrations may exceed it.
      */
     public static final int MAX_INSTANCES = 10_000;
 
-    /** Maximum number of instances renewed by one call: those of a host, or of a proxy for many. */
+    /**
+     * Limit (Service discovery): Instances in one batch of heartbeats.
+     *
+     * <p>Those of a host, or of a proxy for many.
+     */
     public static final int MAX_RENEWED_TOGETHER = 1000;
 
     private static final Pattern PREFIX = Pattern.compile("[A-Za-z0-9._-]{0,128}");

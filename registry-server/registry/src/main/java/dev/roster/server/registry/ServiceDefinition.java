@@ -22,15 +22,28 @@ import org.jspecify.annotations.Nullable;
 public record ServiceDefinition(double protectionThreshold, @Nullable String owner, boolean persistent,
         Map<String, String> metadata, Map<String, String> selectors, Duration slowStart, FlapRules flapping) {
 
-    /** Shortest non-zero slow start; no connection warms up in less time. */
+    /**
+     * Limit (Service discovery): Shortest slow start.
+     *
+     * <p>No connection warms up in less time.
+     */
     public static final Duration MIN_SLOW_START = Duration.ofSeconds(1);
 
+    /** Limit (Service discovery): Longest slow start. */
     public static final Duration MAX_SLOW_START = Duration.ofHours(1);
 
-    /** Longest owner: a name, a team, an address. */
+    /**
+     * Limit (Service discovery): Characters of a service's owner.
+     *
+     * <p>A name, a team, an address.
+     */
     public static final int MAX_OWNER_CHARACTERS = 200;
 
-    /** Kept small, because consumers must know selectors by name. */
+    /**
+     * Limit (Service discovery): Selectors of a service.
+     *
+     * <p>Kept small, because consumers must know selectors by name.
+     */
     public static final int MAX_SELECTORS = 16;
 
     private static final NameForm SELECTOR_NAME = NameForm.of("._-", 63);

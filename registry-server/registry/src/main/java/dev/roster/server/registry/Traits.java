@@ -21,10 +21,14 @@ import org.jspecify.annotations.Nullable;
 public record Traits(@Nullable String zone, @Nullable String cluster, @Nullable String version, Collection<String> tags,
         double weight, Map<String, String> metadata) {
 
-    /** Maximum number of tags. */
+    /** Limit (Service discovery): Tags of an instance. */
     public static final int MAX_TAGS = 32;
 
-    /** Greatest weight, as in Nacos. */
+    /**
+     * Limit (Service discovery): Highest weight of an instance.
+     *
+     * <p>Greatest weight, as in Nacos.
+     */
     public static final int MAX_WEIGHT = 10_000;
 
     public static final double DEFAULT_WEIGHT = 1;

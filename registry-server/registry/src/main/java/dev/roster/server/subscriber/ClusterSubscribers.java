@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterSubscribers {
 
-    /** Maximum number of subscribers in one member's response. */
+    /** Limit (Service discovery): Subscribers named in a list. */
     public static final int MAX_SUBSCRIBERS = 1000;
 
     private static final String SUBSCRIBERS = "subscribers";

@@ -37,7 +37,11 @@ public final class Subscribers {
     /** How long a stream that has ended is remembered: longer than a reader usually takes to come back. */
     public static final Duration MEMORY = Duration.ofSeconds(5);
 
-    /** Maximum number of subscriptions (stream and service) in total: about 200 MB. */
+    /**
+     * Limit (Service discovery): Service subscriptions of all streams of a member.
+     *
+     * <p>About 200 MB.
+     */
     public static final int MAX_FOLLOWED = 1_000_000;
 
     /** Maximum number of ended streams that are remembered; beyond it, the oldest is dropped. */

@@ -26,7 +26,11 @@ import org.slf4j.LoggerFactory;
 
 /** The agent's port for HTTP: the API, and the agent's own health and metrics. */
 public final class Listener implements AutoCloseable {
-    /** Each connection has one request at a time, so this also bounds requests and streams. */
+    /**
+     * Limit (Agent): Connections; further ones wait.
+     *
+     * <p>Each connection has one request at a time, so this also bounds requests and streams.
+     */
     private static final int MAX_CONNECTIONS = 4096;
 
     // The same as on the servers.

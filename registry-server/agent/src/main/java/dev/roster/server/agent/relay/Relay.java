@@ -19,10 +19,19 @@ import java.util.regex.Pattern;
 
 /** Serves the API: chooses the credentials for the upstream request, and whether the cache is used. Thread-safe. */
 public final class Relay {
-    /** The largest archive that the servers import. */
+    /**
+     * Limit (Agent): Size of a request body.
+     *
+     * <p>The largest archive that the servers import.
+     */
     private static final int MAX_BODY_BYTES = 32 << 20;
 
-    /** The memory budget for all bodies, responses and events in flight. */
+    /**
+     * Limit (Agent): Bodies, responses and events in flight; beyond that, requests get 503 and responses are not
+     * cached.
+     *
+     * <p>The memory budget for all bodies, responses and events in flight.
+     */
     private static final int ROOM_BYTES = 64 << 20;
 
     /** Excludes dot segments, which would let a path escape the API on the server. */

@@ -34,6 +34,7 @@ public final class DefinitionFolder implements FailureSource {
     /** How often {@link #look} is to be called. */
     public static final Duration LOOK_EVERY = Duration.ofMillis(500);
 
+    /** Limit (Agent): Size of a service definition file. */
     private static final int MAX_FILE_BYTES = 256 * 1024;
     private static final Pattern NAMES = Pattern.compile("[^.].*\\.(ya?ml|json)", Pattern.CASE_INSENSITIVE);
     private static final Logger log = LoggerFactory.getLogger(DefinitionFolder.class);

@@ -22,7 +22,11 @@ import java.util.stream.Stream;
 
 /** The instances that the agent keeps registered, from all sources. Closing it deregisters them. Thread-safe. */
 public final class Registrations implements FailureSource, AutoCloseable {
-    /** Each has a thread, and one for each check. */
+    /**
+     * Limit (Agent): Instances that one agent registers.
+     *
+     * <p>Each has a thread, and one for each check.
+     */
     private static final int MAX_INSTANCES = 1000;
 
     private static final Duration STOP_WITHIN = Duration.ofSeconds(5);

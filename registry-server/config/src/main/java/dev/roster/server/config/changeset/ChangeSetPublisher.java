@@ -54,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangeSetPublisher {
 
-    /** How far ahead a publication may be scheduled. */
+    /** Limit (Configuration): How far ahead a change set can be scheduled. */
     public static final Duration MAX_AHEAD = Duration.ofDays(366);
 
     private static final int MAX_FAILURE_CHARACTERS = 1000;

@@ -52,10 +52,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangeSets {
 
-    /** Maximum change sets per namespace that are neither published nor abandoned. */
+    /** Limit (Configuration): Pending change sets of a namespace. */
     public static final int MAX_OPEN = 200;
 
-    /** How many change sets of a namespace are kept, the newest. Older ones are dropped once they are finished. */
+    /**
+     * Limit (Configuration): Published or abandoned change sets kept in a namespace.
+     *
+     * <p>Older ones are dropped once they are finished.
+     */
     public static final int KEPT = 1000;
 
     /** High because concurrent creations all compete for the next id. */

@@ -29,7 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 record ApplicationMetadata(boolean refuses, long number, Map<String, CheckedProperty> properties) {
 
-    /** Maximum properties per application: several times those of an application with every starter. */
+    /**
+     * Limit (Configuration): Properties in an application's metadata; a file has up to 2 MiB and 50,000 values.
+     *
+     * <p>Several times those of an application with every starter.
+     */
     static final int MAX_PROPERTIES = 20_000;
 
     static final ApplicationMetadata NONE = new ApplicationMetadata(false, 0, Map.of());

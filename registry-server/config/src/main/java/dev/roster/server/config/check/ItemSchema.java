@@ -35,7 +35,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 final class ItemSchema {
 
-    /** Longest schema, in characters. */
+    /** Limit (Configuration): Characters of a JSON Schema. */
     static final int MAX_CHARACTERS = 256 * 1024;
 
     /** Maximum findings per document. */

@@ -48,10 +48,21 @@ import java.util.stream.Stream;
  */
 public final class MetadataSupply {
 
-    /** Maximum files of a build. All files of an application can be deleted in one transaction. */
+    /**
+     * Limit (Configuration): Metadata files supplied by a build.
+     *
+     * <p>All files of an application can be deleted in one transaction.
+     */
     static final int MAX_FILES = 200;
 
+    /**
+     * Limit (Configuration): Bytes of supplied metadata in a namespace; each file and application counts 1 KiB more.
+     */
     private static final long NAMESPACE_QUOTA = 16 * 1024 * 1024;
+    /**
+     * Limit (Configuration): Bytes of supplied metadata in the cluster; descriptions are stored only while half is
+     * free.
+     */
     private static final long CLUSTER_QUOTA = 64 * 1024 * 1024;
 
     /** What each key counts toward a quota beside its value, so that the number of keys is bounded too. */

@@ -11,6 +11,7 @@ import java.util.regex.PatternSyntaxException;
  * {@code (a+)+$}. Uses Java's syntax, not ECMA 262. Not thread-safe.
  */
 final class SchemaPattern implements RegularExpressionFactory {
+    /** Limit (Configuration): Characters of a pattern in a JSON Schema. */
     private static final int MAX_CHARACTERS = 1000;
 
     /** Maximum character reads for one value: a few milliseconds. */

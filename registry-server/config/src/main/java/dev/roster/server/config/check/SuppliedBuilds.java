@@ -27,7 +27,7 @@ record SuppliedBuilds(boolean refuses, List<Build> builds) {
 
     static final int MAX_BUILDS = 5;
 
-    /** Maximum characters of all names of a build. */
+    /** Limit (Configuration): Characters of further property names supplied by a build. */
     static final int MAX_NAME_CHARACTERS = 128 * 1024;
 
     private static final int VERSION = 1;
@@ -101,7 +101,11 @@ record SuppliedBuilds(boolean refuses, List<Build> builds) {
      */
     record Build(Instant at, String by, List<String> files, int nameCount, Compressed compressedNames) {
 
-        /** Maximum size of the files of a build in the store: about ten times that of a web application. */
+        /**
+         * Limit (Configuration): Compressed metadata of a build, without descriptions.
+         *
+         * <p>About ten times that of a web application.
+         */
         static final int MAX_STORED_BYTES = 256 * 1024;
 
         /** Maximum size of the files of a build after inflating, which each validation does. */

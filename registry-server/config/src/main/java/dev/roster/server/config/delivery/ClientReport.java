@@ -25,7 +25,11 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
 
     public static final int MAX_NAME = 128;
 
-    /** Maximum items per report; an application with 20 profiles requests 42. */
+    /**
+     * Limit (Configuration): Items in a client's report.
+     *
+     * <p>An application with 20 profiles requests 42.
+     */
     public static final int MAX_ITEMS = 100;
 
     /** Rejects an empty or oversized report with {@link InvalidArgumentException}. */
@@ -80,7 +84,7 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
     public record ItemReport(ItemName item, long fetched, long applied, List<BindingError> errors,
             PropertyStates properties) {
 
-        /** Maximum errors per item. */
+        /** Limit (Configuration): Errors reported for an item. */
         public static final int MAX_ERRORS = 20;
 
         /** Rejects negative versions and too many errors with {@link InvalidArgumentException}. */

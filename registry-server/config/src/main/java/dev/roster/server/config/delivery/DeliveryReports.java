@@ -51,10 +51,18 @@ public final class DeliveryReports {
     /** How long a report is valid. */
     public static final Duration LIFETIME = Duration.ofMinutes(3);
 
-    /** Maximum reports kept, typically a few hundred bytes each. Beyond that the oldest is evicted. */
+    /**
+     * Limit (Configuration): Client reports that a member keeps.
+     *
+     * <p>Beyond that the oldest is evicted.
+     */
     public static final int MAX_REPORTS = 20_000;
 
-    /** Maximum reports accepted per clock second. Beyond that, applications are asked to wait. */
+    /**
+     * Limit (Configuration): Client reports that a member accepts per second; more get {@code 503 overloaded}.
+     *
+     * <p>Beyond that, applications are asked to wait.
+     */
     public static final int MAX_REPORTS_PER_SECOND = 5_000;
 
     /** Maximum applications listed in a response. */

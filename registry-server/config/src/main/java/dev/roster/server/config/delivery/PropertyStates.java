@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record PropertyStates(DeliveryState worst, long version, long overriddenVersion, int total,
         List<Property> listed) {
 
-    /** Maximum properties per item. */
+    /** Limit (Configuration): Property states reported for an item. */
     public static final int MAX_PROPERTIES = 100;
 
     /** The states of a client that does not report on properties. */

@@ -7,13 +7,25 @@ import java.util.List;
 /** Bounds the texts of all reports that a member keeps. Counts and states survive a cut. Not thread-safe. */
 final class ReportBudget {
 
-    /** Maximum total characters of error texts. Beyond that, errors are counted but their texts are dropped. */
+    /**
+     * Limit (Configuration): Characters of errors in all reports of a member.
+     *
+     * <p>Beyond that, errors are counted but their texts are dropped.
+     */
     static final int MAX_ERROR_CHARACTERS = 8 * 1024 * 1024;
 
-    /** Maximum total size of property lists. Beyond that, a report keeps only its most urgent states. */
+    /**
+     * Limit (Configuration): Characters of property states in all reports of a member.
+     *
+     * <p>Beyond that, a report keeps only its most urgent states.
+     */
     static final int MAX_PROPERTY_CHARACTERS = 8 * 1024 * 1024;
 
-    /** Maximum size of one report's property lists, so that a few clients cannot use up the total. */
+    /**
+     * Limit (Configuration): Characters of property states in one report.
+     *
+     * <p>Maximum size of one report's property lists, so that a few clients cannot use up the total.
+     */
     static final int MAX_PROPERTY_CHARACTERS_OF_A_REPORT = 64 * 1024;
 
     private static final List<BindingError> NOT_KEPT = List.of(new BindingError("",

@@ -35,7 +35,11 @@ public final class PropertyEdits {
     public static final int MAX_NAME_CHARACTERS = 1000;
     public static final int MAX_COMMENT_CHARACTERS = 4000;
 
-    /** Bounds the CPU time of a chain of edits, each of which parses the text again: 16 edits of the largest item. */
+    /**
+     * Limit (Configuration): Characters parsed for the property edits of a request.
+     *
+     * <p>Bounds the CPU time of a chain of edits, each of which parses the text again: 16 edits of the largest item.
+     */
     private static final long MAX_PARSED_CHARACTERS = 16L * 1024 * 1024;
 
     /** What an edit costs at least, in characters. */

@@ -18,16 +18,22 @@ public enum DocumentFormat {
     /** Plain text, not interpreted. */
     TEXT;
 
-    /** Deepest nesting of lists and mappings: far beyond what configuration needs, harmless for every reader. */
+    /**
+     * Limit (Configuration): Nesting depth of a document.
+     *
+     * <p>Far beyond what configuration needs, harmless for every reader.
+     */
     static final int MAX_DEPTH = 50;
 
     /** Maximum warnings for a document. Finding the position of each one scans the text. */
     static final int MAX_HINTS = 20;
 
     /**
-     * Maximum names and values in a new document: more than the properties that are ever read
-     * ({@link DocumentProperties#MAX_PROPERTIES}). Half a million numbers fit into 1 MiB and need a hundred times that
-     * when parsed. Documents that are already stored remain readable.
+     * Limit (Configuration): Names and values in a document, with YAML aliases expanded.
+     *
+     * <p>More than the properties that are ever read ({@link DocumentProperties#MAX_PROPERTIES}). Half a million
+     * numbers fit into 1 MiB and need a hundred times that when parsed. Documents that are already stored remain
+     * readable.
      */
     static final int MAX_VALUES = 128 * 1024;
 

@@ -20,8 +20,9 @@ import tools.jackson.core.TokenStreamLocation;
 public record DocumentProperties(List<DocumentProperty> properties, boolean complete) {
 
     /**
-     * Maximum properties read from one document. Without aliases, 1 MiB exceeds this only with properties of a few
-     * characters each.
+     * Limit (Configuration): Properties of an item that is edited by property.
+     *
+     * <p>Without aliases, 1 MiB exceeds this only with properties of a few characters each.
      */
     public static final int MAX_PROPERTIES = 50_000;
 

@@ -21,9 +21,10 @@ import org.jspecify.annotations.Nullable;
 public record GrayClient(@Nullable String instance, @Nullable String address, Map<String, String> labels,
         @Nullable String subscriber) {
 
-    /** Maximum labels of a client or a step. */
+    /** Limit (Configuration): Labels of a client or a gray release's step. */
     public static final int MAX_LABELS = 20;
 
+    /** Limit (Configuration): Characters of a client's label value. */
     public static final int MAX_LABEL_CHARACTERS = 128;
 
     /** A client that no gray release selects. */

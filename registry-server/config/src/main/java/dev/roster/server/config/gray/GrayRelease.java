@@ -121,6 +121,7 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
     public record GrayPlan(List<GrayStep> steps, boolean automatic, int minClients, int maxErrorPercentage,
             int maxUnhealthyPercentage) {
 
+        /** Limit (Configuration): Steps of a gray release. */
         public static final int MAX_STEPS = 20;
 
         /** Upper bound of {@code minClients}: the number of reports that a member keeps. */

@@ -55,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GrayReleases {
 
-    /** How many ended gray releases of an item are kept. */
+    /** Limit (Configuration): Finished gray releases kept for an item. */
     public static final int KEPT = 20;
 
     private final Store store;

@@ -22,13 +22,20 @@ import org.jspecify.annotations.Nullable;
 public record GrayStep(Set<String> instances, List<String> addresses, Map<String, String> labels,
         @Nullable Integer percentage, Duration bake) {
 
+    /** Limit (Configuration): Instances named by a gray release's step. */
     public static final int MAX_INSTANCES = 100;
 
+    /** Limit (Configuration): Address ranges of a gray release's step. */
     public static final int MAX_ADDRESSES = 50;
 
-    /** Reports lag by a few seconds, so a shorter bake time would prove nothing. */
+    /**
+     * Limit (Configuration): Shortest bake time.
+     *
+     * <p>Reports lag by a few seconds, so a shorter bake time would prove nothing.
+     */
     public static final Duration MIN_BAKE = Duration.ofSeconds(5);
 
+    /** Limit (Configuration): Longest bake time. */
     public static final Duration MAX_BAKE = Duration.ofDays(30);
 
     private static final int ALL = 100;

@@ -29,7 +29,11 @@ import java.util.function.Function;
  */
 public final class SecretVault {
 
-    /** Maximum secrets per document; each costs a few microseconds on every read. */
+    /**
+     * Limit (Configuration): Secrets in a document.
+     *
+     * <p>Each costs a few microseconds on every read.
+     */
     public static final int MAX_SECRETS = 1000;
 
     /** Largest document with its secrets encrypted, in UTF-8, as {@code Publication.MAX_CONTENT_BYTES}. */

@@ -34,7 +34,9 @@ import java.util.stream.Stream;
  * properties below it, in any spelling. Marks survive the item's deletion. Thread-safe; writes block on the store.
  */
 public final class SpecificProperties {
+    /** Limit (Configuration): Environment-specific names of an item. */
     public static final int MAX_NAMES = 200;
+    /** Limit (Configuration): Characters of an environment-specific name. */
     private static final int MAX_NAME_CHARACTERS = 256;
     private static final int VERSION = 1;
 

@@ -29,7 +29,11 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
  */
 public final class SpringStart {
 
-    /** Maximum documents with conditions; the work grows quadratically. */
+    /**
+     * Limit (Configuration): Conditional documents in an item.
+     *
+     * <p>The work grows quadratically.
+     */
     static final int MAX_DOCUMENTS = 300;
 
     private static final ConfigurationPropertyName PLATFORM = ConfigurationPropertyName

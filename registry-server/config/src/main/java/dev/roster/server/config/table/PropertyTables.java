@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** Lists the properties of an item, and applies edits to a copy of its text. Thread-safe; CPU-heavy for large items. */
 public final class PropertyTables {
     private static final int MAX_ROWS = 1000;
+    /** Limit (Configuration): Property edits in a request. */
     private static final int MAX_EDITS = 100;
     private static final int MAX_CHANGES = 100;
     private static final int MAX_FILTER_CHARACTERS = 200;

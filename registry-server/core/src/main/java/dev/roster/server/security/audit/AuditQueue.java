@@ -34,7 +34,11 @@ public final class AuditQueue implements AuditSink {
     /** Failed logins kept per minute and member, so that they cannot crowd out other entries. */
     static final int MAX_LOGINS = 60;
 
-    /** The queue's capacity: about a megabyte. */
+    /**
+     * Limit (Security): Audit entries that wait at a member while the store is unavailable.
+     *
+     * <p>The queue's capacity: about a megabyte.
+     */
     static final int MAX_WAITING = 1000;
 
     /** Capacity reserved for admins, so that a flood of denials cannot crowd out their actions. */

@@ -30,7 +30,11 @@ import org.springframework.stereotype.Component;
 @Component
 final class LongPoll implements SmartLifecycle {
 
-    /** Maximum wait: below the 30 s idle timeout of many proxies, and of the server itself. */
+    /**
+     * Limit (Service discovery): Longest {@code wait} of a lookup or drain.
+     *
+     * <p>Below the 30 s idle timeout of many proxies, and of the server itself.
+     */
     static final Duration MAX_WAIT = Duration.ofSeconds(25);
 
     /** Maximum waiting requests: each holds a thread, a connection and a watch. Heavy users should use a stream. */

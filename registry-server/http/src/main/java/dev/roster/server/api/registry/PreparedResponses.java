@@ -26,8 +26,11 @@ final class PreparedResponses {
     private static final long MAX_BYTES = 64L * 1024 * 1024;
 
     /**
-     * Revisions after which a response is re-encoded even if the service is unchanged: a watch must be able to start at
-     * the revision in the response, and only 200,000 revisions are retained.
+     * Limit (Service discovery): Revisions by which the body of an unchanged lookup may lag the header {@code
+     * Roster-Revision}.
+     *
+     * <p>Revisions after which a response is re-encoded even if the service is unchanged: a watch must be able to
+     * start at the revision in the response, and only 200,000 revisions are retained.
      */
     private static final long MAX_AGE = 10_000;
 

@@ -20,7 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** Sends entries to a receiver of syslog. */
 public final class SyslogSender implements Transport {
 
-    /** What a datagram holds, with room for the headers of IPv6. */
+    /**
+     * Limit (Security): Size of a syslog message over UDP.
+     *
+     * <p>What a datagram holds, with room for the headers of IPv6.
+     */
     private static final int MAX_DATAGRAM_BYTES = 65_000;
 
     private static final int TIMEOUT_MILLIS = 5_000;

@@ -39,7 +39,11 @@ import org.slf4j.LoggerFactory;
  */
 final class HttpConnection extends ChannelDuplexHandler {
 
-    /** A value of 1.5 MiB, percent-encoded. */
+    /**
+     * Limit (Protocols): Size of an HTTP request body.
+     *
+     * <p>A value of 1.5 MiB, percent-encoded.
+     */
     static final int MAX_BODY_BYTES = 5 * 1024 * 1024;
 
     /** Maximum time from one response until the next request is complete. */

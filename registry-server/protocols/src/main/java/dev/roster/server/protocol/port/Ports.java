@@ -28,10 +28,18 @@ import org.jspecify.annotations.Nullable;
 /** The ports of all protocols, which share their threads and bounds. They can be opened again after a stop. Thread-safe. */
 public final class Ports implements AutoCloseable {
 
-    /** A value of 1.5 MiB plus overhead; protocols enforce lower limits with their own errors. */
+    /**
+     * Limit (Protocols): Size of a gRPC request message.
+     *
+     * <p>A value of 1.5 MiB plus overhead; protocols enforce lower limits with their own errors.
+     */
     static final int MAX_MESSAGE_BYTES = 2 * 1024 * 1024;
 
-    /** As for the web server: a token of a provider may have several kilobytes. */
+    /**
+     * Limit (Protocols): Size of a request's URI, and of its headers.
+     *
+     * <p>As for the web server: a token of a provider may have several kilobytes.
+     */
     static final int MAX_HEADER_BYTES = 16 * 1024;
 
     /** Far above a caller's quota, since beyond it clients wait without an error. */

@@ -29,7 +29,11 @@ import org.slf4j.LoggerFactory;
  */
 final class Prober {
 
-    /** Maximum number of concurrent probes; each holds a socket for at most its timeout. */
+    /**
+     * Limit (Service discovery): Concurrent check calls of a member; further ones run a second later.
+     *
+     * <p>Each holds a socket for at most its timeout.
+     */
     static final int MAX_CALLS = 256;
 
     private static final Logger log = LoggerFactory.getLogger(Prober.class);

@@ -38,10 +38,14 @@ public final class ConfigSearch {
     /** Maximum length of a line or value in a hit. */
     public static final int MAX_LINE_CHARACTERS = 200;
 
-    /** Maximum characters scanned per page, beyond its first item: about a tenth of a second. */
+    /**
+     * Limit (Configuration): Characters read for one page of a search.
+     *
+     * <p>About a tenth of a second.
+     */
     static final int MAX_CHARACTERS = 8 * 1024 * 1024;
 
-    /** Maximum items scanned per page. */
+    /** Limit (Configuration): Documents read for one page of a search. */
     static final int MAX_ITEMS = 5_000;
 
     /** About how many characters are scanned in the time that it takes to parse one. */

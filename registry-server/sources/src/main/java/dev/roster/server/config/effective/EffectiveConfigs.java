@@ -51,16 +51,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EffectiveConfigs {
 
-    /** Maximum properties in a response. */
+    /** Limit (Configuration): Properties in an effective configuration; beyond that, {@code complete} is false. */
     public static final int MAX_PROPERTIES = 20_000;
 
-    /** Maximum total characters of the values in a response. */
+    /** Limit (Configuration): Characters of values in an effective configuration. */
     static final int MAX_CHARACTERS = 8 * 1024 * 1024;
 
     /** Maximum values collected for a response, including overridden ones. */
     static final int MAX_VALUES = 200_000;
 
-    /** Maximum differences returned for a draft. */
+    /** Limit (Configuration): Differences from the current version returned by a check. */
     private static final int MAX_DRAFT_DIFFERENCES = 100;
 
     /** Size of the cache of parsed documents, in bytes. */

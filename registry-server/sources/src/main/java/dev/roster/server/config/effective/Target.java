@@ -20,7 +20,11 @@ import java.util.regex.Pattern;
  */
 public record Target(NamespaceName namespace, String application, List<String> profiles, GrayClient client) {
 
-    /** Maximum profiles; each adds two items. */
+    /**
+     * Limit (Configuration): Profiles of an effective configuration.
+     *
+     * <p>Each adds two items.
+     */
     public static final int MAX_PROFILES = 20;
 
     /** Name of the item that all applications share. */

@@ -47,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Computes a commit's changes to a namespace, reading only files that differ from the applied commit. Single use. */
 final class CommitReader {
+    /** Limit (Git): Files of a namespace; one commit may change 32 MiB. */
     static final int MAX_FILES = ChangePlan.Size.PARTS.maxChanges();
     /** Bounds the stored list of unavailable files, which every Config request reads. */
     private static final int MAX_BROKEN = 500;

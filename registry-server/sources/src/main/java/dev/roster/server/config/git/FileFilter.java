@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 public record FileFilter(List<String> include, List<String> exclude) {
     static final FileFilter ALL = new FileFilter(List.of(), List.of());
 
+    /** Limit (Git): Patterns in {@code include} or {@code exclude}. */
     private static final int MAX_PATTERNS = 50;
     private static final Pattern FORM = Pattern.compile("(?!!)[^{},\\\\\\p{Cntrl}]{1,200}");
     /** Each star in a name multiplies the cost of a match. */

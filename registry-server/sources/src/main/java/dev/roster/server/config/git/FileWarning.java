@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * @param text human-readable
  */
 public record FileWarning(String file, int line, int column, String text) {
-    /** Maximum warnings kept per commit. */
+    /** Limit (Git): Broken files named in the status. */
     static final int MAX_KEPT = 100;
     static final int MAX_CHARACTERS = 600;
 

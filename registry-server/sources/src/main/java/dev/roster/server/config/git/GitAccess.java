@@ -18,7 +18,11 @@ import java.util.function.Supplier;
 
 /** Limits concurrent Git operations: one per namespace, a few per member, with a bounded queue. Thread-safe. */
 public final class GitAccess {
-    /** Each may hold all documents of a commit in memory. */
+    /**
+     * Limit (Git): Repositories that a member works on at once.
+     *
+     * <p>Each may hold all documents of a commit in memory.
+     */
     static final int MAX_WORKING = 4;
     private static final int MAX_WAITING = 32;
 

@@ -44,7 +44,9 @@ public record GitSource(Settings settings, String publicKey, boolean hasPassword
      */
     public record Settings(GitLocation location, String username, List<String> hostKeys, Duration pollInterval,
             Edits edits, boolean allOrNothing, boolean tagsAndCommits) {
+        /** Limit (Git): Shortest {@code pollInterval}. */
         private static final Duration MIN_INTERVAL = Duration.ofSeconds(5);
+        /** Limit (Git): Longest {@code pollInterval}. */
         private static final Duration MAX_INTERVAL = Duration.ofDays(1);
         private static final int MAX_HOST_KEYS = 16;
         private static final Pattern USERNAME = Pattern.compile("[^:\\p{C}]{0,128}");

@@ -35,7 +35,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Manages the Git sources of namespaces. Never contacts a repository. Thread-safe; writes block on the store. */
 public final class GitSources {
-    /** Maximum Git-backed namespaces; each has a clone on disk and is polled. */
+    /**
+     * Limit (Git): Namespaces that follow a repository.
+     *
+     * <p>Each has a clone on disk and is polled.
+     */
     private static final int MAX_SOURCES = 256;
 
     private final Store store;

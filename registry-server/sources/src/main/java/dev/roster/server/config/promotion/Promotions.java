@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 public final class Promotions {
     /** Maximum items compared on each side. */
     private static final int MAX_COMPARED_ITEMS = 10_000;
-    /** Maximum differing items in a response. */
+    /** Limit (Configuration): Items listed when comparing environments. */
     static final int MAX_ITEMS = 1000;
 
     private final Store store;

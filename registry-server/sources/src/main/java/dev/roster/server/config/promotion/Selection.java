@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param items whole items
  */
 public record Selection(@Nullable Long revision, List<String> properties, List<ItemName> items) {
+    /** Limit (Configuration): Properties in a promotion. */
     public static final int MAX_PROPERTIES = 1000;
 
     /** Rejects an empty or too large selection with {@link InvalidArgumentException}. */

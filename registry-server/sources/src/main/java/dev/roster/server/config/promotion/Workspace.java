@@ -27,7 +27,11 @@ import java.util.TreeMap;
  * for one request.
  */
 final class Workspace {
-    /** Bounds the CPU time of a request and the size of its response. Every edit parses its document again. */
+    /**
+     * Limit (Configuration): Characters parsed for a promotion; each edited property counts its whole document.
+     *
+     * <p>Bounds the CPU time of a request and the size of its response. Every edit parses its document again.
+     */
     private static final long MAX_PARSED_CHARACTERS = 16L * 1024 * 1024;
     private static final int MIN_COST = 2048;
 

@@ -6,10 +6,14 @@ import dev.roster.server.config.Publication;
 /** The size limits of imports. */
 public final class ImportLimits {
 
-    /** Maximum archive size in bytes: far more than the importable documents take when compressed. */
+    /**
+     * Limit (Configuration): Size of an imported archive; a member runs one import at a time.
+     *
+     * <p>Far more than the importable documents take when compressed.
+     */
     public static final int MAX_ARCHIVE_BYTES = 32 * 1024 * 1024;
 
-    /** Maximum entries of an archive, including folders and ignored files. */
+    /** Limit (Configuration): Entries of an imported archive. */
     public static final int MAX_ENTRIES = 20_000;
 
     /** Largest entry that is read as a document. */
@@ -18,13 +22,17 @@ public final class ImportLimits {
     /** Maximum size of a manifest: {@link #MAX_ITEMS} entries with a few words each. */
     static final int MAX_DESCRIPTION_BYTES = 4 * 1024 * 1024;
 
-    /** Maximum total unpacked size, so that two such imports fit a small heap. */
+    /**
+     * Limit (Configuration): Unpacked size of an import, of which 32 MiB may be changes.
+     *
+     * <p>Maximum total unpacked size, so that two such imports fit a small heap.
+     */
     static final int MAX_UNPACKED_BYTES = 64 * 1024 * 1024;
 
     /** Longest path of an entry, in bytes. */
     static final int MAX_PATH_BYTES = 1024;
 
-    /** Maximum items changed by one import. */
+    /** Limit (Configuration): Items of an import. */
     public static final int MAX_ITEMS = ChangePlan.Size.PARTS.maxChanges();
 
     private ImportLimits() {}

@@ -42,7 +42,10 @@ import org.jspecify.annotations.Nullable;
  * @param choice how to handle existing items with different content
  */
 record ImportPlan(List<Step> steps, ConflictChoice choice) {
-    /** Maximum total size of the documents in a preview. */
+    /**
+     * Limit (Configuration): Characters of documents in an import's preview; {@code documentsOf} returns one item
+     * whole.
+     */
     static final int MAX_SHOWN_CHARACTERS = 512 * 1024;
 
     /**

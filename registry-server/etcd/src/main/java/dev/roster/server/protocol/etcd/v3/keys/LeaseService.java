@@ -29,6 +29,7 @@ public final class LeaseService implements EtcdService {
 
     /** As in etcd: a shorter time to live is raised, a longer one rejected. */
     private static final long LEAST_SECONDS = 2;
+    /** Limit (Key-value store): Longest time to live of a lease, in seconds. */
     private static final long MOST_SECONDS = 9_000_000_000L;
 
     private final KeyLeases leases;
