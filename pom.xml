@@ -77,7 +77,7 @@
         <maven.install.skip>${roster.unpublished}</maven.install.skip>
         <maven.deploy.skip>${roster.unpublished}</maven.deploy.skip>
 
-        <!-- Boot and Cloud move together: see docs/internals/decisions/0002-versions.md. -->
+        <!-- Boot and Cloud move together: see docs/internals/decisions.md. -->
         <spring-boot.version>4.2.0</spring-boot.version>
         <spring-cloud.version>2026.0.0</spring-cloud.version>
 
@@ -376,7 +376,7 @@
                 <version>9.11.1</version>
             </dependency>
 
-            <!-- Atomix, and newer versions of what it declares (docs/internals/decisions/0003-atomix.md) -->
+            <!-- Atomix, and newer versions of what it declares (docs/internals/decisions.md) -->
             <dependency>
                 <groupId>io.atomix</groupId>
                 <artifactId>atomix-cluster</artifactId>
@@ -446,7 +446,7 @@
                 <version>${picocli.version}</version>
             </dependency>
 
-            <!-- Certificates between members (docs/internals/decisions/0011-join-token.md) -->
+            <!-- Certificates between members (docs/internals/decisions.md) -->
             <dependency>
                 <groupId>org.bouncycastle</groupId>
                 <artifactId>bcpkix-jdk18on</artifactId>
@@ -464,7 +464,7 @@
             </dependency>
 
             <!-- The signer of requests to S3, and the credentials of a pod, without HTTP clients of Apache and Netty
-                 (docs/internals/decisions/0033-scheduled-backups.md). -->
+                 (docs/internals/decisions.md). -->
             <dependency>
                 <groupId>software.amazon.awssdk</groupId>
                 <artifactId>http-auth-aws</artifactId>
@@ -557,7 +557,7 @@
                 <artifactId>opentelemetry-proto</artifactId>
                 <version>${opentelemetry-proto.version}</version>
             </dependency>
-            <!-- Namespaces that follow Git (docs/internals/decisions/0025-git.md). sshd-osgi holds sshd-core and sshd-common. -->
+            <!-- Namespaces that follow Git (docs/internals/decisions.md). sshd-osgi holds sshd-core and sshd-common. -->
             <dependency>
                 <groupId>org.eclipse.jgit</groupId>
                 <artifactId>org.eclipse.jgit</artifactId>

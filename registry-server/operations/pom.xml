@@ -64,7 +64,7 @@
             <groupId>io.micrometer</groupId>
             <artifactId>micrometer-core</artifactId>
         </dependency>
-        <!-- Traces (docs/internals/decisions/0032-traces.md), sent by the JDK's client instead of OkHttp and Kotlin. -->
+        <!-- Traces (docs/internals/decisions.md), sent by the JDK's client instead of OkHttp and Kotlin. -->
         <dependency>
             <groupId>io.opentelemetry</groupId>
             <artifactId>opentelemetry-api</artifactId>

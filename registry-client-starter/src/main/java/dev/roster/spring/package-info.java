@@ -16,6 +16,16 @@
  *
  * <p>It never keeps an application from starting because Roster is away, unless configuration is required of which there is
  * no last good copy. Must not know HTTP nor JSON: that is the client's.
+ *
+ * <h2>Supported applications</h2>
+ *
+ * <p>It works in servlet, reactive and other applications, with and without Spring Cloud LoadBalancer, Actuator and
+ * Spring Cloud Gateway ({@code ClassPathMatrixTest}, {@code ClassPathMatrixIT}). Both starters are built from the same
+ * sources. {@code BootLinesIT} runs one application per line of Spring Boot, and all combinations with
+ * {@code -Droster.matrix.wide=true}.
+ *
+ * <p>The native hints cover all wire records and {@code @RosterConfigListener} methods. An application that imports
+ * {@code roster:} must have that import during ahead-of-time processing, which fixes the starter's conditions.
  */
 @NullMarked
 package dev.roster.spring;

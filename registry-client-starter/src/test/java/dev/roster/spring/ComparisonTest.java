@@ -12,16 +12,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The tables in {@code docs/migrating/README.md}: each row says that the starter has something, and names a test that exists. */
+/** The tables in {@code feature-matrix.md}: each row says that the starter has something, and names a test that exists. */
 class ComparisonTest {
     private static final Path PROJECT = Path.of("..");
     private static final String MODULE = "registry-client-starter";
+    private static final Path MATRIX = PROJECT.resolve(MODULE).resolve("src/test/resources/feature-matrix.md");
     private static final Pattern ROW = Pattern.compile("(?m)^\\| .*[●◐○–].*\\|$");
     private static final Pattern SHOWN = Pattern.compile("\\| ● \\| (`[A-Z]\\w*(?:Test|IT)[.\\w]*`[^|]*)\\|$");
     private static final Pattern NAMED = Pattern.compile("`([A-Z]\\w*(?:Test|IT))(?:\\.(\\w+))?`(?: in `([a-z-]+)`)?");
 
     private static List<String> rows() throws IOException {
-        return ROW.matcher(Files.readString(PROJECT.resolve("docs/migrating/README.md"))).results()
+        return ROW.matcher(Files.readString(MATRIX)).results()
                 .map(MatchResult::group).toList();
     }
 

@@ -19,7 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Many streams of changes of one item, each as a client of its own opens it ({@code docs/reference/api.md}, "Follow changes").
+ * Many streams of changes of one item, each as a client of its own opens it ({@code docs/reference/api.md}, "Watch changes").
  * One thread reads them all, so that the load takes as little as possible of the processors that the server is to have.
  * Documents have to be so small that a server sends an event in one chunk.
  */

@@ -40,7 +40,7 @@ import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 /**
  * The certificate authority (CA) of one cluster. Its key is derived from the join token, so every member can act as the
  * CA on its own. Its certificate differs between members only in the signature; they rely on its name and public key.
- * Rationale: docs/internals/decisions/0011-join-token.md.
+ * The package documentation has the rationale.
  */
 public final class ClusterAuthority {
 

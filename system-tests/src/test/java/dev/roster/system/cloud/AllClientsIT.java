@@ -44,7 +44,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /**
  * Real applications with Spring Cloud's clients and one with Roster's starter, on three members that are killed. Every build runs
  * the old and the new generation of each client, at short intervals. {@code -Droster.matrix.wide=true} runs every line of Spring
- * Boot, at the clients' own intervals. docs/internals/faults.md has the other properties.
+ * Boot, at the clients' own intervals. The package documentation has the other properties.
  */
 @Isolated
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -52,7 +52,7 @@ class BesideEurekaIT {
               <metadata><a__b>1 &lt; 2</a__b><c><![CDATA[<d>]]></c></metadata>
             </instance>""";
 
-    /** Each is in docs/reference/eureka.md. Patterns match {@code request fact: Eureka's | Roster's}. */
+    /** Each is documented in {@code protocol.eureka}. Patterns match {@code request fact: Eureka's | Roster's}. */
     private enum Difference {
         /** Each server has its clock, and Roster stores neither heartbeats nor when an instance was removed. */
         TIMES(".*/(registration|lastRenewal|eviction|serviceUp|lastUpdated)Timestamp: (\"?)\\d+\\2 \\| \\2\\d+\\2"),

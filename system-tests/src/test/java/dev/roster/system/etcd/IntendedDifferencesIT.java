@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Requests about keys that Roster answers otherwise than etcd 3.4, with both answers. The reasons are in docs/reference/etcd.md. */
+/** Requests about keys that Roster answers otherwise than etcd 3.4, with both answers. The reasons are in the package {@code protocol.etcd.v3}. */
 @BesideEtcd
 @Tag("compat")
 class IntendedDifferencesIT {

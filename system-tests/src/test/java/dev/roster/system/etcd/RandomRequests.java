@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Draws requests, wrong ones too, in etcd's revisions. Keys, values and leases are few, so that requests meet each other. What it
- * avoids because Roster differs on purpose is listed in docs/reference/etcd.md.
+ * avoids because Roster differs on purpose is listed in the package {@code protocol.etcd.v3}.
  */
 final class RandomRequests {
 

@@ -17,6 +17,28 @@
  *   <li>{@code security/grant/<holder>/<namespace>}: a grantee's grants in a namespace
  *   <li>{@code security/granted}: written with every change of rights
  * </ul> Access is decided in one place, {@link dev.roster.server.security.Caller#require}.
+ *
+ * <h2>Grants</h2>
+ *
+ * <p>A check always takes a role and a place, so a feature that omits the place does not compile. Edges only check for
+ * the role somewhere in the path's namespace, or everywhere if the path has none, so an overlooked handler is too
+ * strict rather than too open.
+ * <ul>
+ * <li>Grants are stored by holder, because every request needs all of its caller's grants.
+ * <li>Every change of rights writes one key, which invalidates cached rights and notifies streams.
+ * <li>Lists omit what is denied, and everything else fails, because partial configuration would look complete.
+ * <li>The role admin always covers a whole namespace.
+ * <li>The first grant raises the data version, so a downgrade stays possible until then.
+ * </ul>
+ *
+ * <p>A policy language would make it hard to tell who may do what. Roles built from single operations would change with
+ * every release.
+ *
+ * <p>The kind {@code all} exists only in requests, and needs a name. It is stored as four grants, on {@code services},
+ * {@code items}, {@code keys} and {@code kv}, which older members can read. It does not cover kinds that a later
+ * release adds, so rights never grow by an upgrade. Names match literally: {@code orders-*} covers the key
+ * {@code orders-eu/db}, but not {@code /orders-eu/db}. Older members reject {@code all}, so the Java client, console
+ * and CLI expand it first. A new kind of record was rejected because older members would not delete it on revocation.
  */
 @NullMarked
 package dev.roster.server.security;

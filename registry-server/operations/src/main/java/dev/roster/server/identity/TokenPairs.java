@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Validates an opaque access token by the identity token that was issued with it, sent as {@code IDENTITY~ACCESS}
- * (decision 40). Thread-safe.
+ * (see the package documentation). Thread-safe.
  */
 public final class TokenPairs {
 

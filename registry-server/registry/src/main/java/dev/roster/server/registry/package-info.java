@@ -32,6 +32,29 @@
  * say, records as {@link dev.roster.server.registry.Endpoint}, {@link dev.roster.server.registry.Traits} and
  * {@link dev.roster.server.registry.ServiceDefinition} say,
  * {@link dev.roster.server.registry.ServiceCatalog#MAX_INSTANCES} instances of a service.
+ *
+ * <h2>Unhealthy instances and instance reports</h2>
+ *
+ * <p>An unhealthy application drains and is stored under its own prefix. The status down would not do: released clients
+ * apply protection thresholds themselves, and would call it.
+ *
+ * <p>A report has its own route and key, since metadata would send each change to every subscriber. In memory it would
+ * be lost on a restart. Versions and property states are not part of it, or each publication would cost a write per
+ * instance. Older members return 404, and the starter retries a minute later.
+ * <ul>
+ * <li>When does it end? With the lease of the instance or of its unhealthy record. Persistent instances and those of
+ *     other protocols cannot report.
+ * <li>What about a successor with the same id and lease? The record holds the instance's {@code start-time}, and is
+ *     shown only while that is the same.
+ * <li>What does it cost? No write if it equals the stored one. Healthy components carry no details, since those change
+ *     all the time.
+ * <li>How large is it? 64 components, 10 reasons, 100 services, 20 items; the rest is counted. At most one for each
+ *     instance.
+ * <li>Who sees it? Readers of the service. Reasons are for its editors; a service or item is named only to its own
+ *     readers.
+ * <li>Secrets? The starter masks the values of credentials in its environment; starter and server mask what looks like
+ *     one. Reasons can be switched off.
+ * </ul>
  */
 @NullMarked
 package dev.roster.server.registry;

@@ -15,7 +15,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The part of Spring's metadata that editors show and validation does not need (decision 47).
+ * The part of Spring's metadata that editors show and validation does not need.
  *
  * @param texts by the name of the property
  * @param hints the values to offer, by the name of a property, of its {@code .keys} or {@code .values}, or of an enum

@@ -17,6 +17,14 @@
  * </ul>
  * So every member can serve cluster-wide figures from its own replica, without calling other members. A client that
  * switches members is counted twice until its report to the first one expires.
+ *
+ * <h2>Compatibility of property states</h2>
+ *
+ * <p>Released servers reject unknown fields, so after a 400 the client repeats its report in the old form. Counts and
+ * samples of states are stored under a prefix that older members never read, so they need no data version. The
+ * instance's registry id travels as the stream's subscriber name, because a label would split the cache of deployed
+ * agents. A gray step matches either id, while percentages use the configuration's own. A denied item leaves the
+ * instance up, because the status warning would take traffic away in DNS and Consul.
  */
 @NullMarked
 package dev.roster.server.config.delivery;

@@ -16,6 +16,27 @@
  * <li>{@code config/secret-rotation/<namespace>}: the progress of re-encryption with the current key
  * </ul>
  * Values are records of {@link dev.roster.server.store.ValueWriter}, version 1.
+ *
+ * <h2>Design</h2>
+ *
+ * <p>Encryption needs no setup, because a feature that first requires a key management service goes unused. By default
+ * a single member creates a master key file, and a cluster derives its key from the join token by HKDF-SHA256. A
+ * cluster with neither a token nor a configured key rejects secrets. This protects backups, snapshots and the log, but
+ * not against a holder of the join token or of a single member's whole data directory.
+ *
+ * <p>Features pass documents around encrypted, so an edge that forgets to decrypt leaks nothing. Reading secrets is a
+ * right apart from roles; admins can grant it to themselves, which is audited. The marker is in the text so that diffs
+ * and reviews show it. The whole scalar is replaced, with its quotes. A marker elsewhere than at the start of a value
+ * is rejected, since it would silently stay unencrypted. A re-encrypted version keeps its number, hash and revision,
+ * and watchers are not notified.
+ *
+ * <p>These alternatives were rejected:
+ * <ul>
+ * <li>Encrypting everything would make search, comparison and review need the right to read secrets.
+ * <li>With client-side encryption the server could not rotate keys, and every author would need the key.
+ * <li>Deterministic ciphertext would let an author test guesses.
+ * <li>A master key in the store would be in every backup.
+ * </ul>
  */
 @NullMarked
 package dev.roster.server.config.secret;

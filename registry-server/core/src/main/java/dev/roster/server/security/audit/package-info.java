@@ -19,6 +19,19 @@
  *   <li>{@code audit/anchor}: number and hash of the last one that was dropped, if any
  * </ul> Numbers and times are 16 hexadecimal digits. Values are records of {@link dev.roster.server.store.ValueWriter},
  * version 1.
+ *
+ * <h2>Design</h2>
+ *
+ * <p>Twice a second the leader chains pending entries, up to 200 per transaction, conditional on the head. Until then,
+ * an attacker with write access to the store could remove an entry unnoticed. Afterwards that changes all later hashes,
+ * which an externally recorded hash reveals. Old entries are dropped a tenth at a time, and an entry in the chain
+ * records the last dropped hash, so retention can be told from truncation.
+ *
+ * <p>A chain per member would give no global order, and leave the ends of removed members unguarded. A chain per
+ * namespace would still have contention. Hashing in the state machine would need a command that older members do not
+ * know. A log file alone can be edited on its machine.
+ *
+ * <p>Actions keep their released names. New detail goes into the target, which every release stores as free text.
  */
 @NullMarked
 package dev.roster.server.security.audit;

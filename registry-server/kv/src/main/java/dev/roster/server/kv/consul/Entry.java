@@ -16,10 +16,18 @@ import dev.roster.server.store.ValueWriter;
  */
 public record Entry(String key, Value value, Attributes attributes, long created, long modified) {
 
-    /** Longest value, and most bytes of all values of a transaction: Consul's default. */
+    /**
+     * Limit (Consul): Size of a value, or of all values in a transaction.
+     *
+     * <p>Consul's default.
+     */
     public static final int MAX_VALUE_BYTES = 512 * 1024;
 
-    /** Maximum key length. The single command that ends a session names each of its keys up to eight times. */
+    /**
+     * Limit (Consul): Size of a key in UTF-8.
+     *
+     * <p>The single command that ends a session names each of its keys up to eight times.
+     */
     static final int MAX_KEY_BYTES = 1024;
 
     /**

@@ -45,7 +45,11 @@ import java.util.stream.Stream;
  */
 public final class EntrySessions {
 
-    /** A longer lock delay is cut to this, as in Consul. */
+    /**
+     * Limit (Consul): Lock delay.
+     *
+     * <p>A longer lock delay is cut to this, as in Consul.
+     */
     private static final Duration MAX_LOCK_DELAY = Duration.ofMinutes(1);
 
     private final Store store;

@@ -27,7 +27,11 @@ import java.util.stream.Stream;
 /** Runs Consul transactions atomically on the entries of a namespace. Thread-safe. */
 public final class EntryTransactions {
 
-    /** Maximum number of steps of a transaction, as in Consul. */
+    /**
+     * Limit (Consul): Operations in a transaction.
+     *
+     * <p>As in Consul.
+     */
     public static final int MAX_STEPS = 128;
 
     /** An attempt fails only if another writer succeeded; threads that lock with one session compete like this. */

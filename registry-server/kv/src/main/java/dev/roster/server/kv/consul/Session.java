@@ -22,9 +22,14 @@ import java.util.stream.Stream;
  */
 public record Session(String id, String owner, Terms terms, long created) {
 
-    /** Maximum number of locks of a session. It ends in one transaction, in which each takes four operations. */
+    /**
+     * Limit (Consul): Locks of a session.
+     *
+     * <p>A session ends in one transaction, in which each takes four operations.
+     */
     static final int MAX_LOCKS = 200;
 
+    /** Limit (Consul): Checks of a session. */
     private static final int MAX_CHECKS = 16;
     private static final int MAX_TEXT_LENGTH = 512;
     private static final int VERSION = 1;

@@ -35,7 +35,9 @@ import org.jspecify.annotations.Nullable;
  * Consul's prepared queries. One whose session has ended is hidden at once, and deleted by a later write. Thread-safe.
  */
 public final class StoredQueries {
+    /** Limit (Consul): Prepared queries. */
     private static final int MAX_QUERIES = 1000;
+    /** Limit (Consul): Size of a prepared query. */
     private static final int MAX_BYTES = 8 * 1024;
     private static final int VERSION = 1;
 

@@ -34,7 +34,11 @@ public final class UserEvents {
     /** As many as an agent of Consul keeps. Part of the stored form. */
     static final int SLOTS = 256;
 
-    /** Twice what Consul's gossip carries. */
+    /**
+     * Limit (Consul): Name, filters and payload of an event together.
+     *
+     * <p>Twice what Consul's gossip carries.
+     */
     private static final int MAX_BYTES = 1024;
     private static final int VERSION = 1;
 

@@ -18,7 +18,11 @@ import org.jspecify.annotations.Nullable;
 /** Applies one change to a draft by the rules of etcd 3.4. All checks run first, in etcd's order. */
 final class ChangeRun {
 
-    /** Limit on a tree's nodes. A directory of any size is deleted in one revision, blocking all other commands. */
+    /**
+     * Limit (etcd): Keys and directories in v2.
+     *
+     * <p>A directory of any size is deleted in one revision, blocking all other commands.
+     */
     static final int MAX_NODES = 200_000;
 
     private final Draft draft;

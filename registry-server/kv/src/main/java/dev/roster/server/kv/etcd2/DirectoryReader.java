@@ -9,7 +9,11 @@ import java.util.List;
 /** Builds one listing, and fails if it grows too large. */
 final class DirectoryReader {
 
-    /** Maximum size of a listing. The protocol has no paging, so all of it is in memory at once. */
+    /**
+     * Limit (etcd): Size of a v2 listing, counting about 120 extra bytes per node.
+     *
+     * <p>The protocol has no paging, so all of it is in memory at once.
+     */
     static final int MAX_BYTES = 16 << 20;
 
     /** Approximate size of a node in a response, without path and value. */

@@ -52,10 +52,18 @@ public sealed interface NodeChange {
      */
     record Content(String value, boolean directory, @Nullable Duration ttl, boolean refresh) {
 
-        /** Longest value, in UTF-8. A command holds three: the new one, and the new and the old one in the event. */
+        /**
+         * Limit (etcd): Size of a v2 value.
+         *
+         * <p>Longest value, in UTF-8. A command holds three: the new one, and the new and the old one in the event.
+         */
         static final int MAX_VALUE_BYTES = 512 * 1024;
 
-        /** Longest time to live, about 158 years: the clients count nanoseconds since 1970 in 63 bits. */
+        /**
+         * Limit (etcd): TTL of a v2 key, in seconds.
+         *
+         * <p>Longest time to live, about 158 years: the clients count nanoseconds since 1970 in 63 bits.
+         */
         static final long MAX_TTL_SECONDS = 5_000_000_000L;
 
         /** Rejects what is too long with {@link InvalidArgumentException}. */

@@ -16,10 +16,18 @@ public record NodePath(String text) {
     /** The directory that always exists. */
     public static final NodePath ROOT = new NodePath("");
 
-    /** Longest path, in UTF-8: half of what a key of the store may have. */
+    /**
+     * Limit (etcd): Size of a v2 key.
+     *
+     * <p>Longest path, in UTF-8: half of what a key of the store may have.
+     */
     static final int MAX_BYTES = 2048;
 
-    /** Maximum path depth. One transaction creates all directories on a path, and listings recurse. */
+    /**
+     * Limit (etcd): Levels of a v2 key.
+     *
+     * <p>One transaction creates all directories on a path, and listings recurse.
+     */
     static final int MAX_DEPTH = 64;
 
     /** Rejects a malformed, too long or too deep path with {@link InvalidArgumentException}. */

@@ -28,13 +28,19 @@ public record Acl(List<Entry> entries) {
 
     static final Acl READ_ONLY = new Acl(List.of(new Entry(READ, Identity.ANYONE)));
 
-    /** Each request scans all entries, and each event carries them. */
+    /**
+     * Limit (ZooKeeper): Entries of an ACL.
+     *
+     * <p>Each request scans all entries, and each event carries them.
+     */
     private static final int MAX_ENTRIES = 64;
 
     /** An id within an authentication scheme. */
     public record Identity(String scheme, String id) {
 
-        /** Longest id in an ACL. */
+        /**
+         * Limit (ZooKeeper): Characters of an id in an ACL.
+         */
         public static final int MAX_LENGTH = 256;
 
         static final Identity ANYONE = new Identity("world", "anyone");

@@ -8,7 +8,11 @@ final class Paths {
 
     static final String ROOT = "/";
 
-    /** What a key of the store has room for behind the longest prefix of the {@link Layout}. */
+    /**
+     * Limit (ZooKeeper): Size of a path.
+     *
+     * <p>What a key of the store has room for behind the longest prefix of the {@link Layout}.
+     */
     static final int MAX_BYTES = 3900;
 
     private Paths() {}

@@ -38,7 +38,11 @@ import java.util.function.LongSupplier;
  */
 public final class Sessions {
 
-    /** Maximum number of live sessions created on this member: twice its connections, to allow for abandoned ones. */
+    /**
+     * Limit (ZooKeeper): Live sessions that began on one member.
+     *
+     * <p>Maximum number of live sessions created on this member: twice its connections, to allow for abandoned ones.
+     */
     private static final int MAX_BEGUN = 20_000;
 
     private final Store store;

@@ -29,6 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class Notifications {
 
+    /** Limit (Apollo): Namespaces in one long poll. */
     private static final int MAX_NAMESPACES = 200;
 
     /** Approximate memory per watched item. */

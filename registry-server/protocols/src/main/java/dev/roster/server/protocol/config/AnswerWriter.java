@@ -24,6 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** Writes a response body in the requested format. Single use, not thread-safe. */
 final class AnswerWriter {
 
+    /** Limit (Spring Cloud Config): Characters of a response. */
     private static final int MAX_CHARACTERS = 8 * 1024 * 1024;
 
     /** An exception from {@link BoundedText} must propagate unwrapped. */

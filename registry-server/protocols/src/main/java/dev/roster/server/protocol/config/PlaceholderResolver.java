@@ -11,6 +11,7 @@ import java.util.Map;
 final class PlaceholderResolver {
 
     private static final String START = "${";
+    /** Limit (Spring Cloud Config): Length of a chain of placeholders. */
     private static final int MAX_DEPTH = 64;
 
     /** Maximum characters scanned per response; this also bounds the output. */

@@ -23,7 +23,11 @@ final class PropertyTree {
 
     private static final int MAX_DEPTH = 100;
 
-    /** Maximum entries and elements, the gaps in lists included. */
+    /**
+     * Limit (Spring Cloud Config): Entries of a merged YAML or JSON response.
+     *
+     * <p>Maximum entries and elements, the gaps in lists included.
+     */
     private static final int MAX_NODES = 200_000;
 
     private final Set<String> names;

@@ -23,7 +23,11 @@ import org.xbill.DNS.Type;
  */
 public final class Forwarders {
 
-    /** Maximum queries in flight, each with a socket. This also ends a loop with a resolver that forwards to us. */
+    /**
+     * Limit (DNS): Queries that wait for forwarders; more get {@code SERVFAIL}.
+     *
+     * <p>Maximum queries in flight, each with a socket. This also ends a loop with a resolver that forwards to us.
+     */
     static final int MAX_PENDING = 256;
 
     /** For each resolver: clients commonly wait 5 s, which leaves time for a second one. */

@@ -24,7 +24,11 @@ import org.xbill.DNS.Type;
  */
 record Query(Message message, int bytes, boolean byUdp) {
 
-    /** The largest payload that no IPv6 link fragments. Fragments get lost, and can be forged. */
+    /**
+     * Limit (DNS): Size of a UDP response with EDNS.
+     *
+     * <p>The largest payload that no IPv6 link fragments. Fragments get lost, and can be forged.
+     */
     static final int MAX_UDP_BYTES = 1232;
 
     /** What every client takes (RFC 1035, section 4.2.1). */

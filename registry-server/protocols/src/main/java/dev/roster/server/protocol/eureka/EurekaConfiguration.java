@@ -24,7 +24,11 @@ import org.springframework.context.annotation.Configuration;
 @ConditionalOnProtocol(Protocol.EUREKA)
 class EurekaConfiguration {
 
-    /** Reads that may queue for one thread. Most of them wait for the same response. */
+    /**
+     * Limit (Eureka): Queued full fetches, and as many other reads; more get 503.
+     *
+     * <p>Reads that may queue for one thread. Most of them wait for the same response.
+     */
     private static final int MAX_WAITING_READS = 4096;
 
     private static final int IDLE_SECONDS = 60;

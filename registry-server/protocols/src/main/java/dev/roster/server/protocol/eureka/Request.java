@@ -25,7 +25,11 @@ record Request(HttpExchange exchange, List<String> segments) {
 
     private static final Pattern SLASH = Pattern.compile("/");
 
-    /** More than an instance can store, with room for escapes. */
+    /**
+     * Limit (Eureka): Size of a registration; a larger one gets 413.
+     *
+     * <p>More than an instance can store, with room for escapes.
+     */
     private static final int MAX_BODY_BYTES = 256 * 1024;
 
     /** Maximum characters of a name in the audit log. */

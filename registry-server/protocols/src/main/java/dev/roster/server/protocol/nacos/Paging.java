@@ -8,6 +8,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** The page that a request asks for, from 1. */
 public record Paging(int number, int size) {
     private static final int DEFAULT_SIZE = 100;
+    /** Limit (Nacos): Entries on a page. */
     private static final int MAX_SIZE = 10_000;
 
     /** Reads {@code pageNo} and {@code pageSize}. */

@@ -5,6 +5,21 @@
  *
  * <p>Bounds connections and the memory that they hold. Must not know callers or operations: those belong to the call
  * pipeline.
+ *
+ * <h2>Design</h2>
+ *
+ * <p>etcd's clients expect gRPC and HTTP/1.1 on one port, so a connection's first bytes select the handler. Its TLS
+ * engine comes from the web server, so that settings and replaced certificates apply to both. A caller is cached while
+ * the store stays at one revision, and for a second at most, so a revoked token fails on its next call. Memory is
+ * counted here because gRPC bounds only single messages. Messages are generated from our own proto files, without
+ * gRPC's stub generator.
+ *
+ * <p>Rejected alternatives: gRPC as a servlet in Jetty hands each call to another thread. A proxy in front of two
+ * servers copies every byte, and loses the client's address and certificate.
+ *
+ * <p>{@code Negotiator} uses classes that gRPC calls internal, and {@code GrpcMemory} relies on how it writes frames;
+ * the tests of {@code protocol.port} check both after an upgrade. HTTP/2 serves gRPC only. A handler that blocks holds
+ * up all connections of its thread.
  */
 @NullMarked
 package dev.roster.server.protocol.port;

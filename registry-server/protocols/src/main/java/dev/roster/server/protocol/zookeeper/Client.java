@@ -39,6 +39,7 @@ final class Client {
     private static final Operation PRESENCE = Operation.read("session").lasting();
 
     private static final String TOKEN_PREFIX = "rst_";
+    /** Limit (ZooKeeper): Identities of a connection. */
     private static final int MAX_IDENTITIES = 32;
 
     /** As for a header of HTTP. */

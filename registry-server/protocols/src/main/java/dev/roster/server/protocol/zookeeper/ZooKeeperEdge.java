@@ -22,7 +22,11 @@ public record ZooKeeperEdge(CallPipeline gate, Znodes znodes, DiscoveryRoots roo
         Duration maxTimeout,
         LongSupplier nanos) {
 
-    /** The default of ZooKeeper's {@code jute.maxbuffer}. */
+    /**
+     * Limit (ZooKeeper): Size of a request; a larger one closes the connection.
+     *
+     * <p>The default of ZooKeeper's {@code jute.maxbuffer}.
+     */
     private static final int MAX_MESSAGE_BYTES = 0xfffff;
 
     /** Requests of a connection that are read ahead: enough for one client to fill a batch of writes. */

@@ -8,6 +8,10 @@
  * guard them.
  *
  * <p>It depends only on the public types of the store: no engine, no clock, no files.
+ *
+ * <p>When a bound evicts a batch's outcomes, the batch is still known and is not applied again. A proposer is forgotten
+ * only after 1,024 others have proposed. Corrupt input is reported with its offset, and no length is used to allocate
+ * memory before it is checked.
  */
 @NullMarked
 package dev.roster.server.store.codec;

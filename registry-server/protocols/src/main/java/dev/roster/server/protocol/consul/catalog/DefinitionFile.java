@@ -19,6 +19,7 @@ import java.util.stream.Stream;
  * @param ignored its unknown keys
  */
 record DefinitionFile(String name, List<DeclaredService> services, List<Fields> checks, List<String> ignored) {
+    /** Limit (Consul): Size of a definition file. */
     private static final int MAX_BYTES = 1024 * 1024;
 
     /** Reads a file, or throws a {@link ConsulError} or {@link InvalidArgumentException} with the cause. */

@@ -13,6 +13,7 @@ import java.util.Map;
 /** The definition of a prepared query. Its components are Consul's fields, in responses and in the store. */
 record PreparedQuery(String name, String session, Template template, Selection service, Dns dns) {
     private static final String PREFIX_MATCH = "name_prefix_match";
+    /** Limit (Consul): Tags of a prepared query. */
     private static final int MAX_VALUES = 32;
 
     record Template(String type, String regexp, boolean removeEmptyTags) {}

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
  * type when it is parsed, so a typo is reported even while there is nothing to filter. Immutable.
  */
 public final class Filter<T> {
+    /** Limit (Consul): Characters of a filter expression. */
     static final int MAX_CHARACTERS = 4096;
 
     /** Maximum steps per response, each about one character scanned: on the order of a second. */

@@ -10,9 +10,14 @@ import java.util.function.Supplier;
 
 /** Reads one expression by recursive descent. {@code not} binds tightest, then {@code and}, then {@code or}. */
 final class Parser {
+    /** Limit (Consul): Nesting depth of a filter expression. */
     private static final int MAX_DEPTH = 32;
 
-    /** Maximum regular expressions: each is compiled for every response. */
+    /**
+     * Limit (Consul): Regular expressions in a filter.
+     *
+     * <p>Each is compiled for every response.
+     */
     private static final int MAX_PATTERNS = 8;
 
     private final String text;

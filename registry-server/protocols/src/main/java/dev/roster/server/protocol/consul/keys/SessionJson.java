@@ -18,6 +18,7 @@ final class SessionJson {
 
     private static final Duration DEFAULT_LOCK_DELAY = Duration.ofSeconds(15);
     private static final Duration MIN_TTL = Duration.ofSeconds(10);
+    /** Limit (Consul): TTL of a session; the minimum is 10 s. */
     private static final Duration MAX_TTL = Duration.ofDays(1);
 
     /** A lock delay of fewer nanoseconds is meant as seconds. */

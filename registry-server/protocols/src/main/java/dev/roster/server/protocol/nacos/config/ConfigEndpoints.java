@@ -41,6 +41,7 @@ final class ConfigEndpoints {
     static final int NOT_FOUND = 20_004;
     private static final int CONFLICT = 20_005;
 
+    /** Limit (Nacos): Characters on a page of a configuration search. */
     private static final int MAX_PAGE_CHARACTERS = 2 * Publication.MAX_CONTENT_BYTES;
 
     private final Configs configs;

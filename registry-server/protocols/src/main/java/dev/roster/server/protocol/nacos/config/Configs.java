@@ -55,7 +55,11 @@ final class Configs {
     static final String NOT_FOUND = "config data not exist";
     static final String CAS_FAILED = "The content has another md5 than casMd5; get it again";
 
-    /** Maximum names that one connection or long poll listens to. Java's client opens another at 3,000. */
+    /**
+     * Limit (Nacos): Listeners of a connection or long poll; each request names one tenant.
+     *
+     * <p>Maximum names that one connection or long poll listens to. Java's client opens another at 3,000.
+     */
     static final int MAX_LISTENERS = 10_000;
 
     /** Approximate memory per listener. */

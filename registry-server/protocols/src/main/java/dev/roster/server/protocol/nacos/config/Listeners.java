@@ -32,6 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
  */
 final class Listeners {
 
+    /** Limit (Nacos): Configuration patterns that a connection watches. */
     static final int MAX_PATTERNS = 20;
 
     private static final String CONTEXTS = "configListenContexts";

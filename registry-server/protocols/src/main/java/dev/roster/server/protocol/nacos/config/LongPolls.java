@@ -37,6 +37,7 @@ final class LongPolls {
 
     /** How long before the client's timeout the response is sent. */
     private static final int MARGIN_MILLIS = 500;
+    /** Limit (Nacos): Wait of a long poll, in milliseconds. */
     private static final int MAX_WAIT_MILLIS = 120_000;
 
     private final Configs configs;

@@ -28,7 +28,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Fuzzy watches of services, which clients of Nacos 3 have. */
 public final class CatalogWatches implements Calls {
-    /** Per connection. Each costs a pass over all services of its tenant whenever one is added or removed. */
+    /**
+     * Limit (Nacos): Service patterns that a connection watches.
+     *
+     * <p>Per connection. Each costs a pass over all services of its tenant whenever one is added or removed.
+     */
     private static final int MAX_PATTERNS = 20;
 
     /** About what a watch takes beside its names. */

@@ -23,7 +23,11 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Naming by gRPC, for clients 2 and 3. */
 public final class NamingRpcs implements Calls {
-    /** Each is a write of its own. */
+    /**
+     * Limit (Nacos): Instances in a batch.
+     *
+     * <p>Each is a write of its own.
+     */
     private static final int MAX_BATCH = 1000;
 
     private final ServiceCatalog catalog;

@@ -29,6 +29,7 @@ final class Subscriber {
      */
     private static final List<Duration> REPEATS = List.of(Duration.ofMillis(500), Duration.ofSeconds(3));
 
+    /** Limit (Nacos): Subscriptions of a connection. */
     private static final int MAX_SUBSCRIPTIONS = 10_000;
 
     private final ClientConnection connection;

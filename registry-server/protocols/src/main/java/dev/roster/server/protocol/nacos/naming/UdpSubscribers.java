@@ -28,7 +28,9 @@ import org.slf4j.LoggerFactory;
 public final class UdpSubscribers {
     static final Duration LIFETIME = Duration.ofSeconds(30);
 
+    /** Limit (Nacos): UDP subscriptions on a member; further clients only poll. */
     private static final int MAX_SUBSCRIPTIONS = 50_000;
+    /** Limit (Nacos): UDP subscriptions of one address. */
     private static final int MAX_PER_ADDRESS = 2000;
 
     /** Lower ports are those of a machine's own services. */

@@ -27,7 +27,11 @@ import java.util.stream.Stream;
 /** Converts KV requests to operations, and rejects what etcd rejects before it reads any key. */
 final class KvRequests {
 
-    /** Maximum list length of a transaction, as in etcd. A nested one gets what the longest outer list leaves. */
+    /**
+     * Limit (etcd): Comparisons of a transaction, and operations in each branch.
+     *
+     * <p>Maximum list length of a transaction, as in etcd. A nested one gets what the longest outer list leaves.
+     */
     private static final int MAX_LIST = 128;
 
     private KvRequests() {}
