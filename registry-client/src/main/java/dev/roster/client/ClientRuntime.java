@@ -74,11 +74,11 @@ final class ClientRuntime {
         credentials = new RenewedCredentials(settings.credentials);
         Session once = new Session(requests, credentials, settings.namespace, Consistency.LOCAL, Duration.ZERO);
         tokenKeeper = new TokenKeeper(once, credentials, clock, lastGood::reseal);
-        deniedItems = new DeniedItems(once, scheduler, random);
+        deniedItems = new DeniedItems(once, scheduler, random, settings.isolateDeniedItems);
         Dispatcher dispatcher = new Dispatcher(listeners);
         stream = new WatchStream<>(settings, credentials, transport, addresses, floor, scheduler,
                 dispatcher, changes -> new Subscriptions(dispatcher, lastGood, settings.configClient,
-                        settings.isolateDeniedItems ? deniedItems : null, changes),
+                        deniedItems, changes),
                 () -> reporters.forEach(ConfigReporter::moved));
         newKeyStream = (session, keys) -> new WatchStream<>(settings, session.credentials(), transport, addresses,
                 floor,

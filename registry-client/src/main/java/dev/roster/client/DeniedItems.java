@@ -1,6 +1,7 @@
 package dev.roster.client;
 
 import dev.roster.api.watch.ConfigState;
+import dev.roster.routing.RoutingRules;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -11,6 +12,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Keeps configuration items that the client may not read out of the stream. The server denies a whole stream for one
@@ -21,10 +23,12 @@ final class DeniedItems {
     private static final Logger LOG = LoggerFactory.getLogger(DeniedItems.class);
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+    private static final Duration LONGEST_PAUSE_FOR_RULES = Duration.ofMinutes(1);
 
     private final Session session;
     private final ScheduledExecutorService scheduler;
     private final RandomGenerator random;
+    private final boolean allItems;
     private volatile boolean closed;
 
     /** The last denial of the stream that no item explained, so that it does not cost a request per item each time. */
@@ -36,8 +40,10 @@ final class DeniedItems {
      * Creates it.
      *
      * @param session has the credentials of the stream
+     * @param allItems false to isolate only routing rules, which an older server denies to readers of their service
      */
-    DeniedItems(Session session, ScheduledExecutorService scheduler, RandomGenerator random) {
+    DeniedItems(Session session, ScheduledExecutorService scheduler, RandomGenerator random, boolean allItems) {
+        this.allItems = allItems;
         this.session = session;
         this.scheduler = scheduler;
         this.random = random;
@@ -69,14 +75,16 @@ final class DeniedItems {
     private boolean isolate(Subscriptions subscriptions, List<WatchTarget<ConfigState>> items) {
         boolean found = false;
         for (WatchTarget<ConfigState> item : items) {
-            RosterRejectedException denial = read(item.key());
+            boolean rules = RoutingRules.serviceOf(item.key().name()).isPresent();
+            RosterRejectedException denial = allItems || rules ? read(item.key()) : null;
             if (denial != null) {
-                LOG.warn(
+                LOG.atLevel(rules ? Level.INFO : Level.WARN).log(
                         "Access to configuration '{}' of namespace '{}' is denied. It is tried again, and other items are "
                                 + "not affected: {}",
                         item.key().name(), item.key().namespace(), denial.getMessage());
                 subscriptions.exclude(item, denial);
-                retryLater(subscriptions, item, new Backoff(FIRST_PAUSE, LONGEST_PAUSE, random));
+                retryLater(subscriptions, item,
+                        new Backoff(FIRST_PAUSE, rules ? LONGEST_PAUSE_FOR_RULES : LONGEST_PAUSE, random));
                 found = true;
             }
         }

@@ -5,7 +5,7 @@ package dev.roster.spring.config;
  * between values, where alone JSON allows them, no escaped slash, some characters only escaped, and names that are followed by their
  * colon in the same line, and soon. Lines of values stay.
  */
-final class JsonAsYaml {
+public final class JsonAsYaml {
 
     /** Longest name with which YAML does without a mark in front. */
     private static final int LONGEST_NAME = 1_000;
@@ -21,7 +21,7 @@ final class JsonAsYaml {
     }
 
     /** Returns the same document; the text must be JSON. */
-    static String of(String json) {
+    public static String of(String json) {
         JsonAsYaml writer = new JsonAsYaml(json);
         int at = 0;
         while (at < json.length()) {

@@ -2,6 +2,7 @@ package dev.roster.spring.discovery;
 
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceOverride;
+import dev.roster.routing.InstanceLabels;
 import java.net.URI;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -46,6 +47,11 @@ public final class RosterServiceInstance implements ServiceInstance {
     /** Returns the weight that counts, from 0 to 10,000. */
     public double weight() {
         return instance.weight();
+    }
+
+    /** Returns what routing rules select it by. */
+    public InstanceLabels labels() {
+        return InstanceLabels.of(instance);
     }
 
     /** Tells whether an operator has given it the weight. */

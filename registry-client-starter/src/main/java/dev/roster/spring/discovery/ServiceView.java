@@ -12,6 +12,7 @@ import dev.roster.client.RosterException;
 import dev.roster.client.RosterRejectedException;
 import dev.roster.client.WatchOperations;
 import dev.roster.client.Watched;
+import dev.roster.routing.Lanes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +73,7 @@ public final class ServiceView implements AutoCloseable {
     }
 
     /** Does as {@link #instances}, without blocking. */
-    CompletableFuture<List<ServiceInstance>> instancesLater(String service) {
+    public CompletableFuture<List<ServiceInstance>> instancesLater(String service) {
         Watched<ServiceInstances> known = watched.get(service);
         if (known != null) {
             return firstLookup(service).thenApply(done -> convert(known.current()));
@@ -102,6 +103,8 @@ public final class ServiceView implements AutoCloseable {
                 page = registry.list(request.withCursor(page.nextCursor()));
                 page.items().forEach(service -> names.add(service.name()));
             }
+            // A gateway would make a route for each name.
+            names.removeIf(Lanes::isCompanion);
             List<String> all = List.copyOf(names);
             lastNames = all;
             namesAreOld = false;
@@ -124,7 +127,9 @@ public final class ServiceView implements AutoCloseable {
 
     /** Returns what is known of the services that have been looked up, by name. Never blocks. */
     public Map<String, Watched<ServiceInstances>> followed() {
-        return new TreeMap<>(watched);
+        Map<String, Watched<ServiceInstances>> services = new TreeMap<>(watched);
+        services.keySet().removeIf(Lanes::isCompanion);
+        return services;
     }
 
     /**

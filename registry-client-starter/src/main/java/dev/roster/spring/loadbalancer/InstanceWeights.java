@@ -2,6 +2,7 @@ package dev.roster.spring.loadbalancer;
 
 import dev.roster.spring.discovery.InstanceMetadata;
 import dev.roster.spring.discovery.RosterServiceInstance;
+import dev.roster.spring.lane.MarkedInstance;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -24,10 +25,16 @@ final class InstanceWeights {
 
     /** Returns the weights of instances, in their order; each at least 0, not necessarily with one above. */
     double[] of(List<ServiceInstance> instances) {
-        return instances.stream().mapToDouble(instance -> declared(instance) * maturity(instance)).toArray();
+        return instances.stream().map(one -> one instanceof MarkedInstance marked ? marked.instance() : one)
+                .mapToDouble(instance -> declared(instance) * maturity(instance)).toArray();
     }
 
-    private static double declared(ServiceInstance instance) {
+    /** Returns whether slow start is over for all of them. */
+    boolean areSteady(List<ServiceInstance> instances) {
+        return instances.stream().allMatch(instance -> maturity(instance) == 1);
+    }
+
+    static double declared(ServiceInstance instance) {
         RosterServiceInstance ours = instance instanceof RosterServiceInstance one ? one : null;
         Double weight = InstanceMetadata.weight(instance.getMetadata());
         if (ours != null && (weight == null || ours.isWeightOverridden())) {

@@ -1,6 +1,10 @@
 package dev.roster.spring.loadbalancer;
 
+import dev.roster.client.RosterClient;
+import dev.roster.spring.client.ApplicationName;
 import dev.roster.spring.discovery.RosterDiscoveryProperties;
+import dev.roster.spring.discovery.ServiceView;
+import dev.roster.spring.lane.RosterLaneProperties;
 import java.time.InstantSource;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
@@ -34,15 +38,23 @@ public class RosterLoadBalancerClientConfiguration {
     @Bean
     @ConditionalOnMissingBean
     ServiceInstanceListSupplier rosterServiceInstanceListSupplier(ConfigurableApplicationContext context,
-            RosterLoadBalancerProperties properties, RosterDiscoveryProperties discovery) {
+            RosterLoadBalancerProperties properties, RosterDiscoveryProperties discovery, RosterClient client,
+            ServiceView view) {
         Environment environment = context.getEnvironment();
         String zone = properties.preferZone() ? environment.getProperty(SHARED_ZONE, orEmpty(discovery.zone())) : "";
+        RosterLaneProperties lanes = RosterLaneProperties.of(environment);
         ServiceInstanceListSupplierBuilder builder = ServiceInstanceListSupplier.builder();
         boolean reactive = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context,
                 ReactiveDiscoveryClient.class).length > 0;
         return (reactive ? builder.withDiscoveryClient() : builder.withBlockingDiscoveryClient()).withCaching()
-                .with((parent, all) -> new PreferredInstances(all, properties.tagsOf(all.getServiceId()),
-                        zone.isBlank() ? null : zone))
+                .with((parent, all) -> {
+                    ServiceRules rules = new ServiceRules(all.getServiceId());
+                    rules.watch(client.watch(), discovery.lookupTimeout());
+                    return new RoutedInstances(all,
+                            new PreferredInstances(properties.tagsOf(all.getServiceId()), zone.isBlank() ? null : zone),
+                            rules, ApplicationName.of(environment), () -> ThreadLocalRandom.current().nextDouble());
+                })
+                .with((parent, routed) -> lanes.enabled() ? new LaneInstances(routed, view, lanes.name()) : routed)
                 .build(context);
     }
 

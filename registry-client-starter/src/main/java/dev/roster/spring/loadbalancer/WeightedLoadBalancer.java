@@ -63,10 +63,15 @@ final class WeightedLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             LOG.warn("There is no instance of {} to choose", service);
             return new EmptyResponse();
         }
-        return new DefaultResponse(all.size() == 1 ? all.get(0) : all.get(index(weights.of(all))));
+        if (all.size() == 1) {
+            return new DefaultResponse(all.get(0));
+        }
+        return new DefaultResponse(all.get(all instanceof InstancePool pool
+                ? index(pool.weights(weights), pool.turn())
+                : index(weights.of(all), turn)));
     }
 
-    private int index(double[] all) {
+    private int index(double[] all, AtomicInteger turn) {
         double total = 0;
         boolean equal = true;
         for (double weight : all) {

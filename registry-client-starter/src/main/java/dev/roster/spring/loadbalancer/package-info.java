@@ -1,5 +1,5 @@
 /**
- * Choosing among the instances of a service, in Spring Cloud LoadBalancer: by tags, zone, weight and age; and the eviction of its
+ * Choosing among the instances of a service, in Spring Cloud LoadBalancer: by lane, tags, rules, zone, weight and age; and the eviction of its
  * cache when a service changes. Settings are {@code roster.load-balancer.*}.
  *
  * <p>Offers nothing to other packages.

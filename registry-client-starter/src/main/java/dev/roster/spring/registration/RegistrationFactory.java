@@ -1,8 +1,10 @@
 package dev.roster.spring.registration;
 
+import dev.roster.routing.Lanes;
 import dev.roster.spring.client.ApplicationName;
 import dev.roster.spring.discovery.InstanceMetadata;
 import dev.roster.spring.discovery.RosterDiscoveryProperties;
+import dev.roster.spring.lane.RosterLaneProperties;
 import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,8 +58,14 @@ final class RegistrationFactory {
                         + "together with all others that have no name. Set it to the name that callers use", service);
             }
         }
+        Map<String, String> metadata = metadata();
+        String lane = RosterLaneProperties.of(environment).name();
+        if (lane != null) {
+            service = Lanes.companionOf(service);
+            metadata.put(Lanes.METADATA, lane);
+        }
         return new RosterRegistration(service, properties.instanceId(), host.name(), port == null ? 0 : port, secure(),
-                properties.ttl(), properties.zone(), metadata());
+                properties.ttl(), properties.zone(), metadata);
     }
 
     private boolean secure() {

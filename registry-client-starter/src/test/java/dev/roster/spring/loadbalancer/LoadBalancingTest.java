@@ -61,7 +61,10 @@ class LoadBalancingTest {
     }
 
     private static List<String> preferred(List<ServiceInstance> all, Set<String> tags, String zone) {
-        PreferredInstances preferred = new PreferredInstances(supplier(all), tags, zone);
+        ServiceRules none = new ServiceRules("stock");
+        none.loaded().complete(true);
+        RoutedInstances preferred = new RoutedInstances(supplier(all), new PreferredInstances(tags, zone), none, "shop",
+                drawing());
         List<String> ids = ids(preferred.get());
         assertThat(ids(preferred.get(new DefaultRequest<>(new DefaultRequestContext())))).isEqualTo(ids);
         return ids;

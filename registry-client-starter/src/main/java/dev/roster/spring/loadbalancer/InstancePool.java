@@ -1,0 +1,47 @@
+package dev.roster.spring.loadbalancer;
+
+import java.util.AbstractList;
+import java.util.List;
+import java.util.RandomAccess;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * Instances among which one is chosen. It has its own turn, so that requests for other subsets do not make the round
+ * robin skip instances, and keeps its weights between requests.
+ */
+final class InstancePool extends AbstractList<ServiceInstance> implements RandomAccess {
+    private final List<ServiceInstance> instances;
+    private final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt());
+    private volatile double @Nullable [] steadyWeights;
+
+    InstancePool(List<ServiceInstance> instances) {
+        this.instances = instances;
+    }
+
+    AtomicInteger turn() {
+        return turn;
+    }
+
+    double[] weights(InstanceWeights weights) {
+        double[] known = steadyWeights;
+        if (known == null) {
+            boolean steady = weights.areSteady(instances);
+            known = weights.of(instances);
+            steadyWeights = steady ? known : null;
+        }
+        return known;
+    }
+
+    @Override
+    public ServiceInstance get(int index) {
+        return instances.get(index);
+    }
+
+    @Override
+    public int size() {
+        return instances.size();
+    }
+}
