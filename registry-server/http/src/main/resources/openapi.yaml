@@ -388,6 +388,38 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/services/{service}/routing:
+    get:
+      operationId: getServiceRouting
+      tags: [registry]
+      summary: Get the routing rules and lanes of a service, and the callers that do not follow them
+      description: |
+        The service need not exist. To change the rules, publish the configuration item that the response names. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+      responses:
+        '200':
+          description: The rules and lanes
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ServiceRouting'}
+              example:
+                item: roster.routing.inventory
+                version: 3
+                rules:
+                  - {headers: {}, callers: [], sticky: X-User-Id, fallback: true, subsets: [{selector: version=2.0, percent: 5.0, instances: 1}, {percent: 95.0, instances: 4}]}
+                lanes: []
+                laneInstances: 0
+                otherCallers: {namespace: default, service: inventory, revision: 42, acknowledging: 0, silent: 0, subscribers: [], unheardMembers: []}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/services/{service}/subscribers:
     get:
       operationId: listSubscribers
@@ -8827,6 +8859,34 @@ components:
         protocol: {type: string, description: 'The protocol of the client, absent for a stream of Roster''s API'}
         application: {type: string, description: 'The name that a protocol client declares, or absent'}
         lastSeen: {type: string, format: date-time, description: 'When a protocol client last asked for the service; absent for a stream'}
+    ServiceRouting:
+      type: object
+      required: [item, rules, lanes, laneInstances, otherCallers]
+      properties:
+        item: {type: string, description: Name of the configuration item for the rules}
+        version: {type: integer, format: int64, description: Its published version; absent if there is no such item}
+        error: {type: string, description: Why that version is invalid}
+        rules: {type: array, items: {$ref: '#/components/schemas/RoutingRuleState'}, description: In the order in which they are tried}
+        lanes: {type: array, items: {$ref: '#/components/schemas/Instance'}, description: 'Up to 200 instances, ordered by their metadata entry lane'}
+        laneInstances: {type: integer, format: int32}
+        otherCallers: {$ref: '#/components/schemas/ServiceSubscribers'}
+    RoutingRuleState:
+      type: object
+      required: [headers, callers, fallback, subsets]
+      properties:
+        name: {type: string}
+        headers: {type: object, additionalProperties: {type: array, items: {type: string}}, description: 'Required request headers, each with the values that match'}
+        callers: {type: array, items: {type: string}, description: The applications that it applies to; empty for all}
+        sticky: {type: string, description: The header that keeps a user on one subset}
+        fallback: {type: boolean, description: Whether the share of an empty subset goes to other instances}
+        subsets: {type: array, items: {$ref: '#/components/schemas/RoutingSubset'}}
+    RoutingSubset:
+      type: object
+      required: [percent, instances]
+      properties:
+        selector: {type: string, description: Absent for the instances in no other subset}
+        percent: {type: number, format: double}
+        instances: {type: integer, format: int32, description: How many of its instances take traffic}
     ServiceSubscribers:
       type: object
       required: [namespace, service, revision, acknowledging, silent, subscribers, unheardMembers]

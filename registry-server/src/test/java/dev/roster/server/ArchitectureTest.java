@@ -60,7 +60,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void whatFeaturesStandOnKnowsThePublicStoreAlone(String part) {
         check(classes().that().resideInAPackage(in(part + "..")).and().resideOutsideOfPackage(in("cluster.bootstrap"))
                 .should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in(part + ".."), in("argument"), in("store"), "io.micrometer.core.."))
+                .resideInAnyPackage(platformAnd(in(part + ".."), in("argument"), in("store"), "io.micrometer.core..",
+                        "dev.roster.routing"))
                 .because("access and readiness are decided below every feature and every edge"));
     }
 
@@ -73,7 +74,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
                 .should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         platformAnd(in(part + ".."), in("store"), in("argument"), in("security"),
-                                "io.micrometer.core.."))
+                                "io.micrometer.core..", "dev.roster.routing"))
                 .because("features change for different reasons; what two of them share is said in the store"));
     }
 

@@ -16,7 +16,7 @@ public final class Texts {
     /** Names of the files. No key is in two of them. */
     static final List<String> SUBJECTS = List.of("frame", "refusals", "overview", "inventory", "search", "services",
             "actions", "kubernetes",
-            "loglevels",
+            "loglevels", "routing",
             "configs", "delivery", "promotion",
             "editor", "table", "changes", "git", "namespaces", "coordination", "keys", "cluster", "datacenters",
             "audit",

@@ -23,6 +23,7 @@ import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.loglevels.LogLevelCard;
 import dev.roster.console.session.Rights;
+import dev.roster.routing.Lanes;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
@@ -174,6 +175,7 @@ class ServicesController {
 
     private static void offer(String ns, String service, Rights rights, Model model) {
         model.addAttribute("name", service);
+        model.addAttribute("baseline", Lanes.baselineOf(service));
         model.addAttribute("edits", rights.may(Role.EDITOR, ns, Kind.SERVICES, service));
         model.addAttribute("registers", rights.may(Role.APPLICATION, ns, Kind.SERVICES, service));
         model.addAttribute("maintains", Services.editsAll(ns, rights));

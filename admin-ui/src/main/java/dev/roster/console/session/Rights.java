@@ -5,6 +5,7 @@ import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Identity;
 import dev.roster.api.security.NamespaceGrants;
 import dev.roster.api.security.Role;
+import dev.roster.routing.Lanes;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -46,8 +47,9 @@ public record Rights(Role highest, Role everywhere, List<NamespaceGrants> grants
 
     /** Whether the user has this role on one thing. */
     public boolean may(Role needed, String namespace, Kind kind, String name) {
+        String scope = kind == Kind.SERVICES ? Lanes.baselineOf(name) : name;
         return may(needed, namespace) || in(namespace).anyMatch(
-                grant -> grant.kind() == kind && covers(grant.name(), name) && includes(grant.role(), needed));
+                grant -> grant.kind() == kind && covers(grant.name(), scope) && includes(grant.role(), needed));
     }
 
     /** Whether the user has this role on anything of a kind. */

@@ -184,12 +184,15 @@ import dev.roster.api.registry.MaintenanceRequest;
 import dev.roster.api.registry.OverrideRequest;
 import dev.roster.api.registry.ProbeTls;
 import dev.roster.api.registry.Protection;
+import dev.roster.api.registry.RoutingRuleState;
+import dev.roster.api.registry.RoutingSubset;
 import dev.roster.api.registry.ServiceDefinition;
 import dev.roster.api.registry.ServiceDefinitionRequest;
 import dev.roster.api.registry.ServiceDependencies;
 import dev.roster.api.registry.ServiceHistory;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.api.registry.ServiceReport;
+import dev.roster.api.registry.ServiceRouting;
 import dev.roster.api.registry.ServiceSubscribers;
 import dev.roster.api.registry.ServiceSummary;
 import dev.roster.api.registry.StatusRequest;
@@ -282,6 +285,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             MaintenanceRequest.class,
             OverrideRequest.class, ProbeTls.class, Protection.class, ServiceDefinition.class,
             ServiceDefinitionRequest.class, ServiceInstances.class, ServiceReport.class, ServiceSubscribers.class,
+            ServiceRouting.class, RoutingRuleState.class, RoutingSubset.class,
             ServiceSummary.class,
             InstanceReport.class, InstanceReportRequest.class,
             StatusRequest.class, UnhealthyRequest.class, Subscriber.class, TcpProbe.class, WeightedInstance.class,

@@ -6,6 +6,7 @@ import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.EarlyVersionAgreement;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.plugin.ConditionalOnProtocol;
+import dev.roster.server.registry.TrafficSplits;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistryIndexes;
 import dev.roster.server.store.Store;
@@ -27,13 +28,14 @@ class ForeignRegistryConfiguration {
 
     @Bean
     RegistryIndexes registryIndexes(Store store, ClusterView cluster, RestoreSeed seed, AtomixReplicator replicator,
-            @Qualifier("watchExecutor") Executor executor, MeterRegistry meters) {
+            @Qualifier("watchExecutor") Executor executor, TrafficSplits splits, MeterRegistry meters) {
         BooleanSupplier caughtUp = () -> seed.isSettled() && cluster.state().caughtUp();
         // Platform threads, because building an index would occupy a carrier thread that requests need.
         Executor following = Executors
                 .newCachedThreadPool(Thread.ofPlatform().daemon().name("registry-index-", 0).factory());
         RegistryIndexes indexes = new RegistryIndexes(
-                namespace -> new RegistryIndex(store, namespace, caughtUp, following, executor, System::nanoTime),
+                namespace -> new RegistryIndex(store, namespace, splits, caughtUp, following, executor,
+                        System::nanoTime),
                 meters);
         replicator.countCopy(indexes::bytes);
         return indexes;

@@ -22,6 +22,8 @@ import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceDefinitions;
 import dev.roster.server.registry.UnhealthyInstances;
 import dev.roster.server.registry.check.CheckEvaluator;
+import dev.roster.server.rollout.routing.RoutingReports;
+import dev.roster.server.rollout.routing.RuleSplits;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
@@ -42,7 +44,8 @@ import org.springframework.context.annotation.Import;
 /** The registry: services, instances, their health and their subscribers. */
 @Configuration(proxyBeanMethods = false)
 @Import({ServiceDefinitions.class, InstanceStates.class, SubscriberCounts.class, HealthSurvey.class, Dependencies.class,
-        OperatorActions.class, HostMaintenances.class, Discovery.class, LoadBalancing.class, ExpiryNotice.class,
+        OperatorActions.class, HostMaintenances.class, Discovery.class, LoadBalancing.class, RuleSplits.class,
+        RoutingReports.class, ExpiryNotice.class,
         RegistryCounts.class})
 class RegistryConfiguration {
 

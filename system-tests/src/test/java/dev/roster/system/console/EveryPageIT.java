@@ -77,7 +77,7 @@ class EveryPageIT {
         return Stream.concat(pages(PRODUCTION, LISTS), pages(PRODUCTION, List.of(
                 "/services?q=ordrs", "/services/orders", "/services/orders/instances/orders-9",
                 "/services/checkout/instances/checkout-0",
-                "/services/orders/subscribers",
+                "/services/orders/subscribers", "/services/orders/routing",
                 "/services/orders/definition", "/services/mail-relay", "/registration",
                 "/maintenance?do=end&host=10.20.4.17",
                 "/configs/orders", "/configs/orders/history", "/configs/orders/compare?from=41&to=42",

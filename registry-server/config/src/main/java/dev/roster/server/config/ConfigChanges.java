@@ -47,6 +47,11 @@ public final class ConfigChanges {
         return List.of(ConfigKeys.details(), GrayMark.all(), ConfigKeys.heads());
     }
 
+    /** Returns the part of {@link #deliveryRanges} with one key for each item whose name has a prefix. */
+    public static KeyRange currentVersions(NamespaceName namespace, String prefix) {
+        return ConfigKeys.heads(namespace, prefix);
+    }
+
     /** Returns the item of a key of {@link #deliveryRanges}. */
     public static ItemKey item(Key key) {
         if (GrayMark.all().contains(key)) {

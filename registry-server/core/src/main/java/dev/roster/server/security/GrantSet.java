@@ -1,5 +1,6 @@
 package dev.roster.server.security;
 
+import dev.roster.routing.RoutingRules;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.store.KeyRange;
 import java.util.Collection;
@@ -88,7 +89,9 @@ public final class GrantSet {
 
     /** Returns a grant that gives a role in a scope; empty if none does. */
     Optional<Grant> giving(Role needed, @Nullable Kind kind, @Nullable String name) {
-        return grants.stream().filter(grant -> grant.role().includes(needed) && grant.covers(kind, name)).findFirst();
+        return grants.stream().filter(grant -> grant.role().includes(needed) && grant.covers(kind, name)).findFirst()
+                .or(() -> routedService(kind, name).filter(_ -> needed == Role.READER)
+                        .flatMap(service -> giving(needed, Kind.SERVICES, service)));
     }
 
     /** Returns the keys on which they give a role. */
@@ -111,7 +114,14 @@ public final class GrantSet {
     /** Returns the highest role in a scope. */
     Role on(@Nullable Kind kind, @Nullable String name) {
         Names names = kind == null ? null : kinds.get(kind);
-        return names == null ? whole : Names.higher(whole, names.on(name));
+        Role role = names == null ? whole : Names.higher(whole, names.on(name));
+        return role == Role.NONE && routedService(kind, name)
+                .filter(service -> on(Kind.SERVICES, service).includes(Role.READER)).isPresent() ? Role.READER : role;
+    }
+
+    /** A reader of a service also reads the item with its routing rules, or it could not follow them. */
+    private static Optional<String> routedService(@Nullable Kind kind, @Nullable String name) {
+        return kind == Kind.ITEMS && name != null ? RoutingRules.serviceOf(name) : Optional.empty();
     }
 
     /** Returns the highest role on anything of a kind, or on anything at all. */

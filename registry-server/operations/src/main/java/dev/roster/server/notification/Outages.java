@@ -108,7 +108,7 @@ final class Outages {
         }
         Trouble trouble = troubles.get(service);
         boolean was = trouble != null && trouble.unhealthy;
-        boolean is = count.healthy() == 0 && (was || before.healthy() > 0 || count.down() > 0);
+        boolean is = !service.isLanes() && count.healthy() == 0 && (was || before.healthy() > 0 || count.down() > 0);
         if (is != was) {
             trouble = troubles.computeIfAbsent(service, _ -> new Trouble());
             trouble.unhealthy = is;

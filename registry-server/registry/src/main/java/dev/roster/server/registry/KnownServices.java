@@ -114,7 +114,8 @@ public final class KnownServices {
         long room = MAX_SERVICES - view.count(RegistryKeys.known());
         int left = 0;
         for (ServiceKey service : new RegistryView(view).serviceKeys()) {
-            if (view.find(RegistryKeys.known(service)).isPresent() || !hasLocalInstance(view, service)) {
+            if (service.isLanes() || view.find(RegistryKeys.known(service)).isPresent()
+                    || !hasLocalInstance(view, service)) {
                 continue;
             }
             long known = counts.computeIfAbsent(service.namespace(), name -> view.count(RegistryKeys.known(name)));

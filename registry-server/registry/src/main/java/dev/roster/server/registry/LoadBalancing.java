@@ -4,6 +4,7 @@ import dev.roster.server.registry.LoadBalancing.Share;
 import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The caller's zone is preferred while it carries at least half the weight of all instances meant to serve there;
  *       with less, or before it has warmed up, it could not bear its callers' traffic. Instances of other zones then
  *       have weight 0.
+ *   <li>A split by routing rules scales the weights, and takes precedence over the zone.
  * </ul>
  */
 public final class LoadBalancing {
@@ -37,13 +39,15 @@ public final class LoadBalancing {
 
     private final Store store;
     private final InstantSource clock;
+    private final TrafficSplits splits;
 
     /**
      * Creates the service.
      *
      * @param clock measures slow start, against timestamps that another member may have written
      */
-    public LoadBalancing(Store store, InstantSource clock) {
+    public LoadBalancing(Store store, InstantSource clock, TrafficSplits splits) {
+        this.splits = splits;
         this.store = store;
         this.clock = clock;
     }
@@ -59,11 +63,22 @@ public final class LoadBalancing {
         if (zone != null) {
             FreeText.checkName("zone", zone);
         }
-        RegisteredService service = new RegistryView(store.view()).service(key);
+        ReadView view = store.view();
+        RegisteredService service = new RegistryView(view).service(key);
         if (!service.exists()) {
             throw new ServiceNotFoundException(key);
         }
-        return table(service, zone, clock.instant());
+        List<RegisteredInstance> weighed = splits.find(view, key)
+                .map(split -> split.weigh(service.definition(), service.instances())).orElse(service.instances());
+        LoadBalancingTable table = table(new RegisteredService(key, service.revision(), service.defined(), weighed),
+                weighed.equals(service.instances()) ? zone : null, clock.instant());
+        return new LoadBalancingTable(service, table.protection, zone, table.zonePreferred, table.shares,
+                splits.changedAt(view, key));
+    }
+
+    /** Returns whether the routing rules of a service have changed since a revision. */
+    public boolean rulesChangedSince(ServiceKey key, long revision) {
+        return splits.changedAt(store.view(), key) > revision;
     }
 
     static LoadBalancingTable table(RegisteredService service, @Nullable String zone, Instant now) {
@@ -84,7 +99,7 @@ public final class LoadBalancing {
         List<Share> all = preferred
                 ? shares.stream().map(share -> share.isIn(zone) ? share : share.withoutWeight()).toList()
                 : shares;
-        return new LoadBalancingTable(service, protection, zone, preferred, all);
+        return new LoadBalancingTable(service, protection, zone, preferred, all, 0);
     }
 
     private static Share share(RegisteredInstance instance, Duration slowStart, Instant now) {
@@ -137,9 +152,10 @@ public final class LoadBalancing {
      * @param zone the callers' zone, null if not given
      * @param zonePreferred whether only instances of that zone have a weight
      * @param shares all eligible instances, ordered by id
+     * @param rulesRevision when the routing rules last changed, 0 for never
      */
     public record LoadBalancingTable(RegisteredService service, Protection protection, @Nullable String zone,
-            boolean zonePreferred, List<Share> shares) {
+            boolean zonePreferred, List<Share> shares, long rulesRevision) {
         public LoadBalancingTable {
             shares = List.copyOf(shares);
         }
@@ -155,7 +171,8 @@ public final class LoadBalancing {
          * steps, which only decrease while that state is the same.
          */
         public String tag() {
-            return service.tag() + "-" + shares.stream().mapToInt(share -> LoadBalancing.STEPS - share.steps()).sum();
+            return service.tag() + "-" + shares.stream().mapToInt(share -> LoadBalancing.STEPS - share.steps()).sum()
+                    + (rulesRevision == 0 ? "" : "-" + rulesRevision);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.roster.server.registry;
 
+import dev.roster.routing.InstanceLabels;
 import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import java.time.Instant;
 import java.util.Collections;
@@ -100,6 +101,20 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         Map<String, String> metadata = new HashMap<>(registration.traits().metadata());
         metadata.putAll(override.metadata());
         return Collections.unmodifiableMap(metadata);
+    }
+
+    /** Returns what routing rules select it by. */
+    public InstanceLabels labels() {
+        return new InstanceLabels(registration.traits().version(), registration.traits().tags(), metadata());
+    }
+
+    /** Returns a copy for responses, with another effective weight and the same registration. Never store it. */
+    RegisteredInstance shownWithWeight(double weight) {
+        OperatorOverride own = interventions.override();
+        OperatorOverride shown = own == null
+                ? new OperatorOverride(null, weight, Map.of(), "", "(routing)", registeredAt)
+                : new OperatorOverride(own.status(), weight, own.metadata(), own.reason(), own.by(), own.at());
+        return with(new OperatorOverrides(shown, interventions.maintenance()), statusSince);
     }
 
     /** Applies a re-registration. Unchanged checks keep their results, so a restart does not cause flapping. */

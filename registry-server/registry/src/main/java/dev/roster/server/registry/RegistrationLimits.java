@@ -45,7 +45,7 @@ final class RegistrationLimits {
 
     /** Returns the write that remembers a service; empty if it is known already, or too many are. */
     Optional<Operation> remember(ServiceKey service, Registration registration, ReadView view) {
-        return view.find(RegistryKeys.known(service)).isPresent()
+        return service.isLanes() || view.find(RegistryKeys.known(service)).isPresent()
                 || count.isFull(RegistryKeys.known(service.namespace()), view, KnownServices.MAX_OF_A_NAMESPACE)
                 || count.isFull(RegistryKeys.known(), view, KnownServices.MAX_SERVICES)
                         ? Optional.empty()

@@ -344,8 +344,9 @@ public final class ServiceCatalog {
         }
         RegistryView view = new RegistryView(
                 from == null ? store.view() : store.viewAt(new Revision(from.revision())));
+        // A gateway with an older starter would make a route for each name.
         return view.services(namespace, prefix, from == null ? null : from.after(),
-                service -> caller.may(Role.READER, service.place()), limit);
+                service -> !service.isLanes() && caller.may(Role.READER, service.place()), limit);
     }
 
     private RegistryView view(Caller caller, ServiceKey service) {

@@ -1,5 +1,6 @@
 package dev.roster.server.registry;
 
+import dev.roster.routing.Lanes;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
@@ -12,9 +13,14 @@ import dev.roster.server.security.AccessScope.Kind;
  */
 public record ServiceKey(NamespaceName namespace, ServiceName name) {
 
-    /** Returns its scope for access checks. */
+    /** Returns its scope for access checks. The grants on a service cover its lanes. */
     public AccessScope place() {
-        return AccessScope.of(Kind.SERVICES, namespace, name.value());
+        return AccessScope.of(Kind.SERVICES, namespace, Lanes.baselineOf(name.value()));
+    }
+
+    /** Returns whether it holds the lanes of another service. */
+    public boolean isLanes() {
+        return Lanes.isCompanion(name.value());
     }
 
     @Override

@@ -21,6 +21,10 @@ public record ServiceName(String value) implements Comparable<ServiceName> {
         }
     }
 
+    public static boolean isValid(String text) {
+        return FORM.accepts(text);
+    }
+
     /** Compares character by character, upper case first, which is the order of the keys. */
     @Override
     public int compareTo(ServiceName other) {

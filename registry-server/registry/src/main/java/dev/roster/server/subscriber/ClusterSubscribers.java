@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +44,7 @@ public final class ClusterSubscribers {
     public static final int MAX_SUBSCRIBERS = 1000;
 
     private static final String SUBSCRIBERS = "subscribers";
+    private static final String WITHOUT_RULES = "subscribers-without-rules";
     private static final String ACKNOWLEDGE = "acknowledge";
 
     private static final Duration FIRST_PAUSE = Duration.ofMillis(5);
@@ -74,6 +76,7 @@ public final class ClusterSubscribers {
         this.nanoTime = nanoTime;
         this.pause = pause;
         peers.answer(SUBSCRIBERS, question -> answer(SubscribersRequest.decode(question)).encode());
+        peers.answer(WITHOUT_RULES, question -> withoutRules(SubscribersRequest.decode(question)).encode());
         peers.answer(ACKNOWLEDGE, this::acknowledgeForAnother);
     }
 
@@ -104,6 +107,16 @@ public final class ClusterSubscribers {
     public AckStatus list(Caller caller, ServiceKey service, int limit) {
         caller.require(Role.READER, service.place());
         return ask(SubscribersRequest.everybody(service, limit));
+    }
+
+    /** Lists the subscribers that do not watch the service's routing rules. An older member counts as not responding. */
+    public AckStatus listWithoutRules(Caller caller, ServiceKey service, int limit) {
+        caller.require(Role.READER, service.place());
+        return ask(WITHOUT_RULES, SubscribersRequest.everybody(service, limit), this::withoutRules);
+    }
+
+    private SubscribersResponse withoutRules(SubscribersRequest question) {
+        return SubscribersResponse.of(question, own.withoutRules(question.service()));
     }
 
     /**
@@ -160,11 +173,16 @@ public final class ClusterSubscribers {
 
     /** Queries all members. For a subscriber that moved to another member, the new member's state counts. */
     private AckStatus ask(SubscribersRequest question) {
+        return ask(SUBSCRIBERS, question, this::answer);
+    }
+
+    private AckStatus ask(String subject, SubscribersRequest question,
+            Function<SubscribersRequest, SubscribersResponse> local) {
         byte[] encoded = question.encode();
         Map<String, CompletableFuture<byte[]>> asked = new HashMap<>();
-        peers.others().forEach(member -> asked.put(member, peers.ask(member, SUBSCRIBERS, encoded)));
+        peers.others().forEach(member -> asked.put(member, peers.ask(member, subject, encoded)));
         List<SubscribersResponse> answers = new ArrayList<>();
-        answers.add(answer(question));
+        answers.add(local.apply(question));
         Set<String> unheard = new TreeSet<>();
         asked.forEach((member, answer) -> {
             try {

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +90,7 @@ public final class Subscribers {
         private final Set<ServiceKey> services;
         private final AtomicLong acknowledged;
         private volatile @Nullable Instant endedAt;
+        private volatile Set<ServiceKey> routed = Set.of();
 
         private Connection(WatchId id, @Nullable Reader reader, Caller caller, Instant since, Set<ServiceKey> services,
                 long acknowledged) {
@@ -103,6 +105,11 @@ public final class Subscribers {
 
         public WatchId id() {
             return id;
+        }
+
+        /** Records the services whose routing rules the stream watches. */
+        public void watchesRulesOf(Set<ServiceKey> watched) {
+            routed = services.stream().filter(watched::contains).collect(Collectors.toUnmodifiableSet());
         }
 
         /** Records the end of the stream. Idempotent. */
@@ -190,9 +197,17 @@ public final class Subscribers {
         return followers.getOrDefault(service, Set.of()).stream().map(Connection::show).toList();
     }
 
-    /** Returns the watched services of a namespace, sorted by name. */
+    /** Returns the open streams that watch a service but not its routing rules, unordered. */
+    List<Subscriber> withoutRules(ServiceKey service) {
+        return followers.getOrDefault(service, Set.of()).stream()
+                .filter(connection -> connection.endedAt == null && !connection.routed.contains(service))
+                .map(Connection::show).toList();
+    }
+
+    /** Returns the watched services of a namespace, without their lanes, sorted by name. */
     List<ServiceKey> followed(NamespaceName namespace) {
-        return followers.keySet().stream().filter(service -> service.namespace().equals(namespace))
+        return followers.keySet().stream()
+                .filter(service -> service.namespace().equals(namespace) && !service.isLanes())
                 .sorted(Comparator.comparing(ServiceKey::name)).toList();
     }
 

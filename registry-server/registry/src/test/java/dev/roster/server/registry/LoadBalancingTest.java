@@ -32,7 +32,7 @@ class LoadBalancingTest {
     private final LocalStore local = new LocalStore();
     private final ServiceCatalog catalog = new ServiceCatalog(local.store, local.clock, new Random(1));
     private final ServiceDefinitions definitions = new ServiceDefinitions(local.store, local.clock);
-    private final LoadBalancing balancing = new LoadBalancing(local.store, local.clock);
+    private final LoadBalancing balancing = new LoadBalancing(local.store, local.clock, TrafficSplits.NONE);
 
     @AfterEach
     void close() {

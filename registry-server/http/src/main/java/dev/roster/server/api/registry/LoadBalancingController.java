@@ -37,7 +37,12 @@ final class LoadBalancingController {
     }
 
     /** Cache key that distinguishes tables from other responses about the service. */
-    private record ForZone(@Nullable String zone) {}
+    private record ForZone(@Nullable String zone, LoadBalancing balancing) implements LookupQuery.Dependent {
+        @Override
+        public boolean changedSince(ServiceKey service, long revision) {
+            return balancing.rulesChangedSince(service, revision);
+        }
+    }
 
     @GetMapping(path = "/api/v1/namespaces/{namespace}/services/{service}/load-balancing", produces = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.READER)
@@ -49,7 +54,7 @@ final class LoadBalancingController {
         ServiceKey key = new ServiceKey(new NamespaceName(namespace), new ServiceName(service));
         Duration patience = LongPoll.read(wait);
         fence.await(options.linearizable(), options.minRevision());
-        return answers.answer(caller, key, new ForZone(zone), patience, request, held -> {
+        return answers.answer(caller, key, new ForZone(zone, balancing), patience, request, held -> {
             var table = balancing.table(caller, key, zone);
             return new Fresh(table.service().revision(), LookupController.tag(table.tag(), held), table.changesAt(),
                     RegistryRecords.table(table, held));

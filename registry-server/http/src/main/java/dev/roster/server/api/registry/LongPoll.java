@@ -9,6 +9,7 @@ import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.rollout.routing.RoutingItems;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
 import java.time.Duration;
@@ -70,7 +71,7 @@ final class LongPoll implements SmartLifecycle {
     }
 
     /**
-     * Waits until a service changes, or the wait times out.
+     * Waits until a service or its routing rules change, or the wait times out.
      *
      * @param after the revision that the caller has seen
      * @throws dev.roster.server.security.AccessException.UnauthenticatedException if the caller is no longer
@@ -84,7 +85,8 @@ final class LongPoll implements SmartLifecycle {
                     .withRetryAfter(RETRY_AFTER));
         }
         CountDownLatch changed = new CountDownLatch(1);
-        try (Subscription _ = feed.follow(caller, new WatchSelection(List.of(service), List.of()), after,
+        try (Subscription _ = feed.follow(caller,
+                new WatchSelection(List.of(service), RoutingItems.itemOf(service).stream().toList()), after,
                 new Signal(changed))) {
             waits.add(changed);
             // Looked at after it was added: then either this sees the stop, or the stop sees the wait.

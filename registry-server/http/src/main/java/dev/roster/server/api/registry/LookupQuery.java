@@ -27,6 +27,15 @@ final class LookupQuery {
         return service;
     }
 
+    /** A kind of response that also depends on keys outside the service. */
+    interface Dependent {
+        boolean changedSince(ServiceKey service, long revision);
+    }
+
+    boolean dependencyChangedSince(long revision) {
+        return how instanceof Dependent dependent && dependent.changedSince(service, revision);
+    }
+
     /** Returns this query for the given state of self-preservation. */
     LookupQuery held(boolean now) {
         return now == held ? this : new LookupQuery(service, how, now);

@@ -111,7 +111,8 @@ final class PreparedResponses {
             return false;
         }
         OptionalLong present = discovery.unchangedSince(caller, question.service(), answer.trueAt());
-        if (present.isEmpty() || !isYoung(answer, present.getAsLong())) {
+        if (present.isEmpty() || !isYoung(answer, present.getAsLong())
+                || question.dependencyChangedSince(answer.trueAt())) {
             return false;
         }
         answer.isTrueAt(present.getAsLong());

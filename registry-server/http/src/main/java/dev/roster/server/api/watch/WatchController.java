@@ -15,6 +15,7 @@ import dev.roster.server.loglevel.LogLevels;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.rollout.routing.RoutingItems;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Role;
@@ -31,6 +32,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
@@ -105,6 +107,8 @@ final class WatchController {
             // Register before the first event is built, so that a list of the service's subscribers misses no reader.
             Subscribers.Connection subscriber = subscribers.connect(caller, name, interest.services(),
                     since == null ? 0 : since);
+            subscriber.watchesRulesOf(interest.items().stream().flatMap(item -> RoutingItems.serviceOf(item).stream())
+                    .collect(Collectors.toSet()));
             stream.atEnd(() -> {
                 taken.run();
                 subscriber.close();

@@ -39,7 +39,7 @@ final class Listings {
 
     /**
      * @param renamed the same applications by their {@link HostNames}
-     * @param dependent instances whose status for clients depends on that of others, so every delta includes them
+     * @param dependent instances whose status or weight for clients depends on that of others, so every delta includes them
      */
     private record Listed(List<Application> applications, List<Application> renamed,
             List<RegisteredInstance> dependent) {}
@@ -153,7 +153,7 @@ final class Listings {
                 ? Application.group(applications.stream().flatMap(Application::stream).map(ListedInstance::renamed))
                 : applications;
         return new Listed(applications, renamed,
-                service.instances().stream().filter(instance -> instance.weight() == 0
+                service.instances().stream().filter(instance -> service.isSplit() || instance.weight() == 0
                         || (mayBeProtected && instance.status() == InstanceStatus.DOWN)).toList());
     }
 }

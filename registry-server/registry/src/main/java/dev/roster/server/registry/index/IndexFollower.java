@@ -1,6 +1,11 @@
 package dev.roster.server.registry.index;
 
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.RegistryChanges;
+import dev.roster.server.registry.TrafficSplits;
 import dev.roster.server.store.ChangeCursor;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
@@ -18,6 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +42,8 @@ final class IndexFollower {
 
     private final Store store;
     private final KeyRange range;
+    private final TrafficSplits splits;
+    private final List<KeyRange> splitRanges;
     private final BooleanSupplier caughtUp;
     private final Executor executor;
     private final LongSupplier nanoTime;
@@ -52,10 +60,13 @@ final class IndexFollower {
 
     private record Reading(IndexWriter writer, ChangeCursor cursor) {}
 
-    IndexFollower(Store store, KeyRange range, BooleanSupplier caughtUp, Executor executor, LongSupplier nanoTime,
+    IndexFollower(Store store, NamespaceName namespace, TrafficSplits splits, BooleanSupplier caughtUp,
+            Executor executor, LongSupplier nanoTime,
             Waiters waiters) {
         this.store = store;
-        this.range = range;
+        this.range = RegistryChanges.range(namespace);
+        this.splits = splits;
+        this.splitRanges = splits.ranges(namespace);
         this.caughtUp = caughtUp;
         this.executor = executor;
         this.nanoTime = nanoTime;
@@ -70,6 +81,11 @@ final class IndexFollower {
     @Nullable
     IndexState published() {
         return published;
+    }
+
+    /** Returns whether none of the keys that the index is built from has changed since a revision. */
+    boolean isUnchanged(ReadView view, Revision since) {
+        return view.isUnchanged(range, since) && splitRanges.stream().allMatch(keys -> view.isUnchanged(keys, since));
     }
 
     long builds() {
@@ -158,7 +174,10 @@ final class IndexFollower {
         IndexWriter writer = new IndexWriter(view.revision().value(), view.read(range, Integer.MAX_VALUE).keys(),
                 published,
                 nanoTime.getAsLong());
-        reading = new Reading(writer, store.cursor(List.of(range), view.revision(), this::wake));
+        splitRanges.forEach(keys -> view.read(keys, Integer.MAX_VALUE).keys()
+                .forEach(stored -> readSplit(writer, view.revision(), stored.key())));
+        reading = new Reading(writer, store.cursor(Stream.concat(Stream.of(range), splitRanges.stream()).toList(),
+                view.revision(), this::wake));
         builds.incrementAndGet();
         IndexState state = readOn(reading);
         waiters.wake(waiters.topics(), state);
@@ -190,7 +209,13 @@ final class IndexFollower {
         long now = nanoTime.getAsLong();
         try {
             return from.cursor.read(upTo.value(), (revision, events) -> {
-                events.forEach(event -> from.writer.apply(revision.value(), event, now));
+                for (KeyEvent event : events) {
+                    if (range.contains(event.key())) {
+                        from.writer.apply(revision.value(), event, now);
+                    } else {
+                        readSplit(from.writer, revision, event.key());
+                    }
+                }
                 return true;
             });
         } catch (RevisionCompactedException e) {
@@ -198,6 +223,12 @@ final class IndexFollower {
             forget();
             throw e;
         }
+    }
+
+    /** Reads the latest split. If that is newer than the revision, its own event follows. */
+    private void readSplit(IndexWriter writer, Revision revision, Key key) {
+        splits.serviceOf(key).ifPresent(service -> writer.split(revision.value(), service,
+                splits.find(store.view(), service).orElse(null), nanoTime.getAsLong()));
     }
 
     private void forget() {

@@ -10,14 +10,17 @@ import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.RegistryChanges.InstanceEvent;
 import dev.roster.server.registry.RegistryChanges.ServiceEvent;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.TrafficSplit;
 import dev.roster.server.registry.index.IndexState.Alias;
 import dev.roster.server.registry.index.RecentChange.Kind;
 import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyValue;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -38,6 +41,7 @@ final class IndexWriter {
     private TreePMap<String, IndexedService> services = TreePMap.empty();
     private TreePMap<String, IndexedService> gone = TreePMap.empty();
     private TreePMap<Alias, InstanceKey> aliases = TreePMap.empty(Alias.ORDER);
+    private final Map<ServiceKey, TrafficSplit> splits = new HashMap<>();
     private Set<String> changedNames = new HashSet<>();
     private ChangeWindow window;
     private long changedAt;
@@ -103,12 +107,31 @@ final class IndexWriter {
         put(before, before.defined(defined == null ? null : defined.definition(), revision));
     }
 
+    /** Sets or removes the split of a service, which need not exist. */
+    void split(long revision, ServiceKey key, @Nullable TrafficSplit split, long now) {
+        splits.compute(key, (_, _) -> split);
+        IndexedService before = service(key);
+        if (before.exists()) {
+            IndexedService after = before.split(split, revision);
+            put(before, after);
+            if (split == null) {
+                // Deltas include all instances of a split service, so only the return to their own weights needs entries.
+                after.instances().forEach(one -> window = window
+                        .plus(new ChangeWindow.Entry(new RecentChange(revision, Kind.MODIFIED, one), now, 0)));
+            }
+        }
+    }
+
     Optional<RecentChange> replace(long revision, InstanceEvent event) {
         RegisteredInstance instance = event.instance();
         // The event has a copy of the key, which is not worth keeping.
         InstanceKey key = instance == null ? event.key() : instance.key();
         IndexedService before = service(key.service());
         RegisteredInstance old = before.findInstance(key.id()).orElse(null);
+        if (key.service().isLanes() && old == null && (instance == null || instance.registration().origin() == null)) {
+            // Other protocols cannot follow lanes. What their own clients register must be found for its heartbeats.
+            return Optional.empty();
+        }
         IndexedService after = before.with(key.id(), instance, revision);
         put(before, after);
         bytes += Footprint.of(instance) - Footprint.of(old);
@@ -122,7 +145,8 @@ final class IndexWriter {
     }
 
     IndexedService service(ServiceKey key) {
-        return Objects.requireNonNullElseGet(services.get(IndexState.order(key)), () -> IndexedService.absent(key));
+        return Objects.requireNonNullElseGet(services.get(IndexState.order(key)),
+                () -> IndexedService.absent(key).split(splits.get(key), 0));
     }
 
     private void put(IndexedService before, IndexedService after) {

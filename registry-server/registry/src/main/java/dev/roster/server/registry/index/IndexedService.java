@@ -6,6 +6,7 @@ import dev.roster.server.registry.Protection;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.ServiceDefinition;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.TrafficSplit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -19,6 +20,7 @@ public final class IndexedService {
     private final @Nullable ServiceDefinition definition;
     private final TreePMap<InstanceId, RegisteredInstance> instances;
     private final TreePMap<String, Integer> tagCounts;
+    private final @Nullable TrafficSplit split;
 
     /** Built lazily, so that a change needs no pass over all instances. Racing readers build equal values. */
     private volatile @Nullable Listing listing;
@@ -26,16 +28,18 @@ public final class IndexedService {
     private record Listing(List<RegisteredInstance> all, Protection protection, List<RegisteredInstance> callable) {}
 
     private IndexedService(ServiceKey key, long changedAt, @Nullable ServiceDefinition definition,
-            TreePMap<InstanceId, RegisteredInstance> instances, TreePMap<String, Integer> tagCounts) {
+            TreePMap<InstanceId, RegisteredInstance> instances, TreePMap<String, Integer> tagCounts,
+            @Nullable TrafficSplit split) {
         this.key = key;
         this.changedAt = changedAt;
         this.definition = definition;
         this.instances = instances;
         this.tagCounts = tagCounts;
+        this.split = split;
     }
 
     static IndexedService absent(ServiceKey key) {
-        return new IndexedService(key, 0, null, TreePMap.empty(), TreePMap.empty());
+        return new IndexedService(key, 0, null, TreePMap.empty(), TreePMap.empty(), null);
     }
 
     public ServiceKey key() {
@@ -52,7 +56,7 @@ public final class IndexedService {
         return definition == null ? ServiceDefinition.DEFAULT : definition;
     }
 
-    /** Returns its instances, ordered by id; none if it is only defined. */
+    /** Returns its instances, ordered by id, with the weights of its routing rules; none if it is only defined. */
     public List<RegisteredInstance> instances() {
         return listing().all;
     }
@@ -90,14 +94,23 @@ public final class IndexedService {
     }
 
     IndexedService defined(@Nullable ServiceDefinition other, long revision) {
-        return new IndexedService(key, revision, other, instances, tagCounts);
+        return new IndexedService(key, revision, other, instances, tagCounts, split);
+    }
+
+    IndexedService split(@Nullable TrafficSplit other, long revision) {
+        return new IndexedService(key, revision, definition, instances, tagCounts, other);
+    }
+
+    /** Returns whether it has routing rules, so that the weight of an instance may depend on the others. */
+    public boolean isSplit() {
+        return split != null;
     }
 
     /** Returns a copy with another instance of an id; null removes it. */
     IndexedService with(InstanceId id, @Nullable RegisteredInstance instance, long revision) {
         return new IndexedService(key, revision, definition,
                 instance == null ? instances.minus(id) : instances.plus(id, instance),
-                counted(counted(tagCounts, instance, 1), instances.get(id), -1));
+                counted(counted(tagCounts, instance, 1), instances.get(id), -1), split);
     }
 
     private static TreePMap<String, Integer> counted(TreePMap<String, Integer> before,
@@ -117,6 +130,7 @@ public final class IndexedService {
         Listing known = listing;
         if (known == null) {
             List<RegisteredInstance> all = List.copyOf(instances.values());
+            all = split == null ? all : split.weigh(definition(), all);
             Protection protection = Protection.of(definition(), all);
             List<RegisteredInstance> offered = all.stream().filter(instance -> protection.lets(instance.status()))
                     .toList();

@@ -3,6 +3,7 @@ package dev.roster.server.registry.index;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryChanges;
+import dev.roster.server.registry.TrafficSplits;
 import dev.roster.server.registry.index.Waiters.Waiter;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.KeyRange;
@@ -47,7 +48,7 @@ public final class RegistryIndex {
     /** Creates an index that uses one executor for everything. */
     public RegistryIndex(Store store, NamespaceName namespace, BooleanSupplier caughtUp, Executor executor,
             LongSupplier nanoTime) {
-        this(store, namespace, caughtUp, executor, executor, nanoTime);
+        this(store, namespace, TrafficSplits.NONE, caughtUp, executor, executor, nanoTime);
     }
 
     /**
@@ -57,16 +58,15 @@ public final class RegistryIndex {
      * @param following applies store changes, one task at a time; a large build takes seconds of CPU time
      * @param executor completes each future that is not complete at once
      */
-    public RegistryIndex(Store store, NamespaceName namespace, BooleanSupplier caughtUp, Executor following,
-            Executor executor,
-            LongSupplier nanoTime) {
+    public RegistryIndex(Store store, NamespaceName namespace, TrafficSplits splits, BooleanSupplier caughtUp,
+            Executor following, Executor executor, LongSupplier nanoTime) {
         this.store = store;
         this.namespace = namespace;
         this.range = RegistryChanges.range(namespace);
         this.executor = executor;
         this.nanoTime = nanoTime;
         this.waiters = new Waiters(executor);
-        this.follower = new IndexFollower(store, range, caughtUp, following, nanoTime, waiters);
+        this.follower = new IndexFollower(store, namespace, splits, caughtUp, following, nanoTime, waiters);
     }
 
     /** Waits for a snapshot, on a thread that may block. Throws the cause of a failure as it is. */
@@ -169,7 +169,7 @@ public final class RegistryIndex {
         ReadView view = store.view();
         long behind = view.revision().value() - state.revision();
         return behind == 0
-                || (behind <= MAX_REVISIONS_CHECKED && view.isUnchanged(range, new Revision(state.revision())));
+                || (behind <= MAX_REVISIONS_CHECKED && follower.isUnchanged(view, new Revision(state.revision())));
     }
 
     private RegistrySnapshot snapshot(IndexState state, Caller caller) {
