@@ -25,4 +25,14 @@ public interface ApiOperations {
      * @throws IOException if {@code out} fails
      */
     void download(ApiCall call, OutputStream out) throws IOException;
+
+    /**
+     * Sends a call once and returns the response, whatever its status. Another address is tried only if no connection
+     * could be made. Not for streams of events.
+     *
+     * @param maxBytes how much of the body is read
+     */
+    default ApiResponse exchange(ApiCall call, int maxBytes) {
+        throw new UnsupportedOperationException("exchange");
+    }
 }

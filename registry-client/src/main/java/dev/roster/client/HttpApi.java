@@ -26,4 +26,9 @@ record HttpApi(Session session) implements ApiOperations {
     public void download(ApiCall call, OutputStream out) throws IOException {
         session.download(call.call(), out);
     }
+
+    @Override
+    public ApiResponse exchange(ApiCall call, int maxBytes) {
+        return session.requests().exchange(call.call(), session.credentials(), maxBytes);
+    }
 }

@@ -133,6 +133,27 @@ final class Requests {
         }
     }
 
+    /** Returns the response of the first address that accepts a connection. */
+    ApiResponse exchange(Call call, Supplier<Credentials> credentials, int maxBytes) {
+        Set<URI> tried = new HashSet<>();
+        while (true) {
+            URI address = addresses.choose(tried);
+            try {
+                return transport.exchange(address, call, credentials, maxBytes);
+            } catch (IOException e) {
+                Attempt.Failed failed = Transport.failure(address, e);
+                tried.add(address);
+                note(address, failed);
+                if (failed.mayBeDone() || !addresses.hasFresh(tried)) {
+                    throw givenUp(call, failed, failed.mayBeDone());
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw givenUp(call, new Attempt.Failed("interrupted", true, false, false, null, e), true);
+            }
+        }
+    }
+
     private Attempt attempt(URI address, Call call, Supplier<Credentials> credentials) {
         try {
             return transport.send(address, call, credentials);

@@ -79,10 +79,25 @@ final class Transport {
                     HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
             revision(response).ifPresent(floor::observe);
             return judge(address, credentials, response, response.body());
-        } catch (ConnectException | HttpConnectTimeoutException e) {
-            return new Attempt.Failed(Diagnosis.of(address, e), false, true, false, null, e);
         } catch (IOException e) {
-            return new Attempt.Failed(Diagnosis.of(address, e), true, true, false, null, e);
+            return failure(address, e);
+        }
+    }
+
+    static Attempt.Failed failure(URI address, IOException e) {
+        boolean connected = !(e instanceof ConnectException || e instanceof HttpConnectTimeoutException);
+        return new Attempt.Failed(Diagnosis.of(address, e), connected, true, false, null, e);
+    }
+
+    /** Sends a call and returns the response without interpreting it. */
+    ApiResponse exchange(URI address, Call call, Supplier<Credentials> credentials, int maxBytes)
+            throws IOException, InterruptedException {
+        HttpRequest request = request(address, call, credentials).timeout(requestTimeout.plus(call.patience())).build();
+        HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
+        revision(response).ifPresent(floor::observe);
+        try (InputStream body = response.body()) {
+            String text = new String(body.readNBytes(maxBytes), StandardCharsets.UTF_8);
+            return new ApiResponse(response.statusCode(), response.headers(), text, body.read() >= 0);
         }
     }
 

@@ -191,6 +191,27 @@ class CallsTest {
     }
 
     @Test
+    void exchangeSkipsAnUnreachableAddressAndReturnsAnErrorAsItIs() throws IOException {
+        one.next(Answer.json(503, "12345"));
+        try (RosterClient both = builder().address(deadAddress()).address(one.address()).build()) {
+            assertThat(both.api().exchange(ApiCall.post("/tokens"), 4))
+                    .extracting(ApiResponse::status, ApiResponse::body, ApiResponse::truncated)
+                    .containsExactly(503, "1234", true);
+        }
+    }
+
+    @Test
+    void exchangeDoesNotRepeatAWriteWhoseResponseIsLost() {
+        one.next(Answer.broken());
+        other.next(Answer.broken());
+        try (RosterClient both = builder().address(one.address()).address(other.address()).build()) {
+            assertThatThrownBy(() -> both.api().exchange(ApiCall.post("/tokens"), 4))
+                    .isInstanceOf(RosterOutcomeUnknownException.class);
+        }
+        assertThat(one.asked().size() + other.asked().size()).isOne();
+    }
+
+    @Test
     void staysWithTheAddressThatWorks() {
         one.otherwise(Answer.json(200, INSTANCE));
         other.otherwise(Answer.json(200, INSTANCE));

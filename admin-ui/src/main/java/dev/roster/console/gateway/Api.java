@@ -2,6 +2,7 @@ package dev.roster.console.gateway;
 
 import dev.roster.api.Page;
 import dev.roster.client.ApiCall;
+import dev.roster.client.ApiResponse;
 import dev.roster.client.RosterClient;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -48,6 +49,11 @@ public final class Api {
     /** Makes a call whose answer does not matter. */
     public void tell(ApiCall call) {
         Calls.tell(() -> client.api().tell(call));
+    }
+
+    /** Sends a call once and returns the response, whatever its status. */
+    public ApiResponse exchange(ApiCall call, int maxBytes) {
+        return Calls.answer(() -> client.api().exchange(call, maxBytes));
     }
 
     /** Copies an answer of any size as it comes. */

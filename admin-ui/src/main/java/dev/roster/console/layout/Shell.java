@@ -70,7 +70,7 @@ public final class Shell {
         DASHBOARD("b", false), NAMESPACES("n", false), CLUSTER("m", false), PROTOCOLS("f", false), AGENTS("i",
                 false), DATACENTERS("d", false), AUDIT("a", false),
         /** Those who call it. */
-        TOKENS("t", false), USERS("u", false), GROUPS("e", false),
+        TOKENS("t", false), USERS("u", false), GROUPS("e", false), API("x", false),
         /** Without an entry. */
         SEARCH("", false), ACCOUNT("", false), NONE("", false);
 
@@ -161,7 +161,7 @@ public final class Shell {
 
     private boolean offers(Area entry) {
         return switch (entry) {
-            case DASHBOARD, OVERVIEW, NAMESPACES, TOKENS -> true;
+            case DASHBOARD, OVERVIEW, NAMESPACES, TOKENS, API -> true;
             case SERVICES -> sees(Kind.SERVICES);
             case CONFIGS, CHANGES -> sees(Kind.ITEMS);
             case COORDINATION -> sees(Kind.KEYS);

@@ -43,7 +43,8 @@ public record UnsentForm(String path, List<Field> fields) {
         }
         String carried = request.getParameter(PATH);
         String path = Destination.checked(carried == null ? firstPath(request) : carried);
-        if (path.equals(Destination.START)
+        // Any request body in the API explorer may contain a password.
+        if (path.equals(Destination.START) || path.startsWith("/console/api/")
                 || (carried == null && !Collections.disjoint(request.getParameterMap().keySet(), PASSWORDS))) {
             return Optional.empty();
         }

@@ -161,7 +161,7 @@ class LayoutTest extends PageTest {
         assertThat(browser.page().select(".switcher form")).as("all others are closed").isEmpty();
         assertThat(browser.page().select(".nav a").eachText()).containsExactly("Overview", "Services", "Dashboard",
                 "Namespaces",
-                "Tokens");
+                "Tokens", "API explorer");
         assertThat(browser.page().select(".me-role").text()).isEqualTo("In namespaces");
 
         browser.open("/console/ns/tools");

@@ -115,7 +115,8 @@ class EveryPageIT {
                         "/protocols", "/agents", "/datacenters", "/audit",
                         "/users",
                         "/users/cart-team", "/groups",
-                        "/groups/reviewers", "/tokens", "/account"));
+                        "/groups/reviewers", "/tokens", "/account", "/api", "/api/registerInstance",
+                        "/api/schemas/Instance"));
     }
 
     @TestFactory
