@@ -3,16 +3,13 @@ package dev.roster.system.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -22,12 +19,14 @@ import org.junit.jupiter.api.Test;
 /** Links between documents, and to other files of the project; and classes that documents name. */
 class DocumentLinksTest {
 
-    private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
+    private static final Path PROJECT = ProjectFiles.ROOT;
     private static final Pattern LINK = Pattern.compile("\\]\\(([^)\\s]+)\\)");
     private static final Pattern DEFINED = Pattern.compile("(?m)^\\[[^]]+]: (\\S+)$");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
     private static final Pattern CODE = Pattern.compile("(?s)```.*?```");
     private static final Pattern CLASS = Pattern.compile("`([A-Z][a-z]+(?:[A-Z][a-z]*)+)\\b");
+    private static final Pattern PAGE = Pattern.compile("docs/(?:glossary|(?:start|guides|concepts|operating|migrating"
+            + "|reference|internals)/[\\w/-]+)\\.md(?:#[\\w-]+)?");
     private static final Pattern WORD = Pattern.compile("\\b[A-Z]\\w+");
 
     @Test
@@ -48,19 +47,32 @@ class DocumentLinksTest {
     }
 
     @Test
+    void everyPageThatCodeAlertsOrTheChartNameExists() throws IOException {
+        var broken = new TreeSet<String>();
+        for (Path file : ProjectFiles.matching("(bin|build|docker|helm|packaging)/[^.]*"
+                + "|(?!.*/test/resources/).*\\.(java|js|html|json|options|properties|service|sh|tpl|txt|xml|ya?ml)")) {
+            for (String page : PAGE.matcher(ProjectFiles.read(file)).results().map(MatchResult::group).toList()) {
+                if (!leadsSomewhere(PROJECT.resolve("README.md"), page)) {
+                    broken.add(ProjectFiles.name(file) + " -> " + page);
+                }
+            }
+        }
+
+        assertThat(broken).isEmpty();
+    }
+
+    @Test
     void everyDocumentIsReachedFromTheIndex() throws IOException {
         var index = Files.readString(PROJECT.resolve("docs/README.md"));
-        var architecture = Files.readString(PROJECT.resolve("docs/internals/architecture.md"));
 
         assertThat(documents()).map(document -> PROJECT.resolve("docs").relativize(document).toString())
                 .filteredOn(path -> !path.startsWith("..") && !path.equals("README.md"))
-                .allSatisfy(path -> assertThat(index + architecture).contains("(" + path.replace("internals/decisions",
-                        "decisions") + ")"));
+                .allSatisfy(path -> assertThat(index).contains("(" + path + ")"));
     }
 
     @Test
     void everyClassThatInternalsNameIsInTheSources() throws IOException {
-        Set<String> known = files(path -> path.endsWith(".java")).stream().flatMap(DocumentLinksTest::words)
+        Set<String> known = ProjectFiles.matching(".*\\.java").stream().flatMap(DocumentLinksTest::words)
                 .collect(Collectors.toSet());
 
         Set<String> unknown = new TreeSet<>();
@@ -76,11 +88,7 @@ class DocumentLinksTest {
     }
 
     private static Stream<String> words(Path source) {
-        try {
-            return WORD.matcher(Files.readString(source)).results().map(MatchResult::group);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return WORD.matcher(ProjectFiles.read(source)).results().map(MatchResult::group);
     }
 
     private static boolean leadsSomewhere(Path document, String link) throws IOException {
@@ -100,29 +108,7 @@ class DocumentLinksTest {
                 .toList();
     }
 
-    private static List<Path> documents() throws IOException {
-        return files(path -> path.endsWith(".md"));
-    }
-
-    private static List<Path> files(Predicate<String> chosen) throws IOException {
-        List<Path> found = new ArrayList<>();
-        collect(PROJECT, found);
-        return found.stream().filter(file -> chosen.test(PROJECT.relativize(file).toString())).sorted().toList();
-    }
-
-    /** Stays out of what is built, where files of other tests come and go. */
-    private static void collect(Path directory, List<Path> found) throws IOException {
-        try (Stream<Path> entries = Files.list(directory)) {
-            for (Path entry : entries.toList()) {
-                if (PROJECT.relativize(entry).toString().startsWith(".") || entry.endsWith("target")
-                        || entry.endsWith("node_modules")) {
-                    continue;
-                }
-                found.add(entry);
-                if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
-                    collect(entry, found);
-                }
-            }
-        }
+    private static List<Path> documents() {
+        return ProjectFiles.matching(".*\\.md");
     }
 }
