@@ -102,9 +102,34 @@ jobs:
         run: build/release push-chart
         env: *registry
 
+  # On Debian 12, whose MkDocs the tests have used. A prerelease leaves the published manual as it is.
+  site:
+    needs: [tests, build]
+    if: vars.SITE_URL != '' && !contains(github.ref_name, '-')
+    runs-on: ubuntu-24.04
+    container: buildpack-deps:bookworm
+    permissions:
+      contents: read
+      pages: write
+      id-token: write
+    environment:
+      name: github-pages
+      url: ${{ vars.SITE_URL }}
+    steps:
+      - *checkout
+      - run: apt-get update && apt-get install --yes --no-install-recommends mkdocs mkdocs-material nodejs
+      - run: build/docs site
+        env:
+          SITE_URL: ${{ vars.SITE_URL }}
+          SOURCE_URL: ${{ github.server_url }}/${{ github.repository }}/blob/${{ github.ref_name }}
+      - uses: actions/upload-pages-artifact@v4
+        with:
+          path: target/site
+      - uses: actions/deploy-pages@v4
+
   # Last, since it announces the release. A job without an address was skipped, and does not hold it up.
   files:
-    needs: [tests, build, jars, image, image-index-and-chart]
+    needs: [tests, build, jars, image, image-index-and-chart, site]
     if: ${{ !failure() && !cancelled() }}
     runs-on: ubuntu-24.04
     permissions:

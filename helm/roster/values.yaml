@@ -304,7 +304,7 @@ serviceMonitor:
   # map of string to string: labels by which your Prometheus finds it.
   labels: {}
 
-# string: address of the folder 'docs' of the manual, such as in your Git host. Alerts and the dashboard link there; without it
+# string: address of the manual's site, or of the folder 'docs' in your Git host. Alerts and the dashboard link there; without it
 # they name the page by its path.
 docsUrl: ""
 

@@ -1,0 +1,170 @@
+# The manual's site: 'build/docs site'. It loads nothing from other hosts, so it has no web fonts and no repo_url.
+site_name: Roster
+site_description: Service discovery and configuration management for Spring
+site_url: !ENV [SITE_URL, '']
+site_dir: target/site
+
+theme:
+  name: material
+  custom_dir: build/site/theme
+  font: false
+  logo: assets/logo.svg
+  favicon: assets/logo.svg
+  features: [navigation.tabs, navigation.sections]
+  palette:
+    - {media: '(prefers-color-scheme: light)', scheme: default, toggle: {icon: material/weather-night, name: Dark theme}}
+    - {media: '(prefers-color-scheme: dark)', scheme: slate, toggle: {icon: material/weather-sunny, name: Light theme}}
+extra_css: [assets/roster.css]
+
+markdown_extensions:
+  - pymdownx.highlight
+  - pymdownx.superfences
+  - toc:
+      permalink: true
+      # The same anchors as on GitHub.
+      slugify: !!python/object/apply:pymdownx.slugs.slugify {kwds: {case: lower}}
+
+plugins:
+  - search
+
+hooks: [build/site/repository.py, build/site/index_rows.py, build/site/redirects.py, build/site/check_links.py]
+
+nav:
+  - Start:
+      - Home: README.md
+      - Overview: start/overview.md
+      - start/quickstart.md
+      - start/gradle.md
+      - start/packages.md
+      - Samples: start/samples.md
+      - start/compared.md
+      - glossary.md
+      - 中文:
+          - 简介: start/overview.zh.md
+          - start/quickstart.zh.md
+  - Guides:
+      - guides/README.md
+      - guides/console.md
+      - Services:
+          - guides/service-discovery.md
+          - guides/health-checks.md
+          - guides/zero-downtime.md
+          - guides/log-levels.md
+      - Configuration:
+          - guides/configuration.md
+          - guides/validation.md
+          - guides/review.md
+          - guides/gray-releases.md
+          - guides/secrets.md
+          - guides/promotion.md
+          - guides/import-export.md
+          - guides/git.md
+      - Keys and locks:
+          - guides/keys.md
+          - guides/coordination.md
+  - Operating:
+      - Deploy:
+          - operating/production.md
+          - operating/install.md
+          - operating/docker.md
+          - operating/helm.md
+          - operating/cluster.md
+          - operating/load-balancer.md
+          - operating/jvm.md
+          - operating/tools.md
+      - Maintain:
+          - operating/upgrade.md
+          - operating/backup.md
+          - operating/monitoring.md
+          - operating/notifications.md
+          - operating/traces.md
+      - Secure:
+          - operating/security.md
+          - operating/tls.md
+          - operating/single-sign-on.md
+          - operating/encryption-keys.md
+          - operating/audit-log.md
+      - Integrate:
+          - operating/protocols.md
+          - operating/agent.md
+          - operating/rendered-files.md
+          - operating/data-centers.md
+  - Troubleshooting:
+      - operating/troubleshooting.md
+      - operating/disaster-recovery.md
+      - operating/recovery.md
+      - operating/mass-failure.md
+      - operating/doctor.md
+  - Migrating:
+      - migrating/README.md
+      - migrating/eureka.md
+      - migrating/consul.md
+      - migrating/nacos.md
+      - migrating/config-server.md
+      - migrating/apollo.md
+      - migrating/etcd.md
+      - migrating/zookeeper.md
+  - Reference:
+      - reference/starter.md
+      - reference/live-properties.md
+      - reference/api.md
+      - reference/operations.md
+      - reference/properties.md
+      - reference/commands.md
+      - reference/errors.md
+      - reference/metrics.md
+      - reference/limits.md
+      - reference/changelog.md
+      - Compatible protocols:
+          - reference/eureka.md
+          - reference/consul.md
+          - reference/dns.md
+          - reference/nacos.md
+          - reference/config-server.md
+          - reference/apollo.md
+          - reference/etcd.md
+          - reference/zookeeper.md
+  - Internals:
+      - internals/architecture.md
+      - internals/code-map.md
+      - internals/store.md
+      - internals/replication.md
+      - internals/faults.md
+      - internals/performance.md
+      - internals/decisions.md
+      - internals/building.md
+      - internals/recipes.md
+      - internals/releasing.md
+      - internals/contributing.md
+      - internals/security-policy.md
+
+extra:
+  source_url: !ENV [SOURCE_URL, '']
+  # Path on the site: file outside docs/.
+  included:
+    assets/logo.svg: admin-ui/src/main/resources/console/assets/logo.svg
+    internals/contributing.md: CONTRIBUTING.md
+    internals/security-policy.md: SECURITY.md
+    operating/docker.md: docker/README.md
+    operating/helm.md: helm/README.md
+    reference/changelog.md: CHANGELOG.md
+    start/overview.md: README.md
+    start/overview.zh.md: README.zh.md
+    start/samples.md: config-samples/README.md
+  # Released programs and bookmarks name these paths: never remove one.
+  moved:
+    concepts/configuration.md: guides/configuration.md
+    concepts/console.md: guides/console.md
+    concepts/coordination.md: guides/coordination.md
+    concepts/git.md: guides/git.md
+    concepts/keys.md: guides/keys.md
+    concepts/log-levels.md: guides/log-levels.md
+    concepts/overview.md: guides/console.md
+    concepts/registry.md: guides/service-discovery.md
+    migrating/side-by-side.md: migrating/README.md#run-side-by-side
+    reference/consul-kv.md: reference/consul.md#kv-store
+    reference/consul-queries.md: reference/consul.md#prepared-queries
+    reference/etcd-v2.md: reference/etcd.md#etcd-v2
+    reference/nacos-config.md: reference/nacos.md#configuration
+    release-notes.md: reference/changelog.md
+    start/spring-application.md: reference/starter.md
