@@ -14,7 +14,8 @@ import org.springframework.context.support.ResourceBundleMessageSource;
 /** The texts of the console: a file for each subject and language. */
 public final class Texts {
     /** Names of the files. No key is in two of them. */
-    static final List<String> SUBJECTS = List.of("frame", "refusals", "explorer", "overview", "inventory", "search", "services",
+    static final List<String> SUBJECTS = List.of("frame", "refusals", "explorer", "overview", "inventory", "search",
+            "services",
             "actions", "kubernetes",
             "loglevels", "routing",
             "configs", "delivery", "promotion",

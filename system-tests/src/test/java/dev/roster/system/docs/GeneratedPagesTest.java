@@ -49,6 +49,12 @@ class GeneratedPagesTest {
     }
 
     @Test
+    void showsOnlyTheFirstParagraphOfAComment() {
+        assertThat(Markdown.ofJavadoc("\n * Size of\n * {@code a/{b}}.\n *\n * <p>Reason.\n"))
+                .isEqualTo("Size of `a/{b}`.");
+    }
+
+    @Test
     void limitsAreNotRounded() {
         assertThat(LimitTables.format("MAX_BYTES", 3 << 19)).isEqualTo("1,536 KiB");
         assertThat(LimitTables.format("MAX_KEY_BYTES", 4_000)).isEqualTo("4,000 bytes");

@@ -33,7 +33,7 @@ final class Markdown {
 
     /** Returns a comment's first paragraph as one line, with paths of the manual as links. */
     static String ofJavadoc(String comment) {
-        return comment.split("<p>", 2)[0].replaceAll("\\s*\\n\\s*\\*?\\s*", " ").strip()
+        return comment.split("<p>", 2)[0].replaceAll("(?: *\\n *\\*? *)+", " ").strip()
                 .replaceAll("\\{@(?:code |link #?)((?:[^{}]|\\{[^}]*})*)}", "`$1`")
                 .replaceAll("`?docs/([\\w/-]+/([\\w-]+)\\.md(?:#[\\w-]+)?)`?", "[$2](../$1)");
     }
