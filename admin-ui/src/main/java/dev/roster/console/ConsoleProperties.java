@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param enabled Whether the console is served.
  * @param serverUrl Address of the Roster server that the console talks to, such as https://roster.example.org. The server it is embedded in
  *     when it is not set.
- * @param sslBundle SSL bundle that says whom the console trusts at that address; by default whom the JDK trusts.
+ * @param sslBundle SSL bundle with the truststore for that address; by default the JDK's truststore.
  * @param sessionTimeout Time without a request after which a user is signed out, from 1 minute to 12 hours.
  */
 @ConfigurationProperties("roster.console")

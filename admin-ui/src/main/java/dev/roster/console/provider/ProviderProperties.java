@@ -12,12 +12,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * The identity provider at which people sign in to the console, besides name and password.
  *
- * @param issuer What the provider calls itself, which is also where it describes itself. Without, there is none. The server has to take its
- *     tokens ({@code roster.security.oidc}).
- * @param clientId By which name the provider knows the console.
- * @param clientSecret By which the provider knows that it is the console; none for a public client.
- * @param scope What is asked for, at sign-in and at each refresh. The access token has to be for the server, unless it is opaque.
- * @param sslBundle SSL bundle that says whom the console trusts at the provider; by default whom the JDK trusts.
+ * @param issuer Issuer URL of the provider. Setting it enables single sign-on. The server must accept its tokens
+ *     ({@code roster.security.oidc}).
+ * @param clientId OAuth client ID of the console.
+ * @param clientSecret OAuth client secret; none for a public client.
+ * @param scope Scopes requested at sign-in and at each refresh. The access token's audience must be the server, unless
+ *     it is opaque.
+ * @param sslBundle SSL bundle with the truststore for the provider; by default the JDK's truststore.
  * @param authorizationParameters Further parameters of the authorization request, each as {@code NAME=VALUE}, such as
  *     {@code access_type=offline} for Google.
  * @param opaqueAccessTokens Whether to send the identity token along with the access token, because the server cannot validate that alone.

@@ -22,8 +22,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param tokenFile File that holds the token; read again when it changes, and written when the token is renewed. Excludes token and username.
  * @param username User to authenticate as. Excludes token and token-file.
  * @param password Password of the user.
- * @param sslBundle SSL bundle that says whom the client trusts, and with which certificate it shows who it is; by default the JDK's
- *     settings.
+ * @param sslBundle SSL bundle with the truststore and client certificate; by default the JDK's settings.
  * @param proxy URL of the HTTP proxy through which all requests go, such as "http://proxy.example.com:3128", or "none"; by default the
  *     JDK's settings ("http.proxyHost", "https.proxyHost", "http.nonProxyHosts").
  * @param connectTimeout Time to wait for a connection to one address.
@@ -77,7 +76,8 @@ public record RosterClientProperties(@DefaultValue("true") boolean enabled,
     /**
      * A copy of the last good answers on disk.
      *
-     * @param enabled Whether to keep the last good answers on disk, so that the application starts while Roster is away.
+     * @param enabled Whether to keep the last good responses on disk, so that the application starts while Roster is
+     *     unreachable.
      * @param directory Directory of the file; by default ".roster/last-good" in the home directory of the user.
      */
     public record LastGood(@DefaultValue("true") boolean enabled, @Nullable Path directory) {}

@@ -12,10 +12,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param enabled Whether imports of "roster:" are honoured; if not, they contribute nothing.
  * @param name Name of the application's configuration item; by default "spring.application.name".
- * @param timeout Time that a start waits for the configuration while Roster does not answer.
- * @param instanceId What tells this instance from others in reports and gray releases; by default "roster.discovery.instance-id", or
+ * @param timeout How long startup waits for the configuration while Roster is unreachable.
+ * @param instanceId ID of this instance in reports and gray releases; by default "roster.discovery.instance-id", or
  *     application, host and port.
- * @param labels What gray releases may choose this instance by, beside "application" and "zone".
+ * @param labels Labels by which gray releases can select this instance, in addition to "application" and "zone".
  * @param refresh Refresh of the running application.
  * @param reports Reports on what becomes of the configuration.
  */
@@ -45,7 +45,7 @@ public record RosterConfigProperties(@DefaultValue("true") boolean enabled, @Nul
     /**
      * Reports on what becomes of the configuration.
      *
-     * @param enabled Whether Roster is told which version runs, what did not fit, and whether the application is well.
+     * @param enabled Whether to report the applied version, its errors and the application's health to Roster.
      */
     public record Reports(@DefaultValue("true") boolean enabled) {}
 }

@@ -9,10 +9,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Locks, leadership, semaphores, barriers, counters and queues.
  *
  * @param enabled Whether there are locks, leadership, semaphores, barriers, counters and queues.
- * @param namespace Namespace of what is held. Without, the one of "roster.client.namespace".
- * @param sessionTtl How long what the application holds outlives it when it dies; between 1 s and 1 h. Signs of life are sent three
- *     times as often.
- * @param sessionName What people are shown of who holds something. Without, the name of the application and its process id.
+ * @param namespace Namespace of locks and other coordination objects; by default "roster.client.namespace".
+ * @param sessionTtl Time after a crash until the application's locks are released, from 1 s to 1 h. Keep-alives are
+ *     sent three times as often.
+ * @param sessionName Name shown as the holder of locks; by default the application's name and process ID.
  * @param leader Leadership.
  * @param lockRegistry Lock registry for Spring Integration.
  */
@@ -34,8 +34,8 @@ public record RosterCoordinationProperties(@DefaultValue("true") boolean enabled
     /**
      * Leadership.
      *
-     * @param election Election of methods with "@LeaderOnly" that name none. Without, the name of the application.
-     * @param value What others are shown of the leader, usually its address.
+     * @param election Election of methods with "@LeaderOnly" that name none. If unset, the name of the application.
+     * @param value Value that the leader publishes, usually its address.
      */
     public record Leader(@Nullable String election, @Nullable String value) {}
 
@@ -43,7 +43,7 @@ public record RosterCoordinationProperties(@DefaultValue("true") boolean enabled
      * Lock registry for Spring Integration.
      *
      * @param enabled Whether there is a lock registry for Spring Integration, if the application has that and no other registry.
-     * @param prefix What the names of its locks begin with.
+     * @param prefix Prefix of the registry's lock names.
      */
     public record LockRegistry(@DefaultValue("true") boolean enabled, @Nullable String prefix) {}
 }

@@ -21,24 +21,23 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param networkInterface Network interface whose address is registered, such as "eth1". Excludes host.
  * @param port Port under which others reach the application; by default that of its web server. An application without web
  *     server is registered only if this is set.
- * @param managementPort Port under which others reach Actuator, told in the metadata; by default that of the management server,
- *     if the application has one of its own.
- * @param ports Further ports by name, such as "grpc", told in the metadata.
+ * @param managementPort Port under which others reach Actuator, published in the metadata; by default that of the
+ *     management server, if the application has one of its own.
+ * @param ports Further ports by name, such as "grpc", published in the metadata.
  * @param secure Whether others reach the application by TLS; by default "server.ssl.enabled".
  * @param ttl Time after which the instance is gone when no heartbeat arrives; heartbeats are sent three times as often.
  * @param zone Failure domain of the instance.
  * @param weight Share of the requests that the instance gets, in proportion to the weights of the others. From 0 to 10000; 1 when it is
  *     not set.
  * @param tags Labels by which callers may choose instances.
- * @param metadata Free text by name.
- * @param drain Time between the end of the registration and the stop of the web server, for callers that are about to call, or have
- *     not heard of it yet.
- * @param drainTimeout Longest time that an instance which leaves waits, still serving, until all who follow the service have
- *     acknowledged that. Up to 25s; zero does not wait for anybody.
+ * @param metadata Metadata of the instance, as keys and values.
+ * @param drain Graceful shutdown: delay between deregistration and stopping the web server, for callers that still use
+ *     the instance.
+ * @param drainTimeout Graceful shutdown: maximum time that the instance keeps serving until all subscribers have
+ *     acknowledged the drain. Up to 25s; zero does not wait.
  * @param health Influence of the application's health on its registration.
  * @param lookupTimeout Time that the first lookup of a service waits for the server; later ones don't wait.
- * @param namesInterval Time from one look at the names of all services to the next, for whatever routes to all of them; zero never
- *     looks.
+ * @param namesInterval Interval for polling the names of all services, as gateways need; zero disables polling.
  * @param order Order of this discovery client among others.
  */
 @ConfigurationProperties("roster.discovery")
@@ -93,8 +92,8 @@ public record RosterDiscoveryProperties(@DefaultValue("true") boolean enabled, @
      *     "OUT_OF_SERVICE".
      * @param group Health group that counts, such as "readiness"; by default the whole health of the application, except for its
      *     view of Roster.
-     * @param interval Time from one look at the health to the next.
-     * @param failures Number of bad answers, one after another, that take the application out of service.
+     * @param interval Interval between health checks.
+     * @param failures Number of consecutive failed health checks that take the application out of service.
      */
     public record Health(@DefaultValue("true") boolean enabled, @Nullable String group,
             @DefaultValue("10s") Duration interval, @DefaultValue("2") int failures) {

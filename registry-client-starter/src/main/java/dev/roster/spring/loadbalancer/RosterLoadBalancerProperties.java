@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     "spring.cloud.loadbalancer.configurations" asks for something else.
  * @param preferZone Whether to choose instances of the own zone as long as there are any. The own zone is
  *     "roster.discovery.zone", or "spring.cloud.loadbalancer.zone" if that is set.
- * @param slowStart Time within which a new instance comes to its whole share of the requests; zero gives it at once.
+ * @param slowStart Warm-up time in which a new instance reaches its full share of requests; zero disables slow start.
  * @param tags Tags that an instance must have to be chosen, by service; all of them are required.
  */
 @ConfigurationProperties("roster.load-balancer")

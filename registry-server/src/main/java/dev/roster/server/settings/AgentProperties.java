@@ -17,15 +17,15 @@ import org.springframework.util.unit.DataSize;
  * The agent. A server reads none of this.
  *
  * @param servers Addresses of the servers, such as {@code https://roster-1:7400}. The agent needs at least one.
- * @param caFile Certificates in PEM of the authorities that the agent trusts with the servers; by default those that the JDK trusts.
+ * @param caFile CA certificates (PEM) that the agent trusts with the servers; by default the JDK's truststore.
  * @param address Address on which the agent listens, for HTTP and DNS.
- * @param port Port on which the agent serves the API; 0 takes any that is free.
+ * @param port Port on which the agent serves the API; 0 picks a free port.
  * @param tokenFile File with the agent's own token, for DNS, registration and rendered files. It is never used for a caller.
  * @param anonymousTokenFile File with the token that the agent adds to requests from this host that have no credentials.
  * @param namespace Namespace of the agent's definitions, containers and templates, where they name none.
  * @param host Address or name by which other machines reach the instances that the agent registers. By default the address from which it
  *     reaches the servers.
- * @param dns Whether the agent answers DNS, as the settings below {@code roster.protocol.dns} say.
+ * @param dns Whether the agent serves DNS, as configured below {@code roster.protocol.dns}.
  * @param services Folder with definitions of the instances that the agent registers.
  * @param dockerSocket Unix socket of the Docker engine whose labelled containers the agent registers.
  * @param files Folder with definitions of the files that the agent renders.
@@ -68,9 +68,10 @@ public record AgentProperties(@DefaultValue List<URI> servers, @Nullable String 
     /**
      * What the agent keeps for the time when the servers are away.
      *
-     * @param directory Folder in which the agent's cache outlives a restart. Each agent needs its own.
-     * @param maxSize Most that the agent's cache takes, in memory and on disk alike, from 1 MB to 1 GB. DNS may take as much again.
-     * @param maxAge How long the agent keeps an answer after a server has last confirmed it; 1 minute or more.
+     * @param directory Folder that keeps the agent's cache across restarts. Each agent needs its own.
+     * @param maxSize Maximum size of the agent's cache, both in memory and on disk, from 1 MB to 1 GB. DNS may use as
+     *     much again.
+     * @param maxAge How long the agent keeps a response after a server has last confirmed it; 1 minute or more.
      */
     public record Cache(@DefaultValue("./agent-cache") String directory, @DefaultValue("32MB") DataSize maxSize,
             @DefaultValue("3d") Duration maxAge) {

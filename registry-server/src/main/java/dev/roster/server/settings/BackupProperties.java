@@ -18,9 +18,9 @@ import org.springframework.scheduling.support.CronExpression;
 /**
  * Backups that the cluster takes by itself.
  *
- * @param schedule When to take one: five fields as in a crontab, in UTC, such as {@code 0 2 * * *}; a word such as {@code @daily}; or an
- *     interval such as {@code 6h}. Without it they are taken only when somebody asks.
- * @param to Where they go: a folder, or {@code s3://bucket/prefix}. Without it the server keeps none.
+ * @param schedule Backup schedule: a five-field cron expression in UTC, such as {@code 0 2 * * *}; a macro such as
+ *     {@code @daily}; or an interval such as {@code 6h}. If unset, backups run only on request.
+ * @param to Backup destination: a folder, or {@code s3://bucket/prefix}. If unset, the server stores no backups.
  * @param keep How many of the newest verified backups stay, from 1 to 10,000.
  * @param keepFor Backups younger than this stay as well.
  * @param s3 How a bucket is reached.
@@ -58,14 +58,14 @@ public record BackupProperties(@Nullable String schedule, @Nullable String to, @
      * @param endpoint Address of the service, such as {@code https://storage.example.org:9000}; by default Amazon's in the region.
      * @param region Region of the bucket; by default that of {@code AWS_REGION}, or else {@code us-east-1}.
      * @param pathStyle Whether the bucket is named in the path, and not in the host; by default it is with an endpoint of your own.
-     * @param caFile Certificates in PEM of the authorities to trust; by default whom the JDK trusts.
-     * @param timeout Longest that a request may make no progress, from 1 second to 10 minutes.
+     * @param caFile CA certificates (PEM) to trust; by default the JDK's truststore.
+     * @param timeout Maximum time that a request may make no progress, from 1 second to 10 minutes.
      * @param credentialsFile File in the form of {@code ~/.aws/credentials}, whose profile {@code default} is read for each request.
      * @param accessKeyId Id of the access key. Without it and the file, the variables {@code AWS_ACCESS_KEY_ID},
      *     {@code AWS_SECRET_ACCESS_KEY} and {@code AWS_SESSION_TOKEN} are used, or else the pod's IAM role (IRSA,
      *     EKS Pod Identity).
-     * @param secretAccessKey Secret of that key.
-     * @param sessionToken Token of that key, if it is a temporary one.
+     * @param secretAccessKey Secret access key.
+     * @param sessionToken Session token of a temporary access key.
      */
     public record S3(@Nullable String endpoint, @Nullable String region, @Nullable Boolean pathStyle,
             @Nullable Path caFile, @DefaultValue("30s") Duration timeout, @Nullable Path credentialsFile,

@@ -8,9 +8,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Applications that show a certificate of their own. The server has to ask for it ({@code server.ssl.client-auth}).
  *
- * @param applications Which applications certificates are of, each as {@code NAME=NAMESPACE:APPLICATION}, such as
- *     {@code orders.example.org=shop:orders}. The name is a subject alternative name, or the common name of a certificate that has none of
- *     these; {@code spiffe://example.org/shop/*=shop:*} stands for all that begin so. The first that fits counts.
+ * @param applications Maps client certificates (mTLS) to applications, each as {@code NAME=NAMESPACE:APPLICATION}, such
+ *     as {@code orders.example.org=shop:orders}. The name is a subject alternative name, or the common name if there is
+ *     none; {@code spiffe://example.org/shop/*=shop:*} matches a prefix. The first match wins.
  * @param secretNamespaces Namespaces whose secrets these applications may read, each those of its own.
  */
 @ConfigurationProperties("roster.security.certificate")

@@ -6,8 +6,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 /**
  * What Kubernetes knows of this member.
  *
- * @param podUid UID of the pod. A member that joins by itself and was removed stays out in the same pod; in another one it sets its data
- *     aside and joins anew.
+ * @param podUid UID of the pod. A removed member that joins by itself stays out while in the same pod; in a new pod it
+ *     sets its data aside and rejoins.
  */
 @ConfigurationProperties("roster.deployment")
 public record DeploymentProperties(@Nullable String podUid) {}

@@ -12,10 +12,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param advertisedAddress Where the other members reach this one, as {@code host} or {@code host:port}; by default
  *     {@code roster.cluster.bind-address} and {@code roster.cluster.port}.
  * @param tokenFile File with a token of the Roster at the discovery URL. Excludes {@code user}.
- * @param user Who signs in at the discovery URL.
+ * @param user User name for the discovery URL.
  * @param passwordFile File whose first line is the password of that user.
- * @param sslBundle SSL bundle that says whom this member trusts at the discovery URL, and which certificate it shows; by default it
- *     trusts whom the JDK trusts.
+ * @param sslBundle SSL bundle with the truststore and client certificate for the discovery URL; by default the JDK's
+ *     truststore.
  * @param timeout How long this member waits for the others to register before it gives up, 1 second or more.
  */
 @ConfigurationProperties(value = "roster.cluster.discovery", ignoreUnknownFields = false)

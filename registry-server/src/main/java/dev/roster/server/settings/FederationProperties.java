@@ -21,10 +21,11 @@ import org.springframework.util.unit.DataSize;
  * Other data centers. All members of a cluster need the same.
  *
  * @param name What other data centers call this one: 1 to 32 lower-case letters, digits and hyphens. Needed to follow or be followed.
- * @param follows The data centers to follow, in the order of failover. Each has {@code name}, {@code urls}, {@code token-file}, and
- *     {@code services} or {@code configs}; perhaps {@code ca-file}, {@code allow-plain-http} and {@code max-size}.
+ * @param follows The data centers to follow, in the order of failover. Each has {@code name}, {@code urls},
+ *     {@code token-file}, and {@code services} or {@code configs}; optionally {@code ca-file}, {@code allow-plain-http}
+ *     and {@code max-size}.
  * @param followers The data centers that may follow this one: for the name of each, the user or application whose token it has.
- * @param brokenAfter After which silence a link counts as broken, from 4 seconds to 1 hour.
+ * @param brokenAfter Time without contact after which a link counts as broken, from 4 seconds to 1 hour.
  */
 @ConfigurationProperties(value = "roster.federation", ignoreUnknownFields = false)
 public record FederationProperties(@Nullable String name, @DefaultValue List<Followed> follows,

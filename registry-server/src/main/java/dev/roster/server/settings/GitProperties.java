@@ -15,9 +15,9 @@ import org.springframework.util.unit.DataSize;
  *     HTTPS and SSH are allowed, and none of plain HTTP. A listed host that is reached through an HTTP proxy is not resolved
  *     by the member.
  * @param allowedAddresses Addresses or ranges that may be called although they are the member's own, link-local, or of a cloud's metadata.
- * @param sslBundle SSL bundle that says whom members trust by HTTPS; by default whom the JDK trusts.
- * @param timeout Longest that one fetch or push may take, from 1 second to 10 minutes.
- * @param maxSize Most that one commit of a repository may have when packed, and one of its files when unpacked; 1 MB or more.
+ * @param sslBundle SSL bundle with the truststore for HTTPS; by default the JDK's truststore.
+ * @param timeout Maximum time that one fetch or push may take, from 1 second to 10 minutes.
+ * @param maxSize Maximum packed size of a commit, and unpacked size of each of its files; 1 MB or more.
  */
 @ConfigurationProperties("roster.git")
 public record GitProperties(@DefaultValue List<String> allowedUrls, @DefaultValue List<String> allowedAddresses,

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * The port of the API and the console.
  *
  * @param trustedProxies Networks of the proxies whose {@code X-Forwarded-For} and {@code X-Forwarded-Proto} are
- *     believed, such as {@code 10.1.0.0/24}. Excludes {@code server.forward-headers-strategy}.
+ *     trusted, such as {@code 10.1.0.0/24}. Excludes {@code server.forward-headers-strategy}.
  */
 @ConfigurationProperties("roster.http")
 public record HttpProperties(@DefaultValue List<String> trustedProxies) {

@@ -11,15 +11,17 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Applications that show the token of their service account in Kubernetes.
  *
- * @param issuer What the cluster calls itself in its tokens, which is also where it is asked for its keys. Without, there is none.
- * @param audience For whom tokens have to be; one of them is enough.
+ * @param issuer Issuer URL of service account tokens, also used to discover signing keys. Setting it enables Kubernetes
+ *     authentication.
+ * @param audience Accepted token audiences; one must match.
  * @param name What the cluster is called in the audit log and in metrics.
- * @param applications Which applications service accounts are, each as {@code NAMESPACE/ACCOUNT=NAMESPACE:APPLICATION}, first that of
- *     Kubernetes, then that of Roster; {@code shop/*=prod:*} for all accounts of a namespace. The first that fits counts.
+ * @param applications Maps Kubernetes service accounts to applications, each as
+ *     {@code NAMESPACE/ACCOUNT=NAMESPACE:APPLICATION}; {@code shop/*=prod:*} maps all accounts of a namespace. The
+ *     first match wins.
  * @param secretNamespaces Namespaces of Roster whose secrets these applications may read, each those of its own.
- * @param keysUri Where the keys are, when they are not where the cluster says.
- * @param sslBundle SSL bundle that says whom members trust at these addresses; by default whom the JDK trusts.
- * @param tokenFile File with the token that members show when they ask for the keys.
+ * @param keysUri JWKS URL that overrides the one that the cluster publishes.
+ * @param sslBundle SSL bundle with the truststore for these addresses; by default the JDK's truststore.
+ * @param tokenFile File with the token that members use to fetch the signing keys.
  */
 @ConfigurationProperties("roster.security.kubernetes")
 public record KubernetesProperties(@Nullable URI issuer, @DefaultValue("roster") List<String> audience,

@@ -15,15 +15,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * People whom a directory knows by name and password.
  *
- * @param urls Its servers, such as {@code ldaps://ldap.example.org}; the next one is asked when one does not answer. Without, there is no
- *     directory.
+ * @param urls LDAP servers in failover order, such as {@code ldaps://ldap.example.org}. Setting it enables LDAP.
  * @param name What the directory is called in Roster: its {@code eve} is {@code eve@ldap}.
  * @param domain Domain of Active Directory, such as {@code example.org}. Users sign in by account name, user principal
  *     name or {@code DOMAIN\name}.
  * @param base Base DN, such as {@code dc=example,dc=org}. By default the DN in the URLs, or that of the domain.
  * @param readerDn Account that searches for users and groups. Without it, searches are anonymous, or with a domain made
  *     as the user who signs in.
- * @param readerPassword Its password.
+ * @param readerPassword Password of the search account.
  * @param peopleBase Subtree with the users who may sign in, relative to the base or as a full DN.
  * @param peopleFilter Filter that finds a user. {0} and {1} are the name as typed; with a domain, {0} is the user
  *     principal name. By default {@code uid} is compared, or with a domain {@code userPrincipalName} and
@@ -37,8 +36,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param groupsFilter Filter that finds a user's groups. {0} is the user's DN, and {1} the account name ({@code uid},
  *     or {@code sAMAccountName} with a domain).
  * @param nestedGroups Whether a member of a group also has the groups that this group is a member of.
- * @param recheckAfter How long an answer of the directory holds: so long somebody who has left may go on.
- * @param sslBundle SSL bundle that says whom members trust there; by default whom the JDK trusts.
+ * @param recheckAfter How long a directory result is cached, and so how long a removed user can still sign in.
+ * @param sslBundle SSL bundle with the truststore for the directory; by default the JDK's truststore.
  */
 @ConfigurationProperties("roster.security.ldap")
 public record LdapProperties(@DefaultValue List<String> urls, @DefaultValue("ldap") String name,

@@ -29,10 +29,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     ({@code json}, {@code slack}, {@code teams}, {@code dingtalk}, {@code feishu} or {@code wecom}), {@code events},
  *     {@code namespaces}, {@code secret} or {@code secret-file}, and {@code authorization-file}.
  * @param consoleUrl Where people reach the console, such as {@code https://roster.example.org/console}. Without it messages have no link.
- * @param unhealthyFor How long a service has no healthy instance before that is told, to 1 hour.
- * @param healthyFor How long a service has a healthy instance again before that is told, to 1 hour; longer for a service that fails again and again.
- * @param timeout Longest that a receiver may take to answer, from 1 to 15 seconds.
- * @param sslBundle SSL bundle that says whom members trust by HTTPS; by default whom the JDK trusts.
+ * @param unhealthyFor How long a service must have no healthy instance before a notification, up to 1 hour.
+ * @param healthyFor How long a service must be healthy again before a notification, up to 1 hour; longer for a flapping
+ *     service.
+ * @param timeout Maximum time that a receiver may take to respond, from 1 to 15 seconds.
+ * @param sslBundle SSL bundle with the truststore for HTTPS; by default the JDK's truststore.
  */
 @ConfigurationProperties(value = "roster.notifications", ignoreUnknownFields = false)
 public record NotificationProperties(@DefaultValue Map<String, ReceiverProperties> receivers,

@@ -14,15 +14,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * People whom an identity provider knows (OpenID Connect).
  *
- * @param issuer What the provider calls itself in its tokens, which is also where it is asked for its keys. Without, there is none.
- * @param audience For whom tokens have to be (claim {@code aud}); one of them is enough.
+ * @param issuer Issuer URL of the provider, also used to discover signing keys. Setting it enables OpenID Connect.
+ * @param audience Accepted values of the {@code aud} claim; one must match.
  * @param name What the provider is called in Roster: {@code eve} of the provider {@code sso} is {@code eve@sso}.
  * @param nameClaim Claim with the name of the person. It must be one that people cannot choose.
- * @param groups Which groups of Roster those of the provider are, each as {@code THEIRS=OURS}; others do not count then. Without, they
- *     are those of the same name.
+ * @param groups Maps the provider's groups to Roster groups, each as {@code THEIRS=OURS}; other groups are then
+ *     ignored. If unset, groups map by name.
  * @param groupsClaim Claim with the groups that the person is in, or several separated by commas.
- * @param keysUri Where the keys are, when they are not where the provider says, or it does not say it.
- * @param sslBundle SSL bundle that says whom members trust at these addresses; by default whom the JDK trusts.
+ * @param keysUri JWKS URL, if the provider publishes none or another one.
+ * @param sslBundle SSL bundle with the truststore for these addresses; by default the JDK's truststore.
  * @param accessTokenClaim A claim that the provider's access tokens have and its identity tokens never have. Only needed if its access tokens
  *     are rejected as identity tokens.
  * @param opaqueAccessTokens Whether to accept an opaque access token together with its identity token, as Google, Okta's org server and Dex

@@ -38,15 +38,17 @@ import org.springframework.validation.annotation.Validated;
  * @param enabled Protocols that this member speaks, each on a port of its own on {@code server.address}: {@code etcd},
  *     {@code eureka}, {@code config}, {@code consul}, {@code dns}, {@code nacos}, {@code zookeeper}, {@code apollo}.
  * @param portOffset Added to the port of each protocol, for several members on one machine.
- * @param advertisedHost Name or address by which clients reach this member, for those that ask for the members. Unless it is said,
- *     {@code server.address}; if that is all addresses, the host by which the other members know this one, or the name of the machine.
+ * @param advertisedHost Name or address by which clients reach this member, for those that ask for the members. By
+ *     default {@code server.address}; if that is all addresses, the host by which the other members know this one, or
+ *     the name of the machine.
  * @param anonymousRole Role of clients without credentials in the namespace of their protocol, at most {@code editor}.
- * @param anonymousNetworks Ranges of addresses from which clients get in without credentials, such as {@code 10.0.0.0/8}. Needed
+ * @param anonymousNetworks Networks from which clients get in without credentials, such as {@code 10.0.0.0/8}. Needed
  *     for the anonymous role when the server listens beyond loopback.
- * @param audit How much the audit log tells of ordinary writes: {@code summary} or {@code every}.
- * @param maxConnections Most connections to all these ports together. One address may have half of them.
- * @param maxMemory Most memory that requests and unsent answers hold together, {@code 64MB} or more. An eighth of the heap, unless it is said.
- * @param threads How many threads serve the connections. As many as there are processors, unless it is said.
+ * @param audit Audit detail for ordinary writes: {@code summary} or {@code every}.
+ * @param maxConnections Maximum number of connections to all these ports together. One address may have half of them.
+ * @param maxMemory Maximum memory that requests and unsent responses hold together, {@code 64MB} or more. By default an
+ *     eighth of the heap.
+ * @param threads Number of threads that serve connections. By default one per core.
  * @param etcd Clients of etcd, v3 and v2.
  * @param eureka Clients of Eureka.
  * @param config Clients of Spring Cloud Config.

@@ -30,7 +30,7 @@ import org.springframework.validation.annotation.Validated;
 /**
  * Settings of the server.
  *
- * @param dataDir Directory that holds everything this member keeps: log, snapshots, identity. Made when it does not exist.
+ * @param dataDir Directory that holds everything this member keeps: log, snapshots, identity. Created if missing.
  * @param security Access to the API and the console.
  * @param cluster This member and the others.
  * @param watch Streams by which clients follow changes.
@@ -54,7 +54,7 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * Master key that protects secrets of configuration.
      *
-     * @param masterKey Master key, where there are no files. Several are parted by commas, the one that wraps first.
+     * @param masterKey Master key, if no file can be used. Separate several with commas, the current one first.
      * @param masterKeyFile File with the master key, the same on all members. Further lines are older keys, which only
      *     unwrap. Read again whenever it is needed. Excludes {@code master-key}.
      */
@@ -63,8 +63,8 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * How long the audit log is kept, and where else it goes.
      *
-     * @param maxEntries Most entries that are kept.
-     * @param maxAge How old the entries that are kept may be.
+     * @param maxEntries Maximum number of entries that are kept.
+     * @param maxAge How long entries are retained.
      * @param file File to which this member writes what it is asked, while it happens.
      * @param syslog Receiver of syslog that this member tells what it is asked, while it happens.
      */
@@ -75,9 +75,9 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * File to which this member writes what it is asked, while it happens.
      *
-     * @param path The file, one JSON object in each line. Made for the server's user alone.
-     * @param maxSize Size beyond which a new file is begun. The full one is kept with {@code .1} behind its name.
-     * @param maxFiles Most files, the one that is written included; older ones are deleted.
+     * @param path File for the audit log, with one JSON object per line. Only the server's user can read it.
+     * @param maxSize Size at which the file is rotated. The full one gets the suffix {@code .1}.
+     * @param maxFiles Maximum number of files, the one that is written included; older ones are deleted.
      */
     public record JsonLines(@NotNull Path path, @DefaultValue("100MB") DataSize maxSize,
             @DefaultValue("10") @Min(1) @Max(1000) int maxFiles) {}
@@ -85,9 +85,11 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * Receiver of syslog that this member tells what it is asked, while it happens.
      *
-     * @param receiver Where it listens and how: {@code tls://host:port}, {@code tcp://host:port} or {@code udp://host:port}.
+     * @param receiver Address of the syslog server: {@code tls://host:port}, {@code tcp://host:port} or
+     *     {@code udp://host:port}.
      * @param facility Facility of the messages; 13 is that of audit logs, 16 to 23 are {@code local0} to {@code local7}.
-     * @param sslBundle SSL bundle of Spring Boot that says whom to trust by TLS, and what to show. Whom the JDK trusts, unless it is said.
+     * @param sslBundle SSL bundle with the truststore and client certificate for syslog; by default the JDK's
+     *     truststore.
      */
     public record Syslog(@NotNull SyslogReceiver receiver, @DefaultValue("13") @Min(0) @Max(23) int facility,
             @Nullable String sslBundle) {}
@@ -95,10 +97,10 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * Access to the API and the console.
      *
-     * @param enabled Whether callers must show credentials. Without, everybody is an admin and the server listens on
+     * @param enabled Whether callers must authenticate. If false, every caller is an admin and the server listens on
      *     loopback only.
      * @param adminPasswordFile File whose first line becomes the password of the first admin, such as a mounted secret.
-     *     Without, a random one is written to the data directory.
+     *     If unset, a random one is written to the data directory.
      */
     public record Security(@DefaultValue("true") boolean enabled, @Nullable Path adminPasswordFile) {}
 
@@ -106,7 +108,8 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * This member and the others.
      *
      * @param member Name of this member, unique in the cluster and the same for its whole life.
-     * @param members All members, this one included, each as {@code name=host:port}. Without, the member is on its own.
+     * @param members All members, this one included, each as {@code name=host:port}. If unset, the member is on its
+     *     own.
      * @param membersFrom Where the members are looked up at the first start, instead of a list of them:
      *     {@code dns-srv:} and the name of SRV records, such as {@code dns-srv:_roster._tcp.example.org}, or a discovery URL
      *     of another Roster or of etcd v2.
@@ -115,17 +118,17 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * @param port Port on which this member listens for the others.
      * @param electionTimeout How long this member waits for its leader before it stands for election. Waits up to twice as
      *     long, at random.
-     * @param heartbeatInterval How often this member speaks to the others while it leads and has nothing to say.
-     * @param commandTimeout How long a write may wait for its outcome before the caller is told that it is unknown.
-     * @param joinToken Token by which members know each other, where there are no files. Several are parted by commas, as lines are in
-     *     a file. Excludes {@code join-token-file}.
-     * @param joinTokenFile File with the token by which members know each other, the same on all of them. Tokens in further lines are
-     *     believed as well, which is for the time in which one is replaced. Excludes certificates of your own.
+     * @param heartbeatInterval Interval of the leader's Raft heartbeats.
+     * @param commandTimeout How long a write may wait before it fails with {@code outcome-unknown}.
+     * @param joinToken Token that authenticates members to each other, if no file can be used. Separate several with
+     *     commas. Excludes {@code join-token-file}.
+     * @param joinTokenFile File with the token that authenticates members to each other, the same on all. Tokens on
+     *     further lines are also accepted, for rotation. Excludes certificates of your own.
      * @param tls Certificates of your own for the members, instead of a token.
-     * @param deployedRevision Which revision of a deployment this member runs in, told by whoever replaces members one after
-     *     another. In another one than before, it is ready only when the cluster can spare one more member.
-     * @param joinsByItself Whether this member, started without data, has a cluster that does not know it add it and give it a vote,
-     *     instead of waiting for an admin.
+     * @param deployedRevision Revision of the deployment, set by the tool that performs rolling upgrades. After it
+     *     changes, the member reports ready only when the cluster can spare one more member.
+     * @param joinsByItself Whether a new member without data asks the cluster to add it as a voter, instead of waiting
+     *     for an admin.
      */
     public record Cluster(
             @DefaultValue("member-1") @Pattern(regexp = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?", message = "must be 1 to 63 lower-case letters, digits and hyphens, beginning and ending with a letter or a digit") String member,
@@ -154,14 +157,15 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * Streams by which clients follow changes.
      *
-     * @param maxStreams Most streams of this member at once; further ones are refused with status 503.
-     * @param maxPendingEvents Most events that wait for one reader. A reader that is further behind is cut off.
-     * @param maxPendingSize Most data that waits for one reader. A reader that is further behind is cut off.
-     * @param maxSnapshotSize Largest first answer of a stream.
-     * @param progressInterval How often an idle stream says how far it is.
-     * @param maxSpread Longest time over which clients are told of a change of configuration when there are more than 1,000;
-     *     0 tells all of them at once.
-     * @param maxLifetime After which a stream ends and the client has to show its credentials again.
+     * @param maxStreams Maximum number of streams of this member at once; further ones are rejected with status 503.
+     * @param maxPendingEvents Maximum number of events that wait for one reader. A reader that is further behind is cut
+     *     off.
+     * @param maxPendingSize Maximum data that waits for one reader. A reader that is further behind is cut off.
+     * @param maxSnapshotSize Maximum size of a stream's initial snapshot.
+     * @param progressInterval How often an idle stream reports its revision.
+     * @param maxSpread Maximum time over which a configuration change is spread to more than 1,000 clients; 0 notifies
+     *     all at once.
+     * @param maxLifetime Time after which a stream ends and the client must authenticate again.
      */
     public record Watch(@DefaultValue("10000") @Min(1) int maxStreams,
             @DefaultValue("256") @Min(1) int maxPendingEvents, @DefaultValue("4MB") DataSize maxPendingSize,
@@ -180,11 +184,11 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * When so many leases are overdue that their end is held back.
      *
-     * @param enabled Whether the end of leases is ever held back.
-     * @param threshold Share of all leases that may end within the window, above 0 and at most 1.
-     * @param minimum Number of leases that must end within the window before their share counts.
-     * @param window How long back ends are counted together.
-     * @param maxHold After which leases that are held back end all the same.
+     * @param enabled Whether self-preservation suspends expiry when many leases expire at once.
+     * @param threshold Share of all leases that may expire within the window, above 0 and at most 1.
+     * @param minimum Number of leases that must expire within the window before the threshold applies.
+     * @param window Time window in which expiries are counted.
+     * @param maxHold Time after which leases expire despite self-preservation.
      */
     public record HoldBack(@DefaultValue("true") boolean enabled,
             @DefaultValue("0.15") @DecimalMin(value = "0", inclusive = false) @DecimalMax("1") double threshold,
@@ -195,10 +199,10 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * Health checks that members make.
      *
-     * @param allowedAddresses Ranges of addresses that may be called although they are not by default, such as
+     * @param allowedAddresses Networks that health checks may call although they are blocked by default, such as
      *     {@code 127.0.0.0/8}.
-     * @param deniedAddresses Ranges of addresses that are never called, besides those that are not by default.
-     * @param allowUnverifiedTls Whether a check may ask members to speak TLS without verifying the certificate.
+     * @param deniedAddresses Networks that health checks never call, in addition to those blocked by default.
+     * @param allowUnverifiedTls Whether a health check may skip TLS certificate verification.
      */
     public record Check(@DefaultValue List<String> allowedAddresses, @DefaultValue List<String> deniedAddresses,
             @DefaultValue("false") boolean allowUnverifiedTls) {
@@ -217,9 +221,9 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * What one user at one address may have of this member.
      *
-     * @param maxRequests Most requests at once, those that wait for a change included; further ones are refused with
-     *     status 429.
-     * @param maxStreams Most watch streams at once; further ones are refused with status 429.
+     * @param maxRequests Maximum number of requests at once, those that wait for a change included; further ones are
+     *     rejected with status 429.
+     * @param maxStreams Maximum number of watch streams at once; further ones are rejected with status 429.
      */
     public record Caller(@DefaultValue("1024") @Min(1) int maxRequests,
             @DefaultValue("2000") @Min(1) int maxStreams) {}
@@ -227,13 +231,13 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * Requests that take long for the processors, such as checks of documents, comparisons and searches.
      *
-     * @param threads How many of them are worked on at once; one user at one address has at most all but one. Half of the
-     *     processors and at least 2, unless it is said.
-     * @param maxWait Longest that one waits for its turn before it is refused with status 503.
-     * @param maxWaiting Most that wait for their turn; further ones are refused with status 503.
-     * @param maxBodyMemory Most memory that bodies of requests take together while they are read and worked on; further ones are
-     *     refused with status 503. A body takes four times its size, an archive twice. A quarter of the heap, unless it is said.
-     *     Large unread answers about keys count too.
+     * @param threads Number of CPU-heavy requests that run at once; one user at one address gets at most all but one.
+     *     By default half the cores, and at least 2.
+     * @param maxWait Maximum time that a CPU-heavy request is queued before it is rejected with status 503.
+     * @param maxWaiting Maximum number of queued CPU-heavy requests; further ones are rejected with status 503.
+     * @param maxBodyMemory Maximum memory that bodies of requests take together while they are read and worked on;
+     *     further ones are rejected with status 503. A body takes four times its size, an archive twice. By default a
+     *     quarter of the heap. Large unread responses about keys count too.
      */
     public record Work(@Min(1) @Max(64) @Nullable Integer threads, @DefaultValue("1000") @Min(1) int maxWaiting,
             @DefaultValue("10s") @DurationMin(millis = 100) @DurationMax(minutes = 1) Duration maxWait,
@@ -262,8 +266,9 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * What the store holds.
      *
-     * @param maxSize Most memory that keys, values and leases may take, {@code 1MB} to {@code 1536MB}. New data is refused with
-     *     status 503 beyond; deletions go on. Half of what the heap has beyond 256 MB, and at most 1 GB, unless it is said.
+     * @param maxSize Maximum memory that keys, values and leases may take, {@code 1MB} to {@code 1536MB}. New data is
+     *     rejected with status 503 beyond; deletions go on. By default half of what the heap has beyond 256 MB, and at
+     *     most 1 GB.
      */
     public record Store(@Nullable DataSize maxSize) {
         public Store {
@@ -284,7 +289,8 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * Services and instances.
      *
-     * @param maxInstancesPerNamespace Most instances of a namespace; further ones are refused with status 409.
+     * @param maxInstancesPerNamespace Maximum number of instances of a namespace; further ones are rejected with status
+     *     409.
      * @param keepEmptyServices How long a service that is defined, and not persistent, stays without an instance.
      */
     public record Registry(

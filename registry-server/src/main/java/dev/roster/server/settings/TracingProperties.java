@@ -18,7 +18,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param headersFile File with headers for the collector, one a line, such as {@code Authorization: Bearer abc}.
  * @param sampling Share of publications that are traced, from 0 to 1. A caller's {@code traceparent} decides for its own.
  * @param serviceName What the spans have as {@code service.name}.
- * @param sslBundle SSL bundle that says whom members trust by HTTPS, and which certificate they show; by default whom the JDK trusts.
+ * @param sslBundle SSL bundle with the truststore and client certificate for the collector; by default the JDK's
+ *     truststore.
  */
 @ConfigurationProperties(value = "roster.tracing", ignoreUnknownFields = false)
 public record TracingProperties(@Nullable String endpoint, @Nullable Path headersFile,

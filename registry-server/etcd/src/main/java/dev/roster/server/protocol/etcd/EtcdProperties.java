@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Clients of etcd, v3 and v2.
  *
- * @param port Port for gRPC and HTTP; 0 takes any that is free.
+ * @param port Port for gRPC and HTTP; 0 picks a free port.
  * @param namespace Namespace of the keys.
  * @param advertisedUrl URL by which clients reach this member, where a proxy or a mapped port is between them.
  * @param allowWeakPasswords Whether passwords that are set on this port may be shorter than 12 characters.

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Clients of Apollo.
  *
- * @param port Port for clients; 0 takes any that is free.
+ * @param port Port for clients; 0 picks a free port.
  * @param namespace Namespace of the items.
  * @param keysNamespace Namespace whose items hold the access keys, one item for each application.
  * @param advertisedUrl URL by which clients reach this member, where a proxy or a mapped port is between them.

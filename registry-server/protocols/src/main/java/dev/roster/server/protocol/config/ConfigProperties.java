@@ -15,7 +15,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Clients of Spring Cloud Config.
  *
- * @param port Port for HTTP; 0 takes any that is free.
+ * @param port Port for HTTP; 0 picks a free port.
  * @param namespace Namespace of the items, for clients that name no label.
  * @param labels Namespaces that labels stand for, each as {@code label=namespace}. Branches that namespaces follow need no entry.
  * @param encryptKey Key of values that a Config server has encrypted: its {@code encrypt.key}, or a private RSA key in PEM. Without it

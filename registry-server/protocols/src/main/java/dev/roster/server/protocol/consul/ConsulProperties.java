@@ -14,13 +14,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Clients of Consul.
  *
- * @param port Port for HTTP; 0 takes any that is free.
+ * @param port Port for HTTP; 0 picks a free port.
  * @param namespace Namespace of the services and keys.
  * @param datacenter Name of the one datacenter, by HTTP and in DNS.
  * @param sharedAgent Whether calls below /v1/agent also reach services that were registered from other addresses, as clients behind
  *     several proxies need. IDs of services must then be unique.
- * @param deregisterCriticalAfter Time for which a check may be critical before its service is removed, if the check does not say; 0 means
- *     for ever.
+ * @param deregisterCriticalAfter Time for which a check may be critical before its service is removed, unless the check
+ *     sets its own; 0 means for ever.
  * @param definitions Folder of JSON files that define services, the same on all members.
  * @param sessionTimeout Time after which a session without a TTL ends, unless it is renewed; 0 means never.
  */

@@ -28,18 +28,19 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Resolvers that ask by DNS.
  *
- * @param port Port for UDP and TCP; 0 takes any that is free.
+ * @param port Port for UDP and TCP; 0 picks a free port.
  * @param namespace Namespace of the services.
- * @param networks Ranges of addresses that are answered, such as {@code 10.0.0.0/8}. Loopback alone, unless it is said.
- * @param services Services that DNS tells of: names, or beginnings such as {@code shop-*}. All, unless it is said.
+ * @param networks Networks that may query DNS, such as {@code 10.0.0.0/8}. By default only loopback.
+ * @param services Services exposed by DNS: names, or prefixes such as {@code shop-*}. By default all.
  * @param domain Suffix that is served beside {@code consul}, such as {@code roster.internal}.
  * @param ttl How long resolvers may keep a record.
- * @param serviceTtl Times in place of {@code ttl}, by the name of a service or by a beginning such as {@code [shop-*]}.
+ * @param serviceTtl Overrides of {@code ttl}, by service name or by a prefix such as {@code [shop-*]}.
  * @param negativeTtl How long resolvers may remember that a name or a record is not there.
- * @param onlyPassing Whether only instances that are up are named, and none with a warning.
- * @param maxAnswers Most instances in an answer, drawn at random. As many as fit, unless it is said.
- * @param udpRate Most answers by UDP that an address beyond loopback gets in a second. Beyond that it is told to use TCP.
- * @param forwarders Resolvers for all other names: IP addresses, perhaps with a port. Without any, such names are refused.
+ * @param onlyPassing Whether responses omit instances with the status {@code warning}.
+ * @param maxAnswers Maximum number of instances in a response, chosen at random. By default as many as fit.
+ * @param udpRate Rate limit of UDP responses per second for each non-loopback address. Beyond it, clients must use TCP.
+ * @param forwarders Resolvers for all other names: IP addresses, optionally with a port. Without any, such names are
+ *     refused.
  */
 @ConfigurationPropertiesSource
 public record DnsProperties(@DefaultValue("8600") @Min(0) @Max(65535) int port,

@@ -10,7 +10,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Clients of Eureka.
  *
- * @param port Port for HTTP; 0 takes any that is free.
+ * @param port Port for HTTP; 0 picks a free port.
  * @param namespace Namespace of the services.
  */
 @ConfigurationPropertiesSource

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Clients of ZooKeeper.
  *
- * @param port Port for clients; 0 takes any that is free.
+ * @param port Port for clients; 0 picks a free port.
  * @param namespace Namespace of the znodes.
  * @param minSessionTimeout Shortest timeout of a session; a client that asks for less gets this.
  * @param maxSessionTimeout Longest timeout of a session; a client that asks for more gets this.
