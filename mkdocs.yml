@@ -45,6 +45,7 @@ nav:
   - Guides:
       - guides/README.md
       - guides/console.md
+      - guides/apply.md
       - Services:
           - guides/service-discovery.md
           - guides/health-checks.md

@@ -351,6 +351,21 @@ backup:
   # string: name of a secret whose key 'ca.crt' holds the authority of the storage, if Java does not trust it.
   s3CaSecret: ""
 
+# Namespaces, access, Git sources and service definitions as code (docs/guides/apply.md).
+apply:
+  # map: manifests by name, each as YAML or as text. A job applies them after every install, upgrade and rollback.
+  files: {}
+  # boolean: whether the job deletes what it created earlier and the files no longer declare.
+  prune: false
+  # string: name of a secret whose key 'token' holds the token of an admin. Without this and userSecret, admin.passwordSecret is used.
+  tokenSecret: ""
+  # string: name of a secret with 'username' and 'password' of an admin.
+  userSecret: ""
+  # string: name of a secret with the keys that passwordFrom, privateKeyFrom and webhookSecretFrom name.
+  gitSecret: ""
+  # integer, seconds: how long the job waits for the members. Keep it below Helm's --timeout.
+  waitSeconds: 240
+
 jobs:
   # boolean: whether the job that removes members is there although the chart is rendered outside the cluster. For Argo CD, which runs it
   # before every sync. Not for output of 'helm template' that is applied as it is.

@@ -5392,6 +5392,84 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/manifests:
+    get:
+      operationId: exportManifests
+      tags: [access]
+      summary: Export namespaces, access, Git sources and service definitions as YAML
+      description: Has what the caller administers, without secrets. Role admin.
+      parameters:
+        - {name: namespace, in: query, description: 'Only this namespace, without users and groups', schema: {type: string}}
+      responses:
+        '200':
+          description: The files
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ManifestFiles'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: applyManifests
+      tags: [access]
+      summary: Apply YAML manifests
+      description: |
+        Validates all files first. With 400 nothing has changed, and each violation has a file as its field, with line and column. After
+        `outcome-unknown` some changes may have been made: repeat the request. Admins of a namespace can apply its objects. Role admin.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ApplyRequest'}
+            example: {files: {shop.yaml: 'namespaces: {}'}, set: platform}
+      responses:
+        '200':
+          description: The changes that were made
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ApplyResult'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/manifests/preview:
+    post:
+      operationId: previewManifests
+      tags: [access]
+      summary: Preview YAML manifests
+      description: Validates and compares as applying does, and changes nothing. Role admin.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ApplyRequest'}
+            example: {files: {shop.yaml: 'namespaces: {}'}, set: platform}
+      responses:
+        '200':
+          description: The changes that would be made
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ApplyResult'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/groups:
     get:
       operationId: listGroups
@@ -10794,6 +10872,41 @@ components:
         files: {type: integer, format: int32, minimum: 0, description: 'Files that it renders; absent if it has no folder of definitions'}
         troubles: {type: integer, format: int32, minimum: 0, description: 'How many problems its health endpoint lists'}
         stopped: {type: boolean, description: 'Whether it is shutting down'}
+
+    ManifestFiles:
+      type: object
+      required: [files]
+      properties:
+        files: {type: object, additionalProperties: {type: string}, description: 'The YAML text by relative file name'}
+
+    ApplyRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        files: {type: object, additionalProperties: {type: string}, description: 'The YAML text by file name; required'}
+        set: {type: string, default: default, description: 'The name under which created objects are remembered'}
+        prune: {type: boolean, description: 'Delete the objects of the set that the files no longer declare'}
+        adopt: {type: boolean, description: 'Add declared objects that already exist to the set'}
+        secrets: {type: object, additionalProperties: {type: string}, description: 'The secrets that Git sources name; without any, the stored ones are kept'}
+
+    ApplyResult:
+      type: object
+      required: [changes, unchanged, unowned, obsolete]
+      properties:
+        changes: {type: array, items: {$ref: '#/components/schemas/ManifestChange'}}
+        unchanged: {type: integer, format: int32, description: 'How many declared objects already match'}
+        unowned: {type: integer, format: int32, description: 'How many declared objects are not part of the set'}
+        obsolete: {type: array, items: {type: string}, description: 'Objects that pruning would delete, if it was not requested'}
+
+    ManifestAction: {type: string, enum: [create, update, adopt, delete]}
+
+    ManifestChange:
+      type: object
+      required: [action, object, details]
+      properties:
+        action: {$ref: '#/components/schemas/ManifestAction'}
+        object: {type: string, description: 'Its kind and name'}
+        details: {type: array, items: {type: string}, description: 'Differences and consequences, as text for people'}
 
     ControllerListing:
       type: object

@@ -154,6 +154,15 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     }
 
     @Test
+    void manifestsAndControllerReportsAreKnownOnlyToTheirEndpoints() {
+        check(noClasses().that()
+                .resideOutsideOfPackages(in("manifest"), in("kubernetes"), in("api.manifest"), in("api.kubernetes"),
+                        in("boot"))
+                .should().dependOnClassesThat().resideInAnyPackage(in("manifest"), in("kubernetes"))
+                .because("an object behaves the same whether a file, a controller or a user created it"));
+    }
+
+    @Test
     void subscribersJoinTheRegistryWithTheClusterAndKnowNoHttp() {
         check(classes().that().resideInAPackage(in("subscriber")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(

@@ -156,6 +156,9 @@ import dev.roster.api.logging.InstanceLogLevels;
 import dev.roster.api.logging.LogLevelReportRequest;
 import dev.roster.api.logging.LogLevelRequest;
 import dev.roster.api.logging.TemporaryLogLevel;
+import dev.roster.api.manifest.ApplyRequest;
+import dev.roster.api.manifest.ApplyResult;
+import dev.roster.api.manifest.ManifestFiles;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.RecentChanges;
@@ -295,7 +298,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ApplicationTokenRequest.class, Grant.class, GrantsRequest.class, Group.class, GroupRequest.class,
             HolderGrants.class, NamespaceGrants.class, Quota.class, TokenUse.class,
             SearchResult.class, Overview.class, RecentChanges.class, ServiceHistory.class, ServiceDependencies.class,
-            GlobalOverview.class, ProtocolListing.class, AgentListing.class, ControllerListing.class, SignOfLife.class,
+            GlobalOverview.class, ProtocolListing.class, AgentListing.class, ControllerListing.class,
+            ApplyRequest.class, ApplyResult.class, ManifestFiles.class, SignOfLife.class,
             ClusterUsage.class,
             BackupContents.class, BackupStatus.class,
             InstanceLogLevels.class, LogLevelReportRequest.class, LogLevelRequest.class, TemporaryLogLevel.class,

@@ -1,5 +1,6 @@
 package dev.roster.server.cli;
 
+import dev.roster.api.Problem;
 import dev.roster.server.argument.NearestName;
 import dev.roster.server.backup.BackupFile.UnusableBackupException;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -30,6 +32,7 @@ import picocli.CommandLine.RunLast;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.TypeConversionException;
 import picocli.CommandLine.UnmatchedArgumentException;
+import tools.jackson.core.JacksonException;
 
 /**
  * The command line of the server's jar, for {@code bin/roster} and for machines without it. Each command is a class
@@ -52,8 +55,25 @@ public final class OperatorCommand {
     static final class Refused extends Exception {
         private static final long serialVersionUID = 1L;
 
+        private final String response;
+
         Refused(String message) {
+            this(message, "");
+        }
+
+        Refused(String message, String response) {
             super(message);
+            this.response = response;
+        }
+
+        /** Returns the problem with which a server rejected the request, if that is the cause. */
+        Optional<Problem> problem() {
+            try {
+                return Optional.ofNullable(AccessCommand.JSON.readValue(response, Problem.class))
+                        .filter(one -> one.detail() != null);
+            } catch (JacksonException e) {
+                return Optional.empty();
+            }
         }
     }
 
@@ -98,6 +118,7 @@ public final class OperatorCommand {
                 .addSubcommand(new JoinTokenCommand(random)).addSubcommand(new MasterKeyCommand(random))
                 .addSubcommand(new SecretsCommand()).addSubcommand(new AuditCommand())
                 .addSubcommand(new AccessCommand()).addSubcommand(new AppCommand())
+                .addSubcommand(new ApplyCommand()).addSubcommand(new ExportCommand(out))
                 .addSubcommand(new TakeOverCommand(out)).addSubcommand(new RenderCommand(out))
                 .addSubcommand(new ShrinkCommand(out)).addSubcommand(new ReadyCommand())
                 .addSubcommand(new AdminPasswordCommand())

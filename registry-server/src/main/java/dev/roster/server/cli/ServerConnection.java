@@ -25,6 +25,7 @@ import picocli.CommandLine.ScopeType;
 /** The options for connecting to a running server, and its HTTP client. */
 final class ServerConnection {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final int MAX_PROBLEM_BYTES = 256 * 1024;
     private static final int SUCCESS = 2;
 
     @Option(names = "--url", paramLabel = "ADDRESS", scope = ScopeType.INHERIT, description = "The server; http://127.0.0.1:7400 if none is given.")
@@ -81,8 +82,9 @@ final class ServerConnection {
             HttpResponse<InputStream> response = exchange(request.build(), server);
             if (response.statusCode() / 100 != SUCCESS) {
                 try (InputStream body = response.body()) {
+                    String text = new String(body.readNBytes(MAX_PROBLEM_BYTES), StandardCharsets.UTF_8);
                     throw new OperatorCommand.Refused(server + " answered " + response.statusCode() + ": "
-                            + new String(body.readNBytes(1000), StandardCharsets.UTF_8));
+                            + text.substring(0, Math.min(text.length(), 1000)), text);
                 }
             }
             return response.body();

@@ -8,6 +8,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  *
  * @param podUid UID of the pod. A removed member that joins by itself stays out while in the same pod; in a new pod it
  *     sets its data aside and rejoins.
+ * @param manifest YAML as for {@code bin/roster apply}. A member applies it, with pruning and as the set {@code deployment},
+ *     the first time that it leads after its start. The Helm chart declares the controller's access with it.
  */
 @ConfigurationProperties("roster.deployment")
-public record DeploymentProperties(@Nullable String podUid) {}
+public record DeploymentProperties(@Nullable String podUid, @Nullable String manifest) {}

@@ -43,7 +43,7 @@ class ChartCommandsIT {
     private Path directory;
 
     @Test
-    void testBackupAndShrinkingSucceedOverTls() throws Exception {
+    void testApplyBackupAndShrinkingSucceedOverTls() throws Exception {
         Chart chart;
         try (var kubernetes = new KubernetesApi()) {
             kubernetes.showItself();
@@ -54,6 +54,7 @@ class ChartCommandsIT {
                     admin: {passwordSecret: admin}
                     service: {tlsSecret: demo-roster-cluster-tls, tlsHost: demo-roster-0.demo-roster-headless.infra.svc}
                     secretProperties: {logging.structured.ecs.service.environment: {name: stage, key: name}}
+                    apply: {files: {shop: {namespaces: {shop: {quota: {keyBytes: 5000000000}}}}, more.yml: "groups: {ops: }"}}
                     backup: {enabled: true, existingClaim: backups, userSecret: admin}
                     """);
         }
@@ -69,6 +70,8 @@ class ChartCommandsIT {
         try {
             assertThat(run(containers, chart, "test"))
                     .isEqualTo("https://demo-roster-0.demo-roster-headless.infra.svc:7400 is ready\n");
+            assertThat(run(containers, chart, "apply")).contains("create group ops", "keyBytes: 5000000000",
+                    "Applied 3 changes");
             assertThat(run(containers, chart, "shrink")).contains("[demo-roster-0] stay");
             run(containers, chart, "backup");
         } finally {

@@ -51,6 +51,7 @@ class ChartValuesTest {
             logFormat: xml                                    | /logFormat
             tracing: {endpoint: 'http://ann:secret@host'}     | /tracing/endpoint
             secretProperties: {a.b: {name: c}}                | /secretProperties/a.b
+            apply: {files: {a: {groups: {}}}}                 | apply.files needs an admin's credentials
             backup: {schedule: daily}                         | /backup/schedule
             backup: {s3Url: bucket}                           | /backup/s3Url
             backup: {enabled: true, tokenSecret: a}           | backup needs one of existingClaim and s3Url

@@ -11,7 +11,7 @@ enum ValueSet {
              auth: null, podSecurityContext: null, securityContext: null, global: null, extraEnvFrom: null, extraVolumes: null,
              extraVolumeMounts: null, extraContainers: null, extraInitContainers: null, ingress: null, httpRoute: null,
              trustedProxies: null, protocolService: null, docsUrl: null, valuesVersion: null,
-             upgradeWithoutMajority: null, probes: {serviceLeadsTo: null, startupSeconds: 60, periodSeconds: 5},
+             apply: null, upgradeWithoutMajority: null, probes: {serviceLeadsTo: null, startupSeconds: 60, periodSeconds: 5},
              service: {tlsSecret: null, tlsHost: null, tlsTrustKey: null, sessionAffinity: null, appProtocol: null,
                        externalTrafficPolicy: null, loadBalancerSourceRanges: null, protocolPorts: null,
                        type: NodePort, port: 80, annotations: {a: b}},
@@ -112,6 +112,8 @@ enum ValueSet {
             {serviceMonitor: {enabled: true, tokenSecret: prometheus, interval: 15s, labels: {release: kps}},
              prometheusRule: {enabled: true, labels: {release: kps}}, dashboard: {enabled: true, annotations: {grafana_folder: Infra}},
              logFormat: json, tracing: {endpoint: "http://collector.observability:4318"}}"""),
+
+    MANIFESTS(0, "apply: {files: {shop: {namespaces: {shop: {}}}}, prune: true, userSecret: ci, gitSecret: git}"),
 
     BACKUPS_TO_A_VOLUME(0, """
             {fullnameOverride: a-name-of-forty-eight-characters-and-then-some-more-of-them,

@@ -75,6 +75,12 @@ public final class Applications {
                 read.more() ? applications.getLast().name().name() : null);
     }
 
+    /** Returns an application from the local replica. */
+    public Optional<Application> find(Caller caller, ApplicationName name) {
+        caller.require(Role.ADMIN, AccessScope.of(name.namespace()));
+        return StoredApplication.find(store.view(), name).map(StoredApplication::application);
+    }
+
     /**
      * Creates or updates an application.
      *

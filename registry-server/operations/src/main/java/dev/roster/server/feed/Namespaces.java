@@ -28,7 +28,7 @@ import java.util.TreeSet;
 public final class Namespaces {
     private static final String LABELS = "namespace-labels/";
     private static final int VERSION = 1;
-    private static final int MAX_LABELS = 1024;
+    public static final int MAX_LABELS = 1024;
 
     private final Store store;
 

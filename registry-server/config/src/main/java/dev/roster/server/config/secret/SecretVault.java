@@ -39,6 +39,7 @@ public final class SecretVault {
     /** Largest document with its secrets encrypted, in UTF-8, as {@code Publication.MAX_CONTENT_BYTES}. */
     private static final int MAX_BYTES = 1024 * 1024;
 
+    private final KeyWrapping wrapping;
     private final DataKeys keys;
     private final SecureRandom random;
     private final Counter encrypted;
@@ -54,6 +55,7 @@ public final class SecretVault {
     public SecretVault(Store store, KeyWrapping wrapping, SecureRandom random, InstantSource clock,
             MeterRegistry meters) {
         this.keys = new DataKeys(store, wrapping, random, clock);
+        this.wrapping = wrapping;
         this.random = random;
         this.encrypted = counter(meters, "encrypted");
         this.decrypted = counter(meters, "decrypted");
@@ -64,6 +66,11 @@ public final class SecretVault {
     public static SecretVault closed(Store store, InstantSource clock) {
         return new SecretVault(store, KeyWrapping.unavailable("there is no master key"), new SecureRandom(), clock,
                 new SimpleMeterRegistry());
+    }
+
+    /** Throws {@link MasterKeyUnavailableException} if there is no master key to encrypt with. */
+    public void requireMasterKey() {
+        var _ = wrapping.current();
     }
 
     private static Counter counter(MeterRegistry meters, String outcome) {

@@ -40,7 +40,7 @@ public final class GitSources {
      *
      * <p>Each has a clone on disk and is polled.
      */
-    private static final int MAX_SOURCES = 256;
+    public static final int MAX_SOURCES = 256;
 
     private final Store store;
     private final SecretVault vault;
@@ -142,6 +142,37 @@ public final class GitSources {
         });
     }
 
+    /**
+     * Validates what {@link #set} would store, apart from the review rules and the number of sources. Writes nothing.
+     *
+     * @return whether the credentials would change
+     */
+    public boolean check(Caller caller, NamespaceName namespace, Settings settings, GitCredentials.Update secrets) {
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
+        repositories.requireAllowed(settings.location());
+        ReadView view = store.view();
+        GitSource before = GitSource.find(view, namespace).orElse(null);
+        if (before == null) {
+            requireNoGrayRelease(view, namespace);
+        }
+        GitCredentials kept = kept(namespace, before, settings);
+        GitCredentials credentials = fitted(secrets.applyTo(kept), settings.location());
+        if (settings.location().usesSsh()) {
+            var _ = repositories.publicKey(credentials.privateKey());
+        }
+        if (!credentials.equals(GitCredentials.NONE)) {
+            vault.requireMasterKey();
+        }
+        return !credentials.equals(kept);
+    }
+
+    private static void requireNoGrayRelease(ReadView view, NamespaceName namespace) {
+        if (view.count(GrayMark.all(namespace)) > 0) {
+            throw new InvalidArgumentException("namespace", namespace,
+                    "one without a gray release: promote or abort it first");
+        }
+    }
+
     /** Checks that commits can be published in a namespace, and returns the compares that keep it so. */
     private static List<Compare> requireFree(ReadView view, NamespaceName namespace) {
         if (view.count(GitMark.all()) >= MAX_SOURCES) {
@@ -152,10 +183,7 @@ public final class GitSources {
             throw new InvalidArgumentException("namespace", namespace,
                     "one that does not ask for review, which pushes would pass by: change its rules, and protect the branch");
         }
-        if (view.count(GrayMark.all(namespace)) > 0) {
-            throw new InvalidArgumentException("namespace", namespace,
-                    "one without a gray release: promote or abort it first");
-        }
+        requireNoGrayRelease(view, namespace);
         return List.of(NamespaceRules.unchanged(view, namespace),
                 new Compare(GrayMark.all(namespace), Compare.Field.VERSION, Compare.Relation.EQUAL, 0, null));
     }

@@ -1,0 +1,23 @@
+package dev.roster.api.manifest;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Manifests to apply or preview.
+ *
+ * @param files the YAML text by file name; required
+ * @param set the name under which created objects are remembered; null means {@code default}
+ * @param prune whether to delete the objects of that set that the files no longer declare
+ * @param adopt whether declared objects that already exist become part of the set
+ * @param secrets the values of the secrets that Git sources name
+ */
+public record ApplyRequest(@Nullable Map<String, String> files, @Nullable String set, @Nullable Boolean prune,
+        @Nullable Boolean adopt, @Nullable Map<String, String> secrets) {
+
+    /** Leaves out the secrets. */
+    @Override
+    public String toString() {
+        return "ApplyRequest[set=" + set + "]";
+    }
+}

@@ -1,0 +1,19 @@
+package dev.roster.api.manifest;
+
+import java.util.List;
+
+/**
+ * What applying manifests has changed, or would change.
+ *
+ * @param changes in the order in which they are made
+ * @param unchanged how many declared objects already match
+ * @param unowned how many declared objects are not part of the set, and so would never be pruned
+ * @param obsolete the objects of the set that are no longer declared, and stay because pruning was not requested
+ */
+public record ApplyResult(List<ManifestChange> changes, int unchanged, int unowned, List<String> obsolete) {
+
+    public ApplyResult {
+        changes = List.copyOf(changes);
+        obsolete = List.copyOf(obsolete);
+    }
+}

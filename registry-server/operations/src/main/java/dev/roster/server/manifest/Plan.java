@@ -1,0 +1,198 @@
+package dev.roster.server.manifest;
+
+import dev.roster.api.manifest.ApplyResult;
+import dev.roster.api.manifest.ManifestChange;
+import dev.roster.api.manifest.ManifestChange.ManifestAction;
+import dev.roster.server.config.git.GitSources;
+import dev.roster.server.feed.Namespaces;
+import dev.roster.server.manifest.Mistakes.Mistake;
+import dev.roster.server.manifest.NamespaceMappers.RulesMapper;
+import dev.roster.server.manifest.SectionMapper.Desired;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Grantee;
+import dev.roster.server.security.Role;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The steps from the current state to the declared one. Creating it validates everything and writes nothing. */
+final class Plan implements SectionMapper.Context {
+
+    private static final Set<Section> SETTINGS = EnumSet.of(Section.QUOTA, Section.PUBLISH_RULES,
+            Section.HISTORY_POLICY);
+    private static final Set<Section> FOR_GLOBAL_ADMINS = EnumSet.of(Section.QUOTA, Section.GIT);
+
+    private final Caller caller;
+    private final ApplyOptions options;
+    private final CurrentState current;
+    private final SortedMap<ObjectId, YamlValue> declared;
+    private final SortedSet<ObjectId> obsolete = new TreeSet<>();
+    /** The exported forms after the run. */
+    private final Map<ObjectId, Object> outcome;
+    private final List<Step> steps = new ArrayList<>();
+    private int unchanged;
+    private int unowned;
+
+    /** @param claim whether the object becomes part of the set */
+    record Step(ObjectId id, ManifestAction action, List<String> details, boolean claim, Runnable write) {}
+
+    /** @throws ProblemException with the mistakes, if there are any */
+    Plan(Caller caller, ApplyOptions options, CurrentState current, Function<Section, SectionMapper> mappers) {
+        this.caller = caller;
+        this.options = options;
+        this.current = current;
+        Mistakes mistakes = new Mistakes();
+        declared = Declarations.read(options.files(), mistakes);
+        outcome = new HashMap<>(current.forms());
+        current.owners().forEach((id, set) -> {
+            if (set.equals(options.set()) && !declared.containsKey(id)) {
+                obsolete.add(id);
+            }
+        });
+        declared.forEach((id, value) -> mistakes.collect(() -> put(id, value, value.validated(() -> {
+            caller.require(Role.ADMIN, id.scope());
+            return mappers.apply(id.section()).read(caller, id, value, this);
+        }))));
+        mistakes.requireNone();
+        if (options.prune()) {
+            obsolete.reversed().forEach(id -> mistakes.collect(() -> delete(id, mappers.apply(id.section()))));
+            current.all().forEach(id -> mistakes.collect(() -> requireNoCascade(id)));
+        }
+        steps.stream().filter(this::isGitOrReview).forEach(step -> mistakes.collect(() -> requireNotBoth(step.id)));
+        mistakes.collect(() -> requireRoom(Section.NAMESPACES, Namespaces.MAX_LABELS));
+        mistakes.collect(() -> requireRoom(Section.GIT, GitSources.MAX_SOURCES));
+        mistakes.requireNone();
+        // These exclude each other, so either one comes after the removal of the other.
+        steps.sort(Comparator.comparing(this::isGitOrReview));
+    }
+
+    List<Step> steps() {
+        return steps;
+    }
+
+    ApplyResult result() {
+        return new ApplyResult(
+                steps.stream().map(step -> new ManifestChange(step.action, step.id.toString(), step.details)).toList(),
+                unchanged, unowned, options.prune() ? List.of() : obsolete.stream().map(ObjectId::toString).toList());
+    }
+
+    @Override
+    public Map<String, String> secrets() {
+        return options.secrets();
+    }
+
+    @Override
+    public void requireExisting(ObjectId id, YamlValue reference) {
+        if (options.prune() && obsolete.contains(id)) {
+            throw reference.mistake(id + " is no longer declared, so --prune would delete it");
+        }
+        if (!declared.containsKey(id) && !current.all().contains(id)) {
+            List<String> visible = Stream.concat(declared.keySet().stream(), current.forms().keySet().stream())
+                    .filter(other -> other.section() == id.section()).map(ObjectId::toString).toList();
+            throw reference.mistake("there is no " + id + Mistakes.suggestion(visible, id.toString())
+                    + "; declare new ones under '" + id.section().field + "'");
+        }
+    }
+
+    private void put(ObjectId id, YamlValue value, Desired desired) {
+        Object before = current.forms().get(id);
+        outcome.put(id, desired.form());
+        String owner = current.owners().get(id);
+        boolean foreign = before != null && id.section() != Section.USERS && id.section() != Section.NAMESPACES
+                && !options.set().equals(owner);
+        boolean adopted = foreign && options.adopt();
+        unowned += foreign && !adopted ? 1 : 0;
+        List<String> details = ExportedForm.differences(before, desired.form());
+        if (desired.secretsDiffer() && before != null) {
+            details.add("its credentials change");
+        }
+        boolean matches = details.isEmpty() && (before != null || SETTINGS.contains(id.section()));
+        if (matches && !adopted) {
+            unchanged++;
+            return;
+        }
+        requireRightToChange(id);
+        if (foreign && owner != null) {
+            if (!adopted) {
+                throw value.mistake(id + " belongs to the set '" + owner + "'; use --set=" + owner
+                        + ", or take it over with --adopt");
+            }
+            details.add("taken over from the set '" + owner + "'");
+        }
+        if (before == null) {
+            steps.add(new Step(id, ManifestAction.CREATE, details, id.section() != Section.USERS, desired.write()));
+        } else if (matches) {
+            steps.add(new Step(id, ManifestAction.ADOPT, details, true, () -> {}));
+        } else {
+            steps.add(new Step(id, ManifestAction.UPDATE, details, adopted, desired.write()));
+        }
+    }
+
+    private void delete(ObjectId id, SectionMapper mapper) {
+        requireRightToChange(id);
+        List<String> details = ExportedForm.differences(outcome.remove(id), null);
+        details.addAll(switch (id.section()) {
+            case APPLICATIONS -> List.of("its tokens are revoked");
+            case NAMESPACES -> List.of("anything else in it stays");
+            case GIT -> List.of("its items stay");
+            case SERVICES -> List.of("its instances stay");
+            default -> List.<String>of();
+        });
+        steps.add(new Step(id, ManifestAction.DELETE, details, false, () -> mapper.delete(caller, id)));
+    }
+
+    private void requireRightToChange(ObjectId id) {
+        if (FOR_GLOBAL_ADMINS.contains(id.section()) && !caller.may(Role.ADMIN, AccessScope.EVERYWHERE)) {
+            throw mistake(id, "access denied: only a global admin may change " + id);
+        }
+    }
+
+    /** Deleting a group or an application deletes its grants too, whoever gave them. */
+    private void requireNoCascade(ObjectId id) {
+        if (id.section() == Section.GRANTS && !obsolete.contains(id)) {
+            ObjectId holder = ObjectId.of(Grantee.parse(id.name()));
+            if (obsolete.contains(holder)) {
+                throw mistake(holder,
+                        holder + " has grants in "
+                                + (current.forms().containsKey(id) ? "namespace " + id.ns() : "another namespace")
+                                + " that this set did not create; revoke them first");
+            }
+        }
+    }
+
+    private boolean isGitOrReview(Step step) {
+        return step.action != ManifestAction.DELETE
+                && (step.id.section() == Section.GIT || RulesMapper.requiresReview(outcome.get(step.id)));
+    }
+
+    private void requireNotBoth(ObjectId id) {
+        if (outcome.containsKey(id.sibling(Section.GIT))
+                && RulesMapper.requiresReview(outcome.get(id.sibling(Section.PUBLISH_RULES)))) {
+            throw mistake(id,
+                    "namespace " + id.ns() + " cannot both follow Git and require review; protect the branch instead");
+        }
+    }
+
+    private void requireRoom(Section section, int most) {
+        long room = Math.max(0, most - current.all().stream().filter(id -> id.section() == section).count());
+        steps.stream().filter(step -> step.id.section() == section && step.action == ManifestAction.CREATE).skip(room)
+                .findFirst().ifPresent(step -> {
+                    throw mistake(step.id, step.id + " exceeds the limit of " + most + " on a server");
+                });
+    }
+
+    private Mistake mistake(ObjectId id, String message) {
+        YamlValue value = declared.get(id);
+        return value == null ? new Mistake("prune", null, null, message) : value.mistake(message);
+    }
+}

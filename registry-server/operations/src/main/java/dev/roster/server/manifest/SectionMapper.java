@@ -1,0 +1,39 @@
+package dev.roster.server.manifest;
+
+import dev.roster.server.security.Caller;
+import java.util.Map;
+import java.util.Optional;
+
+/** Translates between one section of manifests and the feature that stores its objects. */
+interface SectionMapper {
+
+    /** Returns a stored object in its exported form, from the local replica. */
+    Optional<Object> find(Caller caller, ObjectId id);
+
+    /** Validates a declaration as completely as its feature will. Writes nothing. */
+    Desired read(Caller caller, ObjectId id, YamlValue value, Context context);
+
+    void delete(Caller caller, ObjectId id);
+
+    /**
+     * A valid declaration.
+     *
+     * @param form what {@link #find} returns after the write
+     * @param secretsDiffer whether it needs the write even if the form is the stored one
+     */
+    record Desired(Object form, boolean secretsDiffer, Runnable write) {
+
+        Desired(Object form, Runnable write) {
+            this(form, false, write);
+        }
+    }
+
+    /** What a declaration may refer to. */
+    interface Context {
+
+        /** Requires an object to exist after this run. */
+        void requireExisting(ObjectId id, YamlValue reference);
+
+        Map<String, String> secrets();
+    }
+}
