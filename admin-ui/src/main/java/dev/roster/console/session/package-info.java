@@ -42,6 +42,11 @@
  *     such key.
  * <li>Spring Session. Its repositories need a database or Redis, and keep attributes readable there.
  * </ul>
+ *
+ * <p>The session cookie is {@code HttpOnly}, {@code SameSite=Strict}, and {@code Secure} behind HTTPS. The content
+ * security policy allows no inline script and no other origin. Flash messages and uploaded archives travel with the
+ * browser, encrypted, so any member can serve the next request. For 10 seconds after a form, a member catches up with
+ * the leader before rendering, so users see their own change; without a quorum it gives up after 2 seconds.
  */
 @NullMarked
 package dev.roster.console.session;

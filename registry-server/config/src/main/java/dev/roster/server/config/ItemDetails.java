@@ -12,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * An item's metadata, independent of its versions.
  *
+ * <p>They stay when the item is deleted. Roster's own exports, imports and copies carry them with the items that they
+ * create or change.
+ *
  * @param labels at most {@value #MAX_LABELS}, ordered by key; keys of 1 to 63 lower-case letters, digits, dots,
  *     hyphens, underscores and slashes, values to {@value #MAX_VALUE_CHARACTERS} characters
  * @param owner optional, at most {@value #MAX_OWNER_CHARACTERS} characters

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Remembers which services and items the protocol clients of this member read. Record only reads that were allowed.
  * Thread-safe; a repeated read locks only its own entry.
+ *
+ * <p>Processes with the same protocol, user, address and application count as one client. Spring Cloud Config clients
+ * do not poll, so they stay listed for a day. Nacos clients report their version by MD5, and Apollo clients by release
+ * key; an outdated MD5 is recognized only by the member that last saw the client with it.
  */
 public final class ProtocolReads {
 

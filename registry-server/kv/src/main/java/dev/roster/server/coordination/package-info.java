@@ -54,6 +54,11 @@
  *
  * <p>A large request at the head of a semaphore blocks smaller ones, which is the price of fairness. Self-preservation
  * can release a dead holder's locks later, but never earlier.
+ *
+ * <p>Unlike Consul's locks, these need no lock delay: claims are ordered and fenced, and a release wakes only the next
+ * waiter. Unlike with etcd's and Curator's recipes, the server keeps the queue, so a plain HTTP request can wait for a
+ * lock, and a barrier opens or breaks for all parties alike. Clients fail closed: they count the TTL on a monotonic
+ * clock from when the last acknowledged keep-alive was sent.
  */
 @NullMarked
 package dev.roster.server.coordination;

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request for a page of keys.
  *
+ * <p>A page of a listing, like one of a key's history, ends once it has 4 MiB.
+ *
  * @param prefix the key prefix; null for all
  * @param directories whether keys with a {@code /} after the prefix are grouped into one entry, up to and including
  *     that {@code /}

@@ -36,6 +36,10 @@
  *
  * <p>A change of leader can repeat a message. What waits is lost when every member that has seen it restarts. All
  * members need the same receivers.
+ *
+ * <p>Followers hold each event until the leader is done with it. A restarted leader knows of an earlier outage only if
+ * an instance is still down; otherwise the recovery is not sent. After a full restart, continuing outages are sent
+ * again, possibly with new ids. Logs omit a receiver's URL and response text, which may contain its token.
  */
 @NullMarked
 package dev.roster.server.notification;

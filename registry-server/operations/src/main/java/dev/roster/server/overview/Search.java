@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Searches the services, instances, items and documents that the caller may read, in the local replica. Thread-safe.
  * Names are searched in one call; documents as far as {@link ConfigSearch#scan} gets.
+ *
+ * <p>Exact names rank first, then prefixes. One response parses about 1 MB of documents; a cursor leads to the
+ * properties of the rest, and the caller adds up the counts.
  */
 public final class Search {
     /** Maximum number of hits of each kind in a response. */

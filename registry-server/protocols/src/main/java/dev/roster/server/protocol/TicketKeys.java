@@ -18,6 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * The keys of {@link Tickets}, kept only in the memory of members. Each member creates a key every day and sends it to
  * the others, so that its tickets outlive it; a member that missed a key asks for it. After all members were down at
  * once, clients log in again. Thread-safe.
+ *
+ * <p>An expired ticket of a Roster user can still renew that user's leases while its key is kept, because Patroni does
+ * not log in again for that call. Open watches also outlive the ticket.
  */
 public final class TicketKeys implements Tickets.Keyring {
 

@@ -6,6 +6,9 @@ import java.time.Duration;
 /**
  * When an instance counts as flapping, and how long it is then kept out of traffic.
  *
+ * <p>The count survives re-registration, and ends when the instance deregisters or expires. Changes during host
+ * maintenance do not count.
+ *
  * @param changes health changes within the window, 2 to {@value #MAX_CHANGES}; 0 disables flap detection
  * @param window how far back changes count, 10 s to 1 day
  * @param quiet how long it must be stable before it returns, 1 s to 1 day

@@ -25,6 +25,10 @@
  * instance's registry id travels as the stream's subscriber name, because a label would split the cache of deployed
  * agents. A gray step matches either id, while percentages use the configuration's own. A denied item leaves the
  * instance up, because the status warning would take traffic away in DNS and Consul.
+ *
+ * <p>A client's state for an item is the first that one of its properties has: rejected, needs restart, overridden,
+ * unknown, loaded, not used, in effect. The first two do not count as applied, and neither does overridden if this
+ * version changed the property.
  */
 @NullMarked
 package dev.roster.server.config.delivery;

@@ -20,6 +20,9 @@
  * {@link dev.roster.server.config.gray.GrayStep} and {@link dev.roster.server.config.gray.GrayClient};
  * {@link dev.roster.server.config.gray.GrayReleases#KEPT} ended releases per item,
  * {@link dev.roster.server.config.gray.GrayRelease#MAX_EVENTS} events per release.
+ *
+ * <p>A client's health in the registry is that of the service and instance in its report, in the same namespace;
+ * without those, that of its application and client name. Automatic actions are audited as {@code (automatic)}.
  */
 @NullMarked
 package dev.roster.server.config.gray;

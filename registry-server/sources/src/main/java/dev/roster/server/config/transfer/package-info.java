@@ -47,6 +47,10 @@
  * {@code ConfigsExportService} and {@code ConfigFileUtils}. Each file is a JSON list of entries, from which the
  * document is rebuilt with its comments. Files of Apollo 1 hold the documents themselves. Metadata files are read only
  * to find public namespaces.
+ *
+ * <p>A copy does not reveal whether a secret is equal in a target whose secrets the caller may not read: such an item
+ * counts as different. An archive with only {@code orders/application.yml} is ambiguous, so it needs
+ * {@code keepFolder}.
  */
 @NullMarked
 package dev.roster.server.config.transfer;
