@@ -11,6 +11,11 @@
  *
  * Must not know: features, layout.
  *
+ * <p>The session cookie is {@code HttpOnly}, {@code SameSite=Strict}, and {@code Secure} behind HTTPS. The content
+ * security policy allows no inline script and no other origin. Flash messages and uploaded archives travel with the
+ * browser, encrypted, so any member can serve the next request. For 10 seconds after a form, a member catches up with
+ * the leader before rendering, so users see their own change; without a quorum it gives up after 2 seconds.
+ *
  * <h2>Design</h2>
  *
  * <p>A session must work on every member, during a rolling upgrade and without a quorum. Its token must not be readable
@@ -42,11 +47,6 @@
  *     such key.
  * <li>Spring Session. Its repositories need a database or Redis, and keep attributes readable there.
  * </ul>
- *
- * <p>The session cookie is {@code HttpOnly}, {@code SameSite=Strict}, and {@code Secure} behind HTTPS. The content
- * security policy allows no inline script and no other origin. Flash messages and uploaded archives travel with the
- * browser, encrypted, so any member can serve the next request. For 10 seconds after a form, a member catches up with
- * the leader before rendering, so users see their own change; without a quorum it gives up after 2 seconds.
  */
 @NullMarked
 package dev.roster.console.session;

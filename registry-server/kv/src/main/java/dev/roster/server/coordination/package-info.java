@@ -30,6 +30,10 @@
  * {@link dev.roster.server.coordination.Sessions#MAX_SESSIONS} sessions per namespace,
  * {@link dev.roster.server.coordination.ClaimWaiters#MAX_WAITING} waiting requests per member.
  *
+ * <p>Unlike Consul's locks, these need no lock delay: claims are ordered and fenced. Unlike with etcd's and Curator's
+ * recipes, the server keeps the queue, so a plain HTTP request can wait for a lock, and a barrier opens or breaks for
+ * all parties alike.
+ *
  * <h2>Design</h2>
  *
  * <p>The client names its claim, so a repeated request keeps its place, and a claim can be withdrawn even if its
@@ -54,11 +58,6 @@
  *
  * <p>A large request at the head of a semaphore blocks smaller ones, which is the price of fairness. Self-preservation
  * can release a dead holder's locks later, but never earlier.
- *
- * <p>Unlike Consul's locks, these need no lock delay: claims are ordered and fenced, and a release wakes only the next
- * waiter. Unlike with etcd's and Curator's recipes, the server keeps the queue, so a plain HTTP request can wait for a
- * lock, and a barrier opens or breaks for all parties alike. Clients fail closed: they count the TTL on a monotonic
- * clock from when the last acknowledged keep-alive was sent.
  */
 @NullMarked
 package dev.roster.server.coordination;

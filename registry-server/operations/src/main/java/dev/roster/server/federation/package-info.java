@@ -17,6 +17,11 @@
  *   <li>{@code link/<followed or follower>/<data center>}: whether the link works, and since when.
  * </ul>
  *
+ * <p>An untouched proposal is rebased when the local item changes, and what exceeds one change set follows in the next.
+ * A new proposal abandons rejected ones, unless a person has saved a draft in them. A document is held if its secrets
+ * cannot be matched: the same property twice, or several in XML or text. Held items are retried when the namespace
+ * changes on either side.
+ *
  * <h2>Design</h2>
  * <ul>
  * <li>The link. The leader asks {@code POST /api/v1/datacenters/changes} again and again on one connection. A response
@@ -48,11 +53,6 @@
  * <p>Failover takes one write after the last local instance has failed; for that moment a lookup finds none. Failover
  * instances count as healthy instances everywhere, so failover has a metric of its own. Versions between two pages are
  * passed over: the newest state arrives.
- *
- * <p>An untouched proposal is rebased when the local item changes, and what exceeds one change set follows in the next.
- * A new proposal abandons rejected ones, unless a person has saved a draft in them. A document is held if its secrets
- * cannot be matched: the same property twice, or several in XML or text. Held items are retried when the namespace
- * changes on either side. Lag is measured on the follower's clock alone, so it includes a round trip.
  */
 @NullMarked
 package dev.roster.server.federation;

@@ -3,6 +3,10 @@
  * events from the local replica into an outbox per receiver. Every member does that; only the leader sends. Nothing is
  * stored.
  *
+ * <p>A restarted leader knows of an earlier outage only if an instance is still down; otherwise the recovery is not
+ * sent. After a full restart, continuing outages are sent again, possibly with new ids. Logs omit a receiver's URL and
+ * response text, which may contain its token.
+ *
  * <h2>Design</h2>
  *
  * <p>An event often comes with the very failure that changes the leader. So followers keep events until the leader has
@@ -36,10 +40,6 @@
  *
  * <p>A change of leader can repeat a message. What waits is lost when every member that has seen it restarts. All
  * members need the same receivers.
- *
- * <p>Followers hold each event until the leader is done with it. A restarted leader knows of an earlier outage only if
- * an instance is still down; otherwise the recovery is not sent. After a full restart, continuing outages are sent
- * again, possibly with new ids. Logs omit a receiver's URL and response text, which may contain its token.
  */
 @NullMarked
 package dev.roster.server.notification;

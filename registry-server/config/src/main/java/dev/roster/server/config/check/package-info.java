@@ -20,6 +20,10 @@
  * {@link dev.roster.server.config.check.CatalogReader} reads, are at {@code <key of a file>/descriptions} and
  * {@code config/metadata-descriptions/<namespace>/<application>}.
  *
+ * <p>An application's metadata is visible only to callers who may read the item of its name; others get only the
+ * findings that block publishing. Supplied metadata applies in the application's namespace, and not to the items of
+ * another application identity such as {@code orders-api}. Names are compared by Spring Boot's relaxed binding.
+ *
  * <h2>Property descriptions</h2>
  *
  * <p>Every validation reads the metadata, and released members parse it strictly. Descriptions, default values and
@@ -65,10 +69,6 @@
  * <p>There is no new data version. Every application reads its own byte code some seconds after it is ready. Items of
  * other namespaces get no forecast. An instance that sends none, or whose forecast is not among the newest 8, is
  * assumed to behave like the others.
- *
- * <p>An application's metadata is visible only to callers who may read the item of its name; others get only the
- * findings that block publishing. Supplied metadata applies in the application's namespace, and not to the items of
- * another application identity such as {@code orders-api}. Names are compared by Spring Boot's relaxed binding.
  */
 @NullMarked
 package dev.roster.server.config.check;

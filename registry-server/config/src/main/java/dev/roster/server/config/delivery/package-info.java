@@ -18,6 +18,10 @@
  * So every member can serve cluster-wide figures from its own replica, without calling other members. A client that
  * switches members is counted twice until its report to the first one expires.
  *
+ * <p>A client's state for an item is the first that one of its properties has: rejected, needs restart, overridden,
+ * unknown, loaded, not used, in effect. The first two do not count as applied, and neither does overridden if this
+ * version changed the property.
+ *
  * <h2>Compatibility of property states</h2>
  *
  * <p>Released servers reject unknown fields, so after a 400 the client repeats its report in the old form. Counts and
@@ -25,10 +29,6 @@
  * instance's registry id travels as the stream's subscriber name, because a label would split the cache of deployed
  * agents. A gray step matches either id, while percentages use the configuration's own. A denied item leaves the
  * instance up, because the status warning would take traffic away in DNS and Consul.
- *
- * <p>A client's state for an item is the first that one of its properties has: rejected, needs restart, overridden,
- * unknown, loaded, not used, in effect. The first two do not count as applied, and neither does overridden if this
- * version changed the property.
  */
 @NullMarked
 package dev.roster.server.config.delivery;

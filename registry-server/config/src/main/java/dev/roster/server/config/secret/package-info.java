@@ -17,6 +17,11 @@
  * </ul>
  * Values are records of {@link dev.roster.server.store.ValueWriter}, version 1.
  *
+ * <p>In YAML the marker may begin a block scalar, but not a value with an anchor or tag. {@code ${secret}} is a
+ * placeholder, not a marker. Content hashes cover the encrypted form. ETags of documents with secrets end in
+ * {@code -masked}, {@code -cipher} or {@code -plain}, and {@code If-Match} accepts each. Syntax errors in a document
+ * with a marker give the position, but quote no text.
+ *
  * <h2>Design</h2>
  *
  * <p>Encryption needs no setup, because a feature that first requires a key management service goes unused. By default
@@ -37,11 +42,6 @@
  * <li>Deterministic ciphertext would let an author test guesses.
  * <li>A master key in the store would be in every backup.
  * </ul>
- *
- * <p>In YAML the marker may begin a block scalar, but not a value with an anchor or tag. {@code ${secret}} is a
- * placeholder, not a marker. Content hashes cover the encrypted form. ETags of documents with secrets end in
- * {@code -masked}, {@code -cipher} or {@code -plain}, and {@code If-Match} accepts each. Syntax errors in a document
- * with a marker give the position, but quote no text.
  */
 @NullMarked
 package dev.roster.server.config.secret;

@@ -5,6 +5,9 @@
  * {@link dev.roster.server.backup.schedule.BackupScheduler} decides when and on which member a backup runs. Nothing
  * here writes to the store.
  *
+ * <p>A failed backup is retried after 10 seconds, backing off to 10 minutes. Attempts and deletions are audited as
+ * {@code (backups)}.
+ *
  * <h2>Design</h2>
  *
  * <p>The leader takes the backups. One is due when a time of the schedule has passed since the newest verified backup
@@ -43,9 +46,6 @@
  * <p>A leader that is cut off in the midst of a backup finishes it, so that this time may get two. A restored cluster
  * has a new id: it never deletes the backups that it came from, and {@code backups fetch} asks which cluster is meant
  * when there are several.
- *
- * <p>Verification takes at most a sixteenth of the heap, and restores a larger state in portions. A failed backup is
- * retried after 10 seconds, backing off to 10 minutes. Attempts and deletions are audited as {@code (backups)}.
  */
 @NullMarked
 package dev.roster.server.backup.schedule;

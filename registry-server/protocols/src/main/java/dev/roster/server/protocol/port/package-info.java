@@ -6,6 +6,11 @@
  * <p>Bounds connections and the memory that they hold. Must not know callers or operations: those belong to the call
  * pipeline.
  *
+ * <p>A client has 30 seconds for its first bytes, and 60 for each further HTTP request. Once half of the memory is
+ * used, new calls are rejected on connections that hold a 64th of the limit. From three quarters, all streams wait
+ * except lease keep-alives, and those connections get no Nacos gRPC response over 64 KiB. The largest connection is
+ * closed when memory is full, or streams have waited 5 to 10 seconds.
+ *
  * <h2>Design</h2>
  *
  * <p>etcd's clients expect gRPC and HTTP/1.1 on one port, so a connection's first bytes select the handler. Its TLS
@@ -20,11 +25,6 @@
  * <p>{@code Negotiator} uses classes that gRPC calls internal, and {@code GrpcMemory} relies on how it writes frames;
  * the tests of {@code protocol.port} check both after an upgrade. HTTP/2 serves gRPC only. A handler that blocks holds
  * up all connections of its thread.
- *
- * <p>A client has 30 seconds for its first bytes, and 60 for each further HTTP request. Once half of the memory is
- * used, new calls are rejected on connections that hold a 64th of the limit. From three quarters, all streams wait
- * except lease keep-alives, and those connections get no Nacos gRPC response over 64 KiB. The largest connection is
- * closed when memory is full, or streams have waited 5 to 10 seconds.
  */
 @NullMarked
 package dev.roster.server.protocol.port;

@@ -13,6 +13,11 @@
  * <li>{@code parts/<lease>/<part>}: a large transaction while it is prepared
  * </ul>
  *
+ * <p>A webhook call only triggers a fetch. It is authenticated by {@code X-Hub-Signature-256} (GitHub),
+ * {@code X-Gitlab-Token}, {@code X-Gitea-Signature} or {@code X-Hub-Signature} (Bitbucket). Polling continues, and
+ * makes up for calls that are lost or exceed 2 MiB. The leader polls; requested fetches and edits run on the member
+ * that is called. Each member keeps a shallow clone in its data directory until it stops.
+ *
  * <h2>Design</h2>
  *
  * <p>Readers never touch Git, so all members serve the same validated commit.
@@ -46,11 +51,6 @@
  * <li>Holding back shared files for one application. An item has one current version, so that would stop all others.
  * <li>Publishing every tag. Repositories have thousands, and commit ids cannot be listed without the history.
  * </ul>
- *
- * <p>A webhook call only triggers a fetch. It is authenticated by {@code X-Hub-Signature-256} (GitHub),
- * {@code X-Gitlab-Token}, {@code X-Gitea-Signature} or {@code X-Hub-Signature} (Bitbucket). Polling continues, and
- * makes up for calls that are lost or exceed 2 MiB. The leader polls; requested fetches and edits run on the member
- * that is called. Each member keeps a shallow clone in its data directory until it stops.
  */
 @NullMarked
 package dev.roster.server.config.git;

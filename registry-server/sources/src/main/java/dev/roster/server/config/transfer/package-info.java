@@ -12,6 +12,10 @@
  * <p>Archives are untrusted. Each is read completely, within {@link dev.roster.server.config.transfer.ImportLimits},
  * before anything is decided.
  *
+ * <p>A copy does not reveal whether a secret is equal in a target whose secrets the caller may not read: such an item
+ * counts as different. An archive with only {@code orders/application.yml} is ambiguous, so it needs
+ * {@code keepFolder}.
+ *
  * <h2>Consul exports</h2>
  *
  * <p>A key that ends in {@code /data} is a document. Without {@code --format}, lines like {@code key: value} mean YAML
@@ -47,10 +51,6 @@
  * {@code ConfigsExportService} and {@code ConfigFileUtils}. Each file is a JSON list of entries, from which the
  * document is rebuilt with its comments. Files of Apollo 1 hold the documents themselves. Metadata files are read only
  * to find public namespaces.
- *
- * <p>A copy does not reveal whether a secret is equal in a target whose secrets the caller may not read: such an item
- * counts as different. An archive with only {@code orders/application.yml} is ambiguous, so it needs
- * {@code keepFolder}.
  */
 @NullMarked
 package dev.roster.server.config.transfer;
