@@ -929,6 +929,117 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/services/{service}/call-reports:
+    post:
+      operationId: reportCalls
+      tags: [registry]
+      summary: Report the calls that an application has made
+      description: |
+        The path names the calling service. The counts stay in the memory of this member. Services that do not exist, or that the caller
+        may not read, are ignored. Do not repeat a report. Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CallReportRequest'}
+            example: {calls: [{service: inventory, version: '2.0', errors: 1, latencies: [0, 0, 12, 30, 2]}]}
+      responses:
+        '204':
+          description: The calls are counted
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/services/{service}/calls:
+    get:
+      operationId: getServiceCalls
+      tags: [registry]
+      summary: Get the calls of a service by version
+      description: |
+        Calls, errors and latency of the last 15 minutes, summed over all members. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+      responses:
+        '200':
+          description: The reported calls
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ServiceCalls'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/services/{service}/canary:
+    get:
+      operationId: getCanary
+      tags: [registry]
+      summary: Get the progress of a canary
+      description: |
+        A canary starts about a second after the item `roster.routing.<service>` is published with a `canary` section. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The progress
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/CanaryStatus'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/CanaryNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/services/{service}/canary/actions:
+    post:
+      operationId: actOnCanary
+      tags: [registry]
+      summary: Promote, roll back or restart a canary
+      description: |
+        Needs the right to edit the item `roster.routing.<service>`. In a namespace that requires review, only its admins may promote.
+        409 if the canary is of another version. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/CanaryActionRequest'}
+            example: {action: roll_back, version: '2.0'}
+      responses:
+        '204':
+          description: The change is stored
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/CanaryNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/services/{service}/instances/{id}/unhealthy:
     put:
       operationId: reportUnhealthy
@@ -8079,6 +8190,9 @@ components:
     CheckNotFound:
       description: '`check-not-found`: the instance has no such check that waits for reports; or `instance-not-found`'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    CanaryNotFound:
+      description: '`not-found`: the service has no canary, or it has not started yet'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     ImportNotFound:
       description: '`not-found`: this member knows no import of that id'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
@@ -8694,6 +8808,77 @@ components:
         support: {$ref: '#/components/schemas/LogLevelSupport'}
         reviewRequired: {type: boolean, description: If so only admins of the namespace may set a level}
         levels: {type: array, items: {$ref: '#/components/schemas/TemporaryLogLevel'}, description: The oldest first}
+    CallReportRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        calls: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/CallCountRequest'}, description: Required. The calls since the last report}
+    CallCountRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        service: {type: string, description: Required. The called service}
+        version: {type: string, description: The version of the called instances}
+        errors: {type: integer, format: int32, description: How many of the calls failed}
+        latencies: {type: array, maxItems: 31, items: {type: integer, format: int32}, description: 'Required. Calls by latency: bucket i ends at 2^(i/2) ms, and bucket 30 also takes all slower calls'}
+    CallSummary:
+      type: object
+      required: [calls, errors, p95Millis]
+      properties:
+        calls: {type: integer, format: int64}
+        errors: {type: integer, format: int64}
+        p95Millis: {type: number, format: double, description: The upper bound of the bucket with the 95th percentile; 0 without calls}
+    ServiceCalls:
+      type: object
+      required: [start, resolution, versions, complete, unheardMembers]
+      properties:
+        start: {type: string, format: date-time, description: When the first point begins}
+        resolution: {type: string, format: duration, description: The time that a point covers; the last point is still filling}
+        versions: {type: array, items: {$ref: '#/components/schemas/VersionCalls'}}
+        complete: {type: boolean, description: False if a member has dropped counts at a limit}
+        unheardMembers: {type: array, items: {type: string}, description: Members whose counts are missing}
+    VersionCalls:
+      type: object
+      required: [version, total, points]
+      properties:
+        version: {type: string, description: Empty for instances without one}
+        total: {$ref: '#/components/schemas/CallSummary'}
+        points: {type: array, items: {$ref: '#/components/schemas/CallSummary'}, description: Oldest first}
+    CanaryPhase:
+      type: string
+      enum: [running, promoted, rolled_back]
+    CanaryReason:
+      type: string
+      description: What a running canary waits for, or why it has ended
+      enum: [too_few_calls, interval, inconclusive, passed, errors, latency, manual]
+    CanaryStatus:
+      type: object
+      description: The calls are those of the current or last step
+      required: [version, phase, reason, percent, step, steps, interval, minCalls, since, canaryCalls, baselineCalls, unheardMembers]
+      properties:
+        version: {type: string}
+        baseline: {type: string, description: Absent if it is compared with all other versions}
+        phase: {$ref: '#/components/schemas/CanaryPhase'}
+        reason: {$ref: '#/components/schemas/CanaryReason'}
+        percent: {type: integer, format: int32, description: Its share of the requests now}
+        step: {type: integer, format: int32, description: From 1}
+        steps: {type: array, items: {type: integer, format: int32}}
+        interval: {type: string, format: duration}
+        minCalls: {type: integer, format: int32}
+        since: {type: string, format: date-time, description: When the step began or the canary ended}
+        by: {type: string, description: The user who caused that; absent if it was automatic}
+        canaryCalls: {$ref: '#/components/schemas/CallSummary'}
+        baselineCalls: {$ref: '#/components/schemas/CallSummary'}
+        unheardMembers: {type: array, items: {type: string}, description: Members whose counts are missing}
+    CanaryAction:
+      type: string
+      enum: [promote, roll_back, restart]
+    CanaryActionRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        action: {$ref: '#/components/schemas/CanaryAction', description: Required}
+        version: {type: string, description: Required. The version of the canary}
     LogLevelReportRequest:
       type: object
       additionalProperties: false
@@ -9260,6 +9445,8 @@ components:
         streams: {type: integer, format: int32, description: 'By how many streams and protocol clients'}
         followerOriginalName: {type: string, description: 'The follower''s name in another protocol, absent unless it differs'}
         serviceOriginalName: {type: string, description: 'The service''s name in another protocol, absent unless it differs'}
+        callsPerMinute: {type: integer, format: int64, description: The calls that the follower has reported in the last minute; absent if none are known}
+        errorsPerMinute: {type: integer, format: int64, description: How many of them failed}
     SignOfLife:
       type: object
       required: [session, ttl, silentFor]

@@ -4,18 +4,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The routing rules of a service.
  *
  * @param rules the first that matches a request and has instances decides; without one, all instances are used
+ * @param canary splits the requests that no rule has decided; null if there is none
  */
-public record RoutingRules(List<RoutingRule> rules) {
+public record RoutingRules(List<RoutingRule> rules, @Nullable CanaryPlan canary) {
     /** What the names of items with rules begin with. */
     public static final String ITEM_PREFIX = "roster.routing.";
 
     /** No rules. */
-    public static final RoutingRules NONE = new RoutingRules(List.of());
+    public static final RoutingRules NONE = new RoutingRules(List.of(), null);
 
     public RoutingRules {
         rules = List.copyOf(rules);
@@ -40,10 +42,12 @@ public record RoutingRules(List<RoutingRule> rules) {
         return RulesReader.read(new Field("", document));
     }
 
-    /** Returns these rules followed by another. */
-    public RoutingRules plus(RoutingRule last) {
+    /** Returns the rules, followed by that of the canary at its current share. */
+    public List<RoutingRule> effective(@Nullable CanaryShare share) {
         List<RoutingRule> all = new ArrayList<>(rules);
-        all.add(last);
-        return new RoutingRules(all);
+        if (canary != null) {
+            all.add(canary.rule(share));
+        }
+        return all;
     }
 }

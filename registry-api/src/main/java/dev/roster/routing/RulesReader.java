@@ -23,7 +23,7 @@ final class RulesReader {
 
     static RoutingRules read(Field document) {
         List<RoutingRule> rules = new ArrayList<>();
-        for (Field field : document.only("rules").get("rules").elements(0, MAX_RULES)) {
+        for (Field field : document.only("rules", "canary").get("rules").elements(0, MAX_RULES)) {
             RoutingRule rule = rule(field);
             String name = rule.name();
             if (name != null && rules.stream().anyMatch(other -> name.equals(other.name()))) {
@@ -31,7 +31,11 @@ final class RulesReader {
             }
             rules.add(rule);
         }
-        return new RoutingRules(rules);
+        Field canary = document.get("canary");
+        if (canary.isPresent() && rules.stream().anyMatch(RoutingRule::isUnconditional)) {
+            throw canary.error("would get no requests", "a condition (when) in every rule, since rules come first");
+        }
+        return new RoutingRules(rules, canary.isPresent() ? CanaryPlan.read(canary) : null);
     }
 
     private static RoutingRule rule(Field field) {

@@ -228,6 +228,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
         check(classes().that().resideInAPackage(in("notification")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("notification"), in("store"), in("argument"), in("security"),
                         in("cluster"), in("registry"), in("config.."), "javax.net.ssl..", "tools.jackson..",
+                        in("rollout.canary"), "dev.roster.api.canary",
                         "io.micrometer.core.."))
                 .because("events are read from the history, so that no feature has to know who listens"));
     }

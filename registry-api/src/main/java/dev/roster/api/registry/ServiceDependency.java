@@ -11,12 +11,15 @@ import org.jspecify.annotations.Nullable;
  * @param streams by how many streams and protocol clients
  * @param followerOriginalName the follower's name in another protocol, null unless it differs
  * @param serviceOriginalName the service's name in another protocol, null unless it differs
+ * @param callsPerMinute the calls that the follower has reported in the last minute; null if none are known
+ * @param errorsPerMinute how many of them failed; null likewise
  */
 public record ServiceDependency(String follower, boolean registered, String service, int streams,
-        @Nullable String followerOriginalName, @Nullable String serviceOriginalName) {
+        @Nullable String followerOriginalName, @Nullable String serviceOriginalName, @Nullable Long callsPerMinute,
+        @Nullable Long errorsPerMinute) {
 
     /** Creates one that involves no other protocol. */
     public ServiceDependency(String follower, boolean registered, String service, int streams) {
-        this(follower, registered, service, streams, null, null);
+        this(follower, registered, service, streams, null, null, null, null);
     }
 }

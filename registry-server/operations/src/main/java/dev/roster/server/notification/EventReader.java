@@ -2,6 +2,7 @@ package dev.roster.server.notification;
 
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.RegistryView;
+import dev.roster.server.rollout.canary.CanaryState;
 import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.ChangeSink;
 import dev.roster.server.store.KeyRange;
@@ -12,12 +13,15 @@ import dev.roster.server.store.StoreException.RevisionCompactedException;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Reads events from the history of this member's replica. For one thread, once the member has caught up. */
 final class EventReader {
+    private static final List<KeyRange> RANGES = Stream
+            .concat(Stream.of(CanaryState.ALL), ConfigEvents.ranges().stream()).toList();
     private static final Logger log = LoggerFactory.getLogger(EventReader.class);
 
     private final Store store;
@@ -64,9 +68,10 @@ final class EventReader {
     private void readConfiguration(ReadView view, Instant now, Consumer<Event> sink) {
         Instant stale = now.minus(Outbox.MAX_AGE);
         try {
-            follow(ConfigEvents.ranges(), configuration, view, (revision, events) -> {
+            follow(RANGES, configuration, view, (revision, events) -> {
                 configuration = revision;
                 events.forEach(change -> ConfigEvents.decode(revision.value(), change)
+                        .or(() -> CanaryEvents.decode(revision.value(), change))
                         .filter(event -> !event.at().isBefore(started) && event.at().isAfter(stale)).ifPresent(sink));
                 return true;
             });

@@ -11,6 +11,8 @@ public enum EventType {
     SERVICE_RECOVERED("service.recovered"),
     /** A gray release was rolled back, automatically or by a user. */
     GRAY_RELEASE_ROLLED_BACK("gray_release.rolled_back"),
+    /** A canary was rolled back, automatically or by a user. */
+    CANARY_ROLLED_BACK("canary.rolled_back"),
     /** A user requested the review of a change set. */
     REVIEW_REQUESTED("review.requested");
 

@@ -46,6 +46,12 @@ import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
+import dev.roster.server.store.ValueWriter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -195,6 +201,20 @@ class NotifierTest {
         assertThat(inbox.of("json")).singleElement().asString().contains("gray_release.rolled_back",
                 "\"automatic\":true", "/releases/orders/2", "from version 2 to 1", "1 reported errors");
         assertThat(inbox.posts).noneMatch(post -> post.body().contains("hunter2"));
+    }
+
+    @Test
+    void reportsTheRollbackOfACanaryButNotItsPromotion() {
+        for (boolean promoted : List.of(true, false)) {
+            Value state = new ValueWriter(1).text("2.0").optionalText(null).octet(1).octet(5)
+                    .instant(local.clock.instant()).optionalText(null).flag(true).flag(promoted).text("ERRORS")
+                    .number(50).number(10).number(1000).number(900).number(0).number(1000).toValue();
+            Outcome.await(local.store.commit(Txn.of(new PutKey(Key.of("canaries/default/orders"), state))));
+        }
+        pass(1);
+
+        assertThat(inbox.of("json")).singleElement().asString().contains("canary.rolled_back",
+                "rolled back automatically: 10 of 50 calls failed", "/services/orders");
     }
 
     @Test

@@ -47,7 +47,7 @@ public final class ServiceDefinitions {
         caller.require(Role.EDITOR, service.place());
         Key key = RegistryKeys.of(service);
         Instant now = clock.instant();
-        Value value = ServiceRecord.write(definition, caller.name(), now);
+        Value value = ServiceRecord.write(CanaryShareEntry.keep(store.view(), service, definition), caller.name(), now);
         TxnResult result = Outcome.await(store.commit(Txn.of(new PutKey(key, value))));
         KeyValue written = new KeyValue(key, value, result.revision(), result.revision(), 1, LeaseId.NONE);
         boolean replaced = result.results().getFirst() instanceof KeyPut put && put.previous() != null;

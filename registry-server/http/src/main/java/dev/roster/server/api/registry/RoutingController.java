@@ -51,7 +51,7 @@ final class RoutingController {
         CompletableFuture<ProtocolReaders.Listing> clients = readers.request(caller, key.place());
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(report.revision()))
                 .body(new ServiceRouting(RoutingRules.itemName(service), report.version(), report.error(),
-                        report.rules().rules().stream().map(rule -> state(rule, report.serving())).toList(),
+                        report.rules().stream().map(rule -> state(rule, report.serving())).toList(),
                         report.lanes().stream()
                                 .sorted(Comparator.comparing(one -> one.metadata().getOrDefault(Lanes.METADATA, "")))
                                 .limit(MAX_LISTED).map(RegistryRecords::instance).toList(),

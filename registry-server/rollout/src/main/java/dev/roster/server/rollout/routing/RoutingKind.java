@@ -1,5 +1,6 @@
 package dev.roster.server.rollout.routing;
 
+import dev.roster.routing.CanaryPlan;
 import dev.roster.routing.InvalidRulesException;
 import dev.roster.routing.RoutingRule;
 import dev.roster.routing.RoutingRule.Share;
@@ -13,6 +14,8 @@ import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceKey;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Rejects invalid routing rules, and warns of subsets without an instance and of rules that are never reached. */
 public final class RoutingKind implements ItemKind {
@@ -60,6 +63,19 @@ public final class RoutingKind implements ItemKind {
                 }
             }
         }
+        CanaryPlan canary = rules.canary();
+        if (canary != null) {
+            missingVersion(document, "canary.version", canary.version(), serving).ifPresent(warnings::add);
+            missingVersion(document, "canary.baseline", canary.baseline(), serving).ifPresent(warnings::add);
+        }
         return warnings;
+    }
+
+    private static Optional<CheckFinding> missingVersion(Document document, String path, @Nullable String version,
+            List<RegisteredInstance> serving) {
+        return version == null || serving.stream().anyMatch(one -> version.equals(one.labels().version()))
+                ? Optional.empty()
+                : Optional.of(document.warning(path, "no healthy instance has version " + version,
+                        "at least one; until then the canary waits"));
     }
 }

@@ -1,7 +1,9 @@
 package dev.roster.server.rollout.routing;
 
+import dev.roster.routing.CanaryShare;
 import dev.roster.routing.InvalidRulesException;
 import dev.roster.routing.Lanes;
+import dev.roster.routing.RoutingRule;
 import dev.roster.routing.RoutingRules;
 import dev.roster.server.config.Release;
 import dev.roster.server.registry.RegisteredInstance;
@@ -29,10 +31,11 @@ public final class RoutingReports {
      *
      * @param version of the item, null if there is none
      * @param error why the item is invalid, null if it is not
+     * @param rules including that of a canary
      * @param serving the instances that the rules select from
      * @param lanes the instances of all lanes
      */
-    public record Report(long revision, @Nullable Long version, @Nullable String error, RoutingRules rules,
+    public record Report(long revision, @Nullable Long version, @Nullable String error, List<RoutingRule> rules,
             List<RegisteredInstance> serving, List<RegisteredInstance> lanes) {}
 
     /** Returns the report of a service, which need not exist. */
@@ -50,7 +53,8 @@ public final class RoutingReports {
             error = e.getMessage();
         }
         String companion = Lanes.companionOf(key.name().value());
-        return new Report(service.revision(), release == null ? null : release.entry().version(), error, rules,
+        return new Report(service.revision(), release == null ? null : release.entry().version(), error,
+                rules.effective(CanaryShare.in(service.definition().metadata())),
                 RoutingItems.serving(service), ServiceName.isValid(companion) && !key.isLanes()
                         ? registry.service(new ServiceKey(key.namespace(), new ServiceName(companion))).instances()
                         : List.of());

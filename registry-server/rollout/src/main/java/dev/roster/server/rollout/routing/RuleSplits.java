@@ -1,5 +1,6 @@
 package dev.roster.server.rollout.routing;
 
+import dev.roster.routing.CanaryShare;
 import dev.roster.routing.RoutingRule;
 import dev.roster.routing.RoutingRules;
 import dev.roster.server.argument.NamespaceName;
@@ -30,10 +31,11 @@ public final class RuleSplits implements TrafficSplits {
 
     @Override
     public Optional<TrafficSplit> find(ReadView view, ServiceKey service) {
-        return RoutingItems.find(view, service).map(rules -> (definition, serving) -> rules.rules().stream()
-                .filter(RoutingRule::isUnconditional)
-                .map(rule -> rule.activeShares(serving, RegisteredInstance::labels))
-                .filter(shares -> !shares.isEmpty()).findFirst().orElse(List.of()));
+        return RoutingItems.find(view, service)
+                .map(rules -> (definition, serving) -> rules.effective(CanaryShare.in(definition.metadata())).stream()
+                        .filter(RoutingRule::isUnconditional)
+                        .map(rule -> rule.activeShares(serving, RegisteredInstance::labels))
+                        .filter(shares -> !shares.isEmpty()).findFirst().orElse(List.of()));
     }
 
     @Override

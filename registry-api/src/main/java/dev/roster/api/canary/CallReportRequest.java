@@ -1,0 +1,26 @@
+package dev.roster.api.canary;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls that an application has made since its last report.
+ *
+ * @param calls at most {@value #MAX_ENTRIES}; required
+ */
+public record CallReportRequest(@Nullable List<CallCountRequest> calls) {
+    /** Limit (Canaries): Service versions in one call report. */
+    public static final int MAX_ENTRIES = 1000;
+
+    /**
+     * The calls of one version of a service.
+     *
+     * @param service the called service, in the same namespace; required
+     * @param version null if the instances have none
+     * @param errors how many calls failed; null for none
+     * @param latencies the number of calls in each of the {@link dev.roster.routing.LatencyBuckets}; trailing zeros may
+     *     be left out. Required
+     */
+    public record CallCountRequest(@Nullable String service, @Nullable String version, @Nullable Integer errors,
+            @Nullable List<Integer> latencies) {}
+}

@@ -1,0 +1,19 @@
+package dev.roster.api.canary;
+
+/** What a running canary waits for, or why it has ended. */
+public enum CanaryReason {
+    /** One side has fewer calls than the plan requires, or calls of the new version have stopped. */
+    TOO_FEW_CALLS,
+    /** The step's interval is not over. */
+    INTERVAL,
+    /** The new version looks worse than allowed, but that may still be chance. */
+    INCONCLUSIVE,
+    /** The new version is within the plan's limits. */
+    PASSED,
+    /** Its error rate is too high. */
+    ERRORS,
+    /** Its latency is too high. */
+    LATENCY,
+    /** A user has decided. */
+    MANUAL
+}

@@ -1,0 +1,180 @@
+package dev.roster.server.rollout.canary;
+
+import dev.roster.api.canary.CallReportRequest;
+import dev.roster.api.canary.CallReportRequest.CallCountRequest;
+import dev.roster.api.canary.ServiceCalls;
+import dev.roster.api.canary.ServiceCalls.VersionCalls;
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.Peers;
+import dev.roster.server.registry.RegistryChanges;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.rollout.canary.CallSeries.Point;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Accepts call reports, and sums those of all members. Thread-safe; reads block for at most two seconds. */
+public final class CallStatistics {
+    /** Limit (Canaries): Service versions whose calls a member keeps for charts; half of that for one namespace. */
+    private static final int MAX_VERSIONS = 2000;
+
+    /** Limit (Canaries): Versions of one service whose calls a member keeps for charts. */
+    private static final int MAX_VERSIONS_PER_SERVICE = 8;
+
+    /** Limit (Canaries): Dependencies whose rates a member keeps; half of that for one namespace. */
+    private static final int MAX_DEPENDENCIES = 10_000;
+
+    private static final int MAX_VERSION_CHARACTERS = 1024;
+    private static final Duration RESOLUTION = Duration.ofSeconds(30);
+    private static final int POINTS = 30;
+
+    private final CallSeries byVersion = new CallSeries(RESOLUTION, POINTS, MAX_VERSIONS_PER_SERVICE, MAX_VERSIONS);
+    private final CallSeries byCaller = new CallSeries(Duration.ofSeconds(2), 30, MAX_DEPENDENCIES, MAX_DEPENDENCIES);
+    private final Store store;
+    private final StepSamples samples;
+    private final InstantSource clock;
+    private final MemberQuery versions;
+    private final MemberQuery callers;
+
+    /** @param reachable whether a member is worth asking */
+    public CallStatistics(Store store, StepSamples samples, Peers peers, Predicate<String> reachable,
+            InstantSource clock) {
+        this.store = store;
+        this.samples = samples;
+        this.clock = clock;
+        this.versions = new MemberQuery("calls-by-version", peers, reachable, (request, response) -> {
+            ServiceKey service = MemberQuery.readService(request);
+            new Part(byVersion.isComplete(service.namespace()), byVersion.points(service)).write(response);
+        });
+        this.callers = new MemberQuery("calls-by-caller", peers, reachable, (request, response) -> {
+            NamespaceName namespace = new NamespaceName(request.text("namespace"));
+            new Part(byCaller.isComplete(namespace), byCaller.totals(namespace, clock.instant())).write(response);
+        });
+    }
+
+    /** A calling and a called service. */
+    public record Edge(String caller, String service) {}
+
+    /** The calls of a minute, and how many of them failed. */
+    public record Rate(long calls, long errors) {}
+
+    /**
+     * The calls of the last minute in a namespace.
+     *
+     * @param complete false if a member has dropped counts at a limit
+     * @param unheard members that did not respond
+     */
+    public record Rates(Map<Edge, Rate> edges, boolean complete, List<String> unheard) {}
+
+    private record Reported(ServiceKey service, String version, CallCounts counts) {}
+
+    /** The response of one member. */
+    private record Part(boolean complete, List<Point> points) {
+
+        void write(ValueWriter writer) {
+            writer.flag(complete).count(points.size());
+            points.forEach(point -> point.write(writer));
+        }
+
+        static Part read(ValueReader reader) {
+            return new Part(reader.flag("complete"),
+                    IntStream.range(0, reader.count("points")).mapToObj(_ -> Point.read(reader)).toList());
+        }
+    }
+
+    /** Counts the calls that an application has made. Ignores services that do not exist or that it may not read. */
+    public void report(Caller caller, ServiceKey application, CallReportRequest report) {
+        caller.require(Role.APPLICATION, application.place());
+        List<CallCountRequest> entries = report.calls();
+        if (entries == null || entries.size() > CallReportRequest.MAX_ENTRIES) {
+            throw new InvalidArgumentException("calls", entries == null ? null : entries.size() + " entries",
+                    "a list of at most " + CallReportRequest.MAX_ENTRIES + " entries");
+        }
+        ReadView view = store.view();
+        Instant now = clock.instant();
+        for (Reported one : entries.stream().map(entry -> validate(application.namespace(), entry)).toList()) {
+            if (one.counts().calls() > 0 && caller.may(Role.READER, one.service().place())
+                    && !view.read(RegistryChanges.range(one.service()), 1).keys().isEmpty()) {
+                byVersion.add(one.service(), one.version(), now, one.counts());
+                byCaller.add(one.service(), application.name().value(), now, one.counts().withoutLatencies());
+                samples.add(one.service(), one.version(), one.counts());
+            }
+        }
+    }
+
+    private static Reported validate(NamespaceName namespace, CallCountRequest entry) {
+        String service = entry.service();
+        if (service == null) {
+            throw new InvalidArgumentException("calls.service", null, "the name of the called service");
+        }
+        String version = Objects.requireNonNullElse(entry.version(), "");
+        if (version.length() > MAX_VERSION_CHARACTERS) {
+            throw new InvalidArgumentException("calls.version", version,
+                    "at most " + MAX_VERSION_CHARACTERS + " characters");
+        }
+        return new Reported(new ServiceKey(namespace, new ServiceName(service)), version,
+                CallCounts.of(Objects.requireNonNullElse(entry.errors(), 0), entry.latencies()));
+    }
+
+    /** Returns the calls of a service in the last 15 minutes, by version. */
+    public ServiceCalls of(Caller caller, ServiceKey service) {
+        caller.require(Role.READER, service.place());
+        MemberQuery.Responses<Part> parts = versions.ask(request -> MemberQuery.writeService(request, service),
+                Part::read);
+        long first = byVersion.slot(clock.instant()) - POINTS + 1;
+        Map<String, List<CallCounts>> sums = new TreeMap<>();
+        parts.values().stream().flatMap(part -> part.points().stream()).filter(point -> point.slot() >= first)
+                .forEach(point -> {
+                    List<CallCounts> series = sums.computeIfAbsent(point.label(),
+                            _ -> new ArrayList<>(Collections.nCopies(POINTS, CallCounts.NONE)));
+                    // Another member's clock may be ahead.
+                    int index = Math.clamp(point.slot() - first, 0, POINTS - 1);
+                    series.set(index, series.get(index).plus(point.counts()));
+                });
+        List<VersionCalls> all = new ArrayList<>();
+        sums.forEach((version, series) -> all.add(new VersionCalls(version,
+                series.stream().reduce(CallCounts.NONE, CallCounts::plus).summary(),
+                series.stream().map(CallCounts::summary).toList())));
+        return new ServiceCalls(Instant.EPOCH.plus(RESOLUTION.multipliedBy(first)), RESOLUTION, all,
+                parts.values().stream().allMatch(Part::complete), parts.unheard());
+    }
+
+    /** Returns the calls of the last minute between the services that the caller may read. */
+    public Rates rates(Caller caller, NamespaceName namespace) {
+        caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
+        Predicate<String> readable = name -> caller.may(Role.READER,
+                AccessScope.of(AccessScope.Kind.SERVICES, namespace, name));
+        MemberQuery.Responses<Part> parts = callers.ask(request -> request.text(namespace.value()), Part::read);
+        Map<Edge, Rate> edges = parts.values().stream().flatMap(part -> part.points().stream())
+                .filter(point -> readable.test(point.label()) && readable.test(point.service()))
+                .collect(Collectors.toMap(point -> new Edge(point.label(), point.service()),
+                        point -> new Rate(point.counts().calls(), point.counts().errors()),
+                        (one, other) -> new Rate(one.calls() + other.calls(), one.errors() + other.errors())));
+        return new Rates(edges, parts.values().stream().allMatch(Part::complete), parts.unheard());
+    }
+
+    /** Frees counts that are no longer needed. Call every few seconds on each member. */
+    public void expire() {
+        byVersion.expire(clock.instant());
+        byCaller.expire(clock.instant());
+        samples.expire();
+    }
+}

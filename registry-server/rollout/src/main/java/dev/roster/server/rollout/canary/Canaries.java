@@ -1,0 +1,154 @@
+package dev.roster.server.rollout.canary;
+
+import dev.roster.api.canary.CallSummary;
+import dev.roster.api.canary.CanaryActionRequest;
+import dev.roster.api.canary.CanaryActionRequest.CanaryAction;
+import dev.roster.api.canary.CanaryReason;
+import dev.roster.api.canary.CanaryStatus;
+import dev.roster.routing.CanaryPlan;
+import dev.roster.routing.RoutingRules;
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
+import dev.roster.server.registry.CanaryShareEntry;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.rollout.routing.RoutingItems;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.OptimisticChange;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and changes the progress of canaries. Thread-safe; blocks on the store and on other members. */
+public final class Canaries {
+    private final Store store;
+    private final StepSamples samples;
+    private final InstantSource clock;
+
+    public Canaries(Store store, StepSamples samples, InstantSource clock) {
+        this.store = store;
+        this.samples = samples;
+        this.clock = clock;
+    }
+
+    /** Returns the progress of a service's canary. */
+    public CanaryStatus get(Caller caller, ServiceKey service) {
+        caller.require(Role.READER, service.place());
+        ReadView view = store.view();
+        CanaryPlan plan = plan(view, service);
+        CanaryState state = state(view, service, plan);
+        CanaryState.Verdict verdict = state.verdict();
+        if (verdict != null) {
+            return status(plan, state, verdict.reason(), verdict.canary(), verdict.baseline(), List.of());
+        }
+        MemberQuery.Responses<StepSample> gathered = samples.gather(List.of(state));
+        StepSample sample = gathered.values().getFirst();
+        return status(plan, state, CanaryAnalysis.judge(plan, sample), sample.canary().summary(),
+                sample.baseline().summary(), gathered.unheard());
+    }
+
+    private static CanaryStatus status(CanaryPlan plan, CanaryState state, CanaryReason reason, CallSummary canary,
+            CallSummary baseline, List<String> unheard) {
+        return new CanaryStatus(state.version(), state.baseline(), state.phase(), reason, state.share().percent(),
+                state.step(), plan.steps(), plan.interval(), plan.minCalls(), state.since(), state.by(), canary,
+                baseline, unheard);
+    }
+
+    /**
+     * Overrides the analysis, for an editor of the routing item. Promoting skips the reviewed steps, so it takes an
+     * admin where review is required.
+     *
+     * @return the revision of the change
+     */
+    public long act(Caller caller, ServiceKey service, CanaryActionRequest request) {
+        caller.require(Role.EDITOR,
+                AccessScope.of(AccessScope.Kind.ITEMS, service.namespace(),
+                        RoutingRules.itemName(service.name().value())));
+        CanaryAction action = request.action();
+        if (action == null) {
+            throw new InvalidArgumentException("action", null, "promote, roll_back or restart");
+        }
+        if (request.version() == null) {
+            throw new InvalidArgumentException("version", null, "the version of the canary");
+        }
+        AuditContext.rename("canary." + action.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        return OptimisticChange.byThePresent(store, view -> {
+            if (action == CanaryAction.PROMOTE && NamespaceRules.read(view, service.namespace()).reviewRequired()) {
+                caller.require(Role.ADMIN, AccessScope.of(service.namespace()));
+            }
+            CanaryPlan plan = plan(view, service);
+            CanaryState state = state(view, service, plan);
+            if (!state.version().equals(request.version())) {
+                throw conflict("The canary of " + service + " is version " + state.version() + ". Review it first");
+            }
+            CanaryState next = action == CanaryAction.RESTART
+                    ? CanaryState.atStep(service, plan, 1, clock.instant(), caller.name())
+                    : state.end(action == CanaryAction.PROMOTE, CanaryReason.MANUAL,
+                            samples.gather(List.of(state)).values().getFirst(), clock.instant(), caller.name());
+            AuditContext.note("canary " + service, state.share().text(), next.share().text());
+            return replace(view, service, next) ? Optional.of(store.view().revision().value()) : Optional.<Long>empty();
+        }).orElseThrow(() -> conflict("The canary of " + service + " is being changed by others. Try again"));
+    }
+
+    /**
+     * Stores a state together with the share that callers read.
+     *
+     * @param next null to remove both
+     * @return false if either has changed since the view
+     */
+    boolean replace(ReadView view, ServiceKey service, @Nullable CanaryState next) {
+        Key key = CanaryState.key(service);
+        return commit(view, service, next,
+                List.of(next == null ? new Operation.DeleteKeys(key) : new Operation.PutKey(key, next.write())));
+    }
+
+    /** Writes the share again if it was lost with the service's definition. */
+    void restoreShare(ReadView view, CanaryState state) {
+        commit(view, state.service(), state, List.of());
+    }
+
+    private boolean commit(ReadView view, ServiceKey service, @Nullable CanaryState state, List<Operation> writes) {
+        Key key = CanaryState.key(service);
+        String share = state == null || state.share().percent() == 0 ? null : state.share().text();
+        List<Operation> operations = new ArrayList<>(writes);
+        CanaryShareEntry.write(view, service, share, clock.instant()).ifPresent(operations::add);
+        List<Compare> unchanged = List.of(CanaryShareEntry.unchanged(view, service),
+                view.find(key).map(found -> Compare.modifiedAt(key, found.modified())).orElse(Compare.absent(key)));
+        return operations.isEmpty()
+                || Outcome.await(store.commit(new Txn(unchanged, operations, List.of()))).succeeded();
+    }
+
+    private static CanaryPlan plan(ReadView view, ServiceKey service) {
+        return RoutingItems.find(view, service).map(RoutingRules::canary)
+                .orElseThrow(() -> notFound("Service " + service + " has no canary. Add one to the item "
+                        + RoutingRules.itemName(service.name().value())));
+    }
+
+    private static CanaryState state(ReadView view, ServiceKey service, CanaryPlan plan) {
+        return CanaryState.find(view, service).filter(state -> state.belongsTo(plan))
+                .orElseThrow(() -> notFound("The canary of " + service + " has not started yet. Try again"));
+    }
+
+    private static ProblemException notFound(String detail) {
+        return new ProblemException(ProblemReport.of(ProblemKind.NOT_FOUND, detail));
+    }
+
+    private static ProblemException conflict(String detail) {
+        return new ProblemException(ProblemReport.of(ProblemKind.CONFLICT, detail));
+    }
+}

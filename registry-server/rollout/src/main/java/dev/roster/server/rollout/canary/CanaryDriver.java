@@ -1,0 +1,185 @@
+package dev.roster.server.rollout.canary;
+
+import dev.roster.api.canary.CanaryReason;
+import dev.roster.routing.CanaryPlan;
+import dev.roster.routing.RoutingRules;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigChanges;
+import dev.roster.server.config.ConfigView;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.rollout.routing.RoutingItems;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Starts, advances and ends canaries. Call {@link #round} about once a second on the leader, from one thread. It keeps
+ * nothing that a new leader would miss, and if two members both act, the store's compares let only one succeed.
+ */
+public final class CanaryDriver {
+    /** Canaries whose samples fit one message between members. */
+    private static final int BATCH = 500;
+
+    private static final Caller SELF = new Caller("(canary)", Role.EDITOR, Caller.Means.NONE, "(canary)", null);
+    private static final Logger log = LoggerFactory.getLogger(CanaryDriver.class);
+
+    private final Store store;
+    private final Canaries canaries;
+    private final StepSamples samples;
+    private final InstantSource clock;
+    private final AuditLog audit;
+    private final Map<Transition, Counter> counters = new EnumMap<>(Transition.class);
+    private final Set<ServiceKey> failing = new HashSet<>();
+    private Map<ServiceKey, Parsed> items = Map.of();
+
+    private enum Transition {
+        STARTED, ADVANCED, PROMOTED, ROLLED_BACK
+    }
+
+    /** A routing item at a revision. Its rules are null if it is invalid. */
+    private record Parsed(long revision, @Nullable RoutingRules rules) {}
+
+    private record Running(CanaryPlan plan, CanaryState state) {}
+
+    public CanaryDriver(Store store, Canaries canaries, StepSamples samples, InstantSource clock, AuditLog audit,
+            MeterRegistry meters) {
+        this.store = store;
+        this.canaries = canaries;
+        this.samples = samples;
+        this.clock = clock;
+        this.audit = audit;
+        for (Transition transition : Transition.values()) {
+            counters.put(transition, Counter.builder("roster.canary.transitions")
+                    .description("Automatic transitions of canaries: started, advanced, promoted or rolled_back")
+                    .tag("transition", transition.name().toLowerCase(Locale.ROOT)).register(meters));
+        }
+    }
+
+    /** Brings every canary in line with its plan, and judges those that are running. */
+    public void round() {
+        ReadView view = store.view();
+        items = readItems(view);
+        Set<ServiceKey> services = new HashSet<>(items.keySet());
+        view.scan(CanaryState.ALL, stored -> {
+            services.add(CanaryState.serviceOf(stored.key()));
+            return true;
+        });
+        failing.retainAll(services);
+        List<Running> running = new ArrayList<>();
+        services.forEach(service -> isolated(service, () -> reconcile(view, service).ifPresent(running::add)));
+        running.stream().gather(Gatherers.windowFixed(BATCH)).forEach(batch -> {
+            Iterator<StepSample> gathered = samples.gather(batch.stream().map(Running::state).toList()).values()
+                    .iterator();
+            for (Running one : batch) {
+                StepSample sample = gathered.next();
+                isolated(one.state().service(), () -> judge(view, one.plan(), one.state(), sample));
+            }
+        });
+    }
+
+    private Map<ServiceKey, Parsed> readItems(ReadView view) {
+        Map<ServiceKey, Parsed> found = new HashMap<>();
+        for (NamespaceName namespace : new ConfigView(view).namespaces()) {
+            Map<ServiceKey, Long> revisions = new HashMap<>();
+            view.scan(ConfigChanges.currentVersions(namespace, RoutingRules.ITEM_PREFIX), head -> {
+                RoutingItems.serviceOf(ConfigChanges.item(head.key()))
+                        .ifPresent(service -> revisions.put(service, head.modified().value()));
+                return true;
+            });
+            revisions.forEach((service, revision) -> {
+                Parsed known = items.get(service);
+                found.put(service, known != null && known.revision() == revision
+                        ? known
+                        : new Parsed(revision, RoutingItems.find(view, service).orElse(null)));
+            });
+        }
+        return found;
+    }
+
+    private Optional<Running> reconcile(ReadView view, ServiceKey service) {
+        RoutingRules rules = items.getOrDefault(service, new Parsed(0, RoutingRules.NONE)).rules();
+        CanaryPlan plan = rules == null ? null : rules.canary();
+        CanaryState state = CanaryState.find(view, service).orElse(null);
+        if (plan == null) {
+            // Callers keep their last good rules while the item is invalid, so the state stays too.
+            if (state != null && rules != null) {
+                canaries.replace(view, service, null);
+            }
+        } else if (state == null || !state.belongsTo(plan)) {
+            move(view, Transition.STARTED, CanaryState.atStep(service, plan, 1, clock.instant(), null));
+        } else {
+            canaries.restoreShare(view, state);
+            return Optional.of(new Running(plan, state)).filter(_ -> state.isRunning());
+        }
+        return Optional.empty();
+    }
+
+    private void judge(ReadView view, CanaryPlan plan, CanaryState state, StepSample sample) {
+        CanaryReason reason = CanaryAnalysis.judge(plan, sample);
+        Instant now = clock.instant();
+        if (reason == CanaryReason.ERRORS || reason == CanaryReason.LATENCY) {
+            move(view, Transition.ROLLED_BACK, state.end(false, reason, sample, now, null));
+        } else if (reason == CanaryReason.PASSED && state.step() == plan.steps().size()) {
+            move(view, Transition.PROMOTED, state.end(true, reason, sample, now, null));
+        } else if (reason == CanaryReason.PASSED) {
+            move(view, Transition.ADVANCED, CanaryState.atStep(state.service(), plan, state.step() + 1, now, null));
+        }
+    }
+
+    private void move(ReadView view, Transition transition, CanaryState next) {
+        ServiceKey service = next.service();
+        if (!canaries.replace(view, service, next)) {
+            return;
+        }
+        failing.remove(service);
+        Objects.requireNonNull(counters.get(transition)).increment();
+        Map<String, String> target = new TreeMap<>(Map.of("namespace", service.namespace().value(), "service",
+                service.name().value(), "version", next.version(), "percent",
+                Integer.toString(next.share().percent())));
+        CanaryState.Verdict verdict = next.verdict();
+        if (verdict != null) {
+            target.put("evidence", verdict.evidence());
+            if (!verdict.promoted()) {
+                log.warn("The canary of {} is rolled back: {}", service, verdict.evidence());
+            }
+        }
+        audit.record(SELF, "canary." + transition.name().toLowerCase(Locale.ROOT).replace('_', '-'), target,
+                AuditLog.DONE);
+    }
+
+    /** One canary that fails must not block the others, nor fill the log. A store failure ends the round. */
+    private void isolated(ServiceKey service, Runnable work) {
+        try {
+            work.run();
+        } catch (StoreException.StoreUnavailableException e) {
+            throw e;
+        } catch (RuntimeException e) {
+            if (failing.add(service)) {
+                log.error("The canary of {} cannot proceed", service, e);
+            }
+        }
+    }
+}

@@ -1,0 +1,90 @@
+package dev.roster.server.rollout.canary;
+
+import dev.roster.api.canary.CallReportRequest;
+import dev.roster.api.canary.CallReportRequest.CallCountRequest;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.Peers;
+import dev.roster.server.fixture.Callers;
+import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.registry.InstanceId;
+import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.Registration;
+import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+
+/** Two members with the service {@code orders}. Unlike real ones, they share one store and call each other directly. */
+abstract class TwoMembers {
+    static final Caller EDITOR = Callers.of(Role.EDITOR);
+    static final NamespaceName SHOP = new NamespaceName("shop");
+    static final ServiceKey ORDERS = new ServiceKey(SHOP, new ServiceName("orders"));
+    static final ServiceKey WEB = new ServiceKey(SHOP, new ServiceName("web"));
+
+    private final Map<String, UnaryOperator<byte[]>> handlers = new HashMap<>();
+
+    final LocalStore local = new LocalStore();
+    final Set<String> down = new HashSet<>();
+    final Member a = new Member("a", "b");
+    final Member b = new Member("b", "a");
+
+    @BeforeEach
+    void registerOrders() {
+        new ServiceCatalog(local.store, local.clock, new Random(1)).register(EDITOR,
+                new InstanceKey(ORDERS, new InstanceId("1")),
+                new Registration("127.0.0.1", 80, false, Duration.ofHours(1), null, Map.of()));
+    }
+
+    @AfterEach
+    void close() {
+        local.close();
+    }
+
+    final class Member {
+        final CallStatistics statistics;
+        final Canaries canaries;
+        final CanaryDriver driver;
+
+        Member(String self, String other) {
+            Peers peers = new DirectPeers(self, Set.of(other), handlers);
+            StepSamples samples = new StepSamples(local.store, peers, id -> !down.contains(id), local.clock);
+            statistics = new CallStatistics(local.store, samples, peers, id -> !down.contains(id), local.clock);
+            canaries = new Canaries(local.store, samples, local.clock);
+            driver = new CanaryDriver(local.store, canaries, samples, local.clock, new AuditLog(),
+                    new SimpleMeterRegistry());
+        }
+
+        void report(String version, int calls, int errors) {
+            statistics.report(Callers.of(Role.APPLICATION), WEB,
+                    new CallReportRequest(List.of(new CallCountRequest("orders", version, errors, List.of(calls)))));
+        }
+    }
+
+    private record DirectPeers(String self, Set<String> others,
+            Map<String, UnaryOperator<byte[]>> handlers) implements Peers {
+
+        @Override
+        public void answer(String subject, UnaryOperator<byte[]> answer) {
+            handlers.put(self + subject, answer);
+        }
+
+        @Override
+        public CompletableFuture<byte[]> ask(String member, String subject, byte[] question) {
+            return CompletableFuture.completedFuture(handlers.get(member + subject).apply(question));
+        }
+    }
+}
