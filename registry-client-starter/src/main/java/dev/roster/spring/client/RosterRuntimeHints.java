@@ -2,6 +2,10 @@ package dev.roster.spring.client;
 
 import dev.roster.api.Page;
 import dev.roster.api.Problem;
+import dev.roster.api.canary.CallReportRequest;
+import dev.roster.api.canary.CanaryActionRequest;
+import dev.roster.api.canary.CanaryStatus;
+import dev.roster.api.canary.ServiceCalls;
 import dev.roster.api.cluster.AgentListing;
 import dev.roster.api.cluster.BackupContents;
 import dev.roster.api.cluster.BackupStatus;
@@ -291,6 +295,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ServiceRouting.class, RoutingRuleState.class, RoutingSubset.class,
             ServiceSummary.class,
             InstanceReport.class, InstanceReportRequest.class,
+            CallReportRequest.class, ServiceCalls.class, CanaryStatus.class, CanaryActionRequest.class,
             StatusRequest.class, UnhealthyRequest.class, Subscriber.class, TcpProbe.class, WeightedInstance.class,
             ConsoleSessionRequest.class, ConsoleSessionState.class, Identity.class, IssuedToken.class, Token.class,
             TokenRequest.class, User.class, UserRequest.class,

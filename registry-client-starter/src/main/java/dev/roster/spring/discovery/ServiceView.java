@@ -19,11 +19,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -130,6 +132,28 @@ public final class ServiceView implements AutoCloseable {
         Map<String, Watched<ServiceInstances>> services = new TreeMap<>(watched);
         services.keySet().removeIf(Lanes::isCompanion);
         return services;
+    }
+
+    /** Returns what is known of a service that has been looked up. Never blocks. */
+    public Optional<ServiceInstances> known(String service) {
+        return Optional.ofNullable(watched.get(service)).flatMap(Watched::current);
+    }
+
+    /** Returns the ids of the known instances of a service that may be called. Never blocks. */
+    public Set<String> callableIds(String service) {
+        return known(service).stream()
+                .flatMap(all -> all.instances().stream().filter(one -> isCallable(one, all.protection().active())))
+                .map(Instance::id).collect(Collectors.toSet());
+    }
+
+    /** Returns the registered instance behind a chosen one, which the servlet Gateway wraps. Never blocks. */
+    public Optional<RosterServiceInstance> resolve(ServiceInstance chosen) {
+        return chosen instanceof RosterServiceInstance own
+                ? Optional.of(own)
+                : known(String.valueOf(chosen.getServiceId())).flatMap(all -> all.instances().stream()
+                        .filter(one -> one.port() == chosen.getPort() && one.host().equals(chosen.getHost()))
+                        .findFirst())
+                        .map(RosterServiceInstance::new);
     }
 
     /**

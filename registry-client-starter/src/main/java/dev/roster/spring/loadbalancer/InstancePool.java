@@ -14,11 +14,18 @@ import org.springframework.cloud.client.ServiceInstance;
  */
 final class InstancePool extends AbstractList<ServiceInstance> implements RandomAccess {
     private final List<ServiceInstance> instances;
+    private final List<ServiceInstance> ofAllZones;
     private final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt());
     private volatile double @Nullable [] steadyWeights;
 
-    InstancePool(List<ServiceInstance> instances) {
+    InstancePool(List<ServiceInstance> instances, List<ServiceInstance> ofAllZones) {
         this.instances = instances;
+        this.ofAllZones = ofAllZones;
+    }
+
+    /** Returns the subset before the zone preference, to fall back on when the near instances are ejected. */
+    List<ServiceInstance> ofAllZones() {
+        return ofAllZones;
     }
 
     AtomicInteger turn() {

@@ -1,12 +1,15 @@
 package dev.roster.spring.loadbalancer;
 
 import dev.roster.client.RosterClient;
+import dev.roster.routing.CanaryShare;
+import dev.roster.spring.calls.OutlierDetector;
 import dev.roster.spring.client.ApplicationName;
 import dev.roster.spring.discovery.RosterDiscoveryProperties;
 import dev.roster.spring.discovery.ServiceView;
 import dev.roster.spring.lane.RosterLaneProperties;
 import java.time.InstantSource;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -42,6 +45,7 @@ public class RosterLoadBalancerClientConfiguration {
             ServiceView view) {
         Environment environment = context.getEnvironment();
         String zone = properties.preferZone() ? environment.getProperty(SHARED_ZONE, orEmpty(discovery.zone())) : "";
+        OutlierDetector outliers = context.getBeanProvider(OutlierDetector.class).getIfAvailable();
         RosterLaneProperties lanes = RosterLaneProperties.of(environment);
         ServiceInstanceListSupplierBuilder builder = ServiceInstanceListSupplier.builder();
         boolean reactive = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context,
@@ -52,7 +56,9 @@ public class RosterLoadBalancerClientConfiguration {
                     rules.watch(client.watch(), discovery.lookupTimeout());
                     return new RoutedInstances(all,
                             new PreferredInstances(properties.tagsOf(all.getServiceId()), zone.isBlank() ? null : zone),
-                            rules, ApplicationName.of(environment), () -> ThreadLocalRandom.current().nextDouble());
+                            rules, () -> view.known(all.getServiceId()).map(CanaryShare::of).orElse(null),
+                            outliers == null ? UnaryOperator.identity() : outliers::available,
+                            ApplicationName.of(environment), () -> ThreadLocalRandom.current().nextDouble());
                 })
                 .with((parent, routed) -> lanes.enabled() ? new LaneInstances(routed, view, lanes.name()) : routed)
                 .build(context);

@@ -1,9 +1,13 @@
 package dev.roster.spring.loadbalancer;
 
+import dev.roster.routing.CanaryShare;
 import dev.roster.routing.RoutingRules;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
@@ -14,27 +18,35 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-/** Narrows the instances of a service for a request: by required tags, then by routing rules, then by zone. */
+/** Narrows the instances of a service for a request: by required tags, routing rules, ejections and zone. */
 final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
     private final PreferredInstances preferred;
     private final ServiceRules rules;
+    private final Supplier<@Nullable CanaryShare> canary;
+    private final UnaryOperator<List<ServiceInstance>> notEjected;
     private final String caller;
     private final DoubleSupplier random;
     private volatile @Nullable Resolved last;
 
-    private record Resolved(List<ServiceInstance> instances, RoutingRules rules, RouteTable table) {}
+    private record Resolved(List<ServiceInstance> instances, RoutingRules rules, @Nullable CanaryShare share,
+            RouteTable table) {}
 
     /**
      * Creates a supplier.
      *
      * @param rules closed with this supplier
+     * @param canary read again when the list of instances is a new one, as after any change of the service
+     * @param notEjected removes ejected instances from a subset
      * @param caller the name of this application
      */
-    RoutedInstances(ServiceInstanceListSupplier all, PreferredInstances preferred, ServiceRules rules, String caller,
+    RoutedInstances(ServiceInstanceListSupplier all, PreferredInstances preferred, ServiceRules rules,
+            Supplier<@Nullable CanaryShare> canary, UnaryOperator<List<ServiceInstance>> notEjected, String caller,
             DoubleSupplier random) {
         super(all);
         this.preferred = preferred;
         this.rules = rules;
+        this.canary = canary;
+        this.notEjected = notEjected;
         this.caller = caller;
         this.random = random;
     }
@@ -61,7 +73,12 @@ final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
         return (rules.loaded().isDone()
                 ? instances
                 : instances.delayUntil(all -> Mono.fromFuture(rules.loaded(), true)))
-                .map(all -> table(all).select(headers, random));
+                .map(all -> withoutEjected(table(all).select(headers, random)));
+    }
+
+    private List<ServiceInstance> withoutEjected(InstancePool pool) {
+        List<ServiceInstance> left = notEjected.apply(pool.ofAllZones());
+        return left.size() == pool.ofAllZones().size() ? pool : preferred.nearest(left);
     }
 
     @SuppressWarnings("ReferenceEquality") // LoadBalancer's cache returns the same list until the service changes
@@ -71,13 +88,15 @@ final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
         if (known != null && known.rules == current && known.instances == all) {
             return known.table;
         }
+        CanaryShare share = canary.get();
         // Without that cache every list is new, and the pools must still keep their turns.
-        RouteTable table = known != null && known.rules == current && known.instances.equals(all)
-                ? known.table
-                : new RouteTable(getServiceId(), current.rules().stream()
-                        .filter(rule -> rule.callers().isEmpty() || rule.callers().contains(caller)).toList(),
-                        preferred.tagged(all), subset -> new InstancePool(preferred.nearest(subset)));
-        last = new Resolved(all, current, table);
+        RouteTable table = known != null && known.rules == current && Objects.equals(known.share, share)
+                && known.instances.equals(all)
+                        ? known.table
+                        : new RouteTable(getServiceId(), current.effective(share).stream()
+                                .filter(rule -> rule.callers().isEmpty() || rule.callers().contains(caller)).toList(),
+                                preferred.tagged(all), subset -> new InstancePool(preferred.nearest(subset), subset));
+        last = new Resolved(all, current, share, table);
         return table;
     }
 

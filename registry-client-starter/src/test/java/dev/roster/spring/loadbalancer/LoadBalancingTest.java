@@ -63,7 +63,8 @@ class LoadBalancingTest {
     private static List<String> preferred(List<ServiceInstance> all, Set<String> tags, String zone) {
         ServiceRules none = new ServiceRules("stock");
         none.loaded().complete(true);
-        RoutedInstances preferred = new RoutedInstances(supplier(all), new PreferredInstances(tags, zone), none, "shop",
+        RoutedInstances preferred = new RoutedInstances(supplier(all), new PreferredInstances(tags, zone), none,
+                () -> null, subset -> subset, "shop",
                 drawing());
         List<String> ids = ids(preferred.get());
         assertThat(ids(preferred.get(new DefaultRequest<>(new DefaultRequestContext())))).isEqualTo(ids);

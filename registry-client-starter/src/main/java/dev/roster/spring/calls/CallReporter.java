@@ -1,0 +1,101 @@
+package dev.roster.spring.calls;
+
+import dev.roster.api.canary.CallReportRequest;
+import dev.roster.api.canary.CallReportRequest.CallCountRequest;
+import dev.roster.client.RosterRejectedException;
+import dev.roster.routing.LatencyBuckets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/**
+ * Sums up calls and reports them: every second while a called service has a canary, otherwise every ten. A report that
+ * fails is dropped, because a late or repeated one would count for the wrong step. Thread-safe.
+ */
+final class CallReporter {
+    static final int TICKS_PER_REPORT = 10;
+    static final int TICKS_AFTER_REJECTION = 60;
+
+    private static final Logger LOG = LoggerFactory.getLogger(CallReporter.class);
+
+    private final Map<Version, Counts> pending = new ConcurrentHashMap<>();
+    private final Predicate<String> hasCanary;
+    private final Consumer<CallReportRequest> server;
+
+    private int ticks;
+    private int pausedTicks;
+    private boolean wasUrgent;
+    private boolean logged;
+
+    private record Version(String service, @Nullable String version) {}
+
+    /** Changed only under the lock of its map entry. */
+    private static final class Counts {
+        final int[] latencies = new int[LatencyBuckets.COUNT];
+        int usedBuckets;
+        int errors;
+    }
+
+    CallReporter(Predicate<String> hasCanary, Consumer<CallReportRequest> server) {
+        this.hasCanary = hasCanary;
+        this.server = server;
+    }
+
+    void record(CallTarget target, boolean failed, long nanos) {
+        int bucket = LatencyBuckets.of(nanos / 1e6);
+        pending.compute(new Version(target.service(), target.version()), (key, known) -> {
+            Counts counts = known == null ? new Counts() : known;
+            counts.latencies[bucket]++;
+            counts.usedBuckets = Math.max(counts.usedBuckets, bucket + 1);
+            counts.errors += failed ? 1 : 0;
+            return counts;
+        });
+    }
+
+    /** Call once a second, from one thread. */
+    void tick() {
+        boolean urgent = pending.keySet().stream().map(Version::service).anyMatch(hasCanary);
+        ticks++;
+        if (pausedTicks > 0) {
+            pausedTicks--;
+            pending.clear();
+        } else if (!pending.isEmpty() && (urgent || wasUrgent || ticks >= TICKS_PER_REPORT)) {
+            ticks = 0;
+            send(drain());
+        }
+        wasUrgent = urgent;
+    }
+
+    private CallReportRequest drain() {
+        List<CallCountRequest> entries = new ArrayList<>();
+        for (Version key : pending.keySet().stream().distinct().limit(CallReportRequest.MAX_ENTRIES).toList()) {
+            Counts counts = Objects.requireNonNull(pending.remove(key));
+            entries.add(new CallCountRequest(key.service(), key.version(), counts.errors,
+                    Arrays.stream(counts.latencies, 0, counts.usedBuckets).boxed().toList()));
+        }
+        return new CallReportRequest(entries);
+    }
+
+    private void send(CallReportRequest report) {
+        try {
+            server.accept(report);
+        } catch (RosterRejectedException e) {
+            LOG.atLevel(logged ? Level.DEBUG : Level.INFO).log(
+                    "Roster does not accept call reports, so this application's calls count for no canary: {}",
+                    e.getMessage());
+            logged = true;
+            pausedTicks = TICKS_AFTER_REJECTION;
+        } catch (RuntimeException e) {
+            LOG.debug("A call report was not sent", e);
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package dev.roster.spring.calls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.api.canary.CallReportRequest;
+import dev.roster.api.canary.CallReportRequest.CallCountRequest;
+import dev.roster.routing.LatencyBuckets;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.springframework.cloud.client.DefaultServiceInstance;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.DefaultRequest;
+import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
+import org.springframework.web.servlet.function.ServerResponse;
+
+class CallRecorderTest {
+    private static final DefaultResponse CHOICE = new DefaultResponse(
+            new DefaultServiceInstance("a", "orders", "127.0.0.1", 80, false));
+
+    private final List<CallCountRequest> sent = new ArrayList<>();
+    private final AtomicLong nanos = new AtomicLong();
+    private boolean canary = true;
+    private boolean unreachable;
+    private final CallRecorder recorder = new CallRecorder(instance -> new CallTarget("orders", "a", "2"),
+            new CallReporter(service -> canary, this::receive),
+            new OutlierDetector(new RosterCallsProperties(), service -> Set.of("a"), nanos::get), nanos::get);
+
+    @Test
+    void serverErrorsAndExceptionsAreFailures() {
+        List<Request<Object>> equalRequests = Stream.generate(this::start).limit(5).toList();
+        nanos.set(2_000_000);
+        complete(equalRequests.get(0), response(HttpStatus.OK));
+        complete(equalRequests.get(1), response(HttpStatus.NOT_FOUND));
+        complete(equalRequests.get(2), response(HttpStatus.BAD_GATEWAY));
+        complete(equalRequests.get(3), ServerResponse.status(500).build());
+        recorder.onComplete(new CompletionContext<>(CompletionContext.Status.FAILED, new IOException(),
+                equalRequests.get(4), CHOICE));
+        recorder.tick();
+
+        assertThat(sent).containsExactly(new CallCountRequest("orders", "2", 3, List.of(0, 0, 5)));
+    }
+
+    @Test
+    void aCallWithoutAnEndCountsOnceAsSlow() {
+        Request<Object> request = start();
+        nanos.set(CallRecorder.OVERDUE.toNanos());
+        recorder.tick();
+        assertThat(sent.get(0).latencies()).hasSize(LatencyBuckets.COUNT).endsWith(1);
+
+        complete(request, response(HttpStatus.OK));
+        recorder.tick();
+        assertThat(sent).hasSize(1);
+    }
+
+    @Test
+    void reportsSeldomWithoutACanaryAndNeverRepeats() {
+        canary = false;
+        for (int second = 0; second < 25; second++) {
+            unreachable = second < 10;
+            complete(start(), response(HttpStatus.OK));
+            recorder.tick();
+        }
+
+        assertThat(sent).containsExactly(new CallCountRequest("orders", "2", 0, List.of(10)));
+    }
+
+    private void receive(CallReportRequest report) {
+        if (unreachable) {
+            throw new IllegalStateException("unreachable");
+        }
+        sent.addAll(report.calls());
+    }
+
+    private Request<Object> start() {
+        Request<Object> request = new DefaultRequest<>("context");
+        recorder.onStartRequest(request, CHOICE);
+        return request;
+    }
+
+    private void complete(Request<Object> request, Object response) {
+        recorder.onComplete(new CompletionContext<>(CompletionContext.Status.SUCCESS, request, CHOICE, response));
+    }
+
+    private static ResponseData response(HttpStatus status) {
+        return new ResponseData(status, new HttpHeaders(), null, null);
+    }
+}
