@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A service between those that depend on it, on the left, and those that it depends on, on the right. Measures are units of an
@@ -31,8 +32,9 @@ record DependencyPicture(String service, int height, List<Box> boxes, List<Strin
      *
      * @param title the original name of a service that has one, else the name
      * @param service false for a caller that is no service
+     * @param edge the dependency that connects it to the middle; null for the middle
      */
-    record Box(String name, String title, boolean service, int x, int y) {
+    record Box(String name, String title, boolean service, int x, int y, @Nullable ServiceDependency edge) {
         /** The title; if it does not fit, without the package of a Java interface, and then without its middle. */
         public String label() {
             int half = MAX_LABEL_CHARACTERS / 2;
@@ -53,17 +55,17 @@ record DependencyPicture(String service, int height, List<Box> boxes, List<Strin
                 .concat(left.stream().map(DependencyPicture::serviceTitle),
                         right.stream().map(DependencyPicture::followerTitle))
                 .findFirst().orElse(service);
-        Box middle = new Box(service, title, true, COLUMN_WIDTH, top(0, 1, height));
+        Box middle = new Box(service, title, true, COLUMN_WIDTH, top(0, 1, height), null);
         List<Box> boxes = new ArrayList<>(List.of(middle));
         List<String> arrows = new ArrayList<>();
         for (int i = 0; i < Math.min(left.size(), MAX_ON_A_SIDE); i++) {
             boxes.add(new Box(left.get(i).follower(), followerTitle(left.get(i)), left.get(i).registered(), 0,
-                    top(i, left.size(), height)));
+                    top(i, left.size(), height), left.get(i)));
             arrows.add(arrow(boxes.getLast(), middle));
         }
         for (int i = 0; i < Math.min(right.size(), MAX_ON_A_SIDE); i++) {
             boxes.add(new Box(right.get(i).service(), serviceTitle(right.get(i)), true, 2 * COLUMN_WIDTH,
-                    top(i, right.size(), height)));
+                    top(i, right.size(), height), right.get(i)));
             arrows.add(arrow(middle, boxes.getLast()));
         }
         return new DependencyPicture(service, height, boxes, arrows, left.size(), right.size());

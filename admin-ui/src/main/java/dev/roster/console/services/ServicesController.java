@@ -16,6 +16,7 @@ import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.access.DeniedAccess;
+import dev.roster.console.canary.CallsCard;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.Roster;
@@ -84,6 +85,7 @@ class ServicesController {
         model.addAttribute("traffic", Traffic.of(found.instances(), protection.threshold()));
         model.addAttribute("needed", (int) Math.ceil(protection.threshold() * protection.serving()));
         model.addAttribute("instances", instances);
+        model.addAttribute("callsCard", CallsCard.of(ns, service, rights, api));
         model.addAttribute("followers", Followers.of(ns, service, lastChange(found.instances(), history), api));
         if (rights.maySome(Role.READER, ns, Kind.ITEMS)) {
             model.addAttribute("config", ServiceItems.of(ns, service, api));

@@ -1,0 +1,58 @@
+package dev.roster.console.canary;
+
+import dev.roster.api.canary.CallSummary;
+import dev.roster.api.canary.CanaryStatus;
+import dev.roster.api.canary.ServiceCalls;
+import dev.roster.api.canary.ServiceCalls.VersionCalls;
+import dev.roster.api.security.Grant.Kind;
+import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.session.Rights;
+import dev.roster.routing.RoutingRules;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the page of a service shows of its calls and its canary.
+ *
+ * @param canary null if it has none
+ * @param edits whether the user may override the canary's analysis
+ */
+public record CallsCard(ServiceCalls calls, @Nullable CanaryStatus canary, boolean edits) {
+    static final String API_PATH = "/namespaces/{namespace}/services/{service}";
+
+    /** The style sheet has so many line styles. */
+    private static final int MAX_LINES = 4;
+
+    /** Returns the card; null if there is nothing to show, or if the server is too old. */
+    public static @Nullable CallsCard of(String ns, String service, Rights rights, Api api) {
+        return api.askIfSupported(ApiCall.get(API_PATH + "/calls", ns, service), ServiceCalls.class)
+                .map(calls -> new CallsCard(calls,
+                        api.find(ApiCall.get(API_PATH + "/canary", ns, service), CanaryStatus.class, "not-found")
+                                .orElse(null),
+                        rights.may(Role.EDITOR, ns, Kind.ITEMS, RoutingRules.itemName(service))))
+                .filter(card -> card.canary != null || !card.calls.versions().isEmpty()).orElse(null);
+    }
+
+    /** Returns the versions; the canary comes first, so that it is always drawn. */
+    public List<VersionCalls> versions() {
+        return calls.versions().stream().sorted(
+                Comparator.comparing(one -> canary == null || !one.version().equals(canary.version()))).toList();
+    }
+
+    /** Returns the charts of the first versions. */
+    public List<?> charts() {
+        List<VersionCalls> drawn = versions().stream().limit(MAX_LINES).toList();
+        double seconds = (double) calls.resolution().toSeconds();
+        return List.of(CallChart.of("rate", drawn, false, point -> point.calls() / seconds),
+                CallChart.of("errors", drawn, true, this::errorPercent),
+                CallChart.of("latency", drawn, true, CallSummary::p95Millis));
+    }
+
+    /** Returns the percentage of calls that failed. */
+    public double errorPercent(CallSummary summary) {
+        return 100.0 * summary.errors() / Math.max(1, summary.calls());
+    }
+}

@@ -1,0 +1,60 @@
+package dev.roster.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class CanaryPagesTest extends ConsoleTest {
+    private static final String ORDERS = "/services/orders";
+
+    @BeforeEach
+    void startCanary() {
+        register("orders", "a", "");
+        publish("roster.routing.orders", "canary: {version: '<b>2'}");
+        await().atMost(Duration.ofSeconds(60)).until(() -> send(here(ORDERS + "/canary")).statusCode() == 200);
+    }
+
+    @Test
+    void showsOldBesideNewAndWhyTheCanaryWasRolledBack() {
+        signInAsAdmin();
+        assertThat(card("canary")).contains("Canary <b>2", "Step 1 of 3: 5% of requests", "Waiting for calls");
+        assertThat(card("calls")).isEmpty();
+
+        call("POST", "/services/web/call-reports", """
+                {"calls": [{"service": "orders", "latencies": [0, 0, 1900]},
+                  {"service": "orders", "version": "<b>2", "errors": 20, "latencies": [0, 0, 0, 0, 100]}]}""");
+
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(card("canary"))
+                .contains("Rolled back: 0%", "error rate", "100 20 (20%) ≤ 4 ms", "Other versions 1,900 0 (0%)"));
+        assertThat(card("calls")).contains("Errors, 0 to 20%", "No version 1,900");
+        assertThat(browser.page().select("#calls figure:eq(1) .series-0").attr("d")).contains(" 0.0");
+        assertThat(browser.page().select("#calls figure:eq(1) .series-1").attr("d")).contains(" 80.0");
+
+        browser.press(browser.button("Restart at step 1"), Map.of());
+        browser.press(browser.button("Promote to 100% now"), Map.of());
+        assertThat(card("canary")).contains("Promoted: 100%", "Decided by admin");
+    }
+
+    @Test
+    void whereReviewIsRequiredAnEditorMayRollBackButNotPromote() {
+        send(json(here("/publish-rules").header("If-Match", "*"), "PUT", "{\"reviewRequired\":true}"));
+        browser.signIn(userWith("{\"role\":\"editor\"}"));
+        open(ORDERS);
+
+        browser.press(browser.button("Promote to 100% now"), Map.of());
+        assertThat(browser.status()).isEqualTo(403);
+
+        open(ORDERS);
+        browser.press(browser.button("Roll back"), Map.of());
+        assertThat(card("canary")).contains("Rolled back");
+    }
+
+    private String card(String id) {
+        open(ORDERS);
+        return browser.page().select("#" + id).text();
+    }
+}
