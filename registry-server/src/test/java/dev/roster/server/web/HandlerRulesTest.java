@@ -27,6 +27,7 @@ class HandlerRulesTest extends ServerTest {
     private static final Set<String> NOT_AUDITED_PATHS = Set.of("/api/v1/agents/report",
             "/api/v1/namespaces/{namespace}/services/{service}/instances/{id}/report",
             "/api/v1/namespaces/{namespace}/services/{service}/instances/{id}/log-level-report",
+            "/api/v1/namespaces/{namespace}/services/{service}/call-reports",
             "/api/v1/namespaces/{namespace}/config-metadata/{application}/supplied/forecast",
             "/api/v1/namespaces/{namespace}/configs/{item}/property-edits");
 
