@@ -5,8 +5,8 @@ import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.StoreException.StoreFullException;
-import dev.roster.server.store.codec.BatchMachine;
 import dev.roster.server.store.codec.BatchMachine.Batch;
+import dev.roster.server.store.codec.BatchMachine;
 import dev.roster.server.store.raft.MemberTransport.MemberNetwork;
 import dev.roster.server.store.raft.SnapshotTaker.CapturedImage;
 import dev.roster.server.store.state.Replicator;
@@ -111,7 +111,8 @@ public final class AtomixReplicator implements Replicator {
                 () -> new StoreService(machine, this::applied, images,
                         unlessClosing));
         this.node = RaftNode.open(config, directory, types, images, network, metrics, unlessClosing);
-        this.proposer = new Proposer(new SecureRandom().nextLong(), new SessionLink(node.client(), types),
+        this.proposer = new Proposer(new SecureRandom().nextLong(),
+                node.openLink(types, this::understandsOneWayMessages),
                 config.isStandalone() ? 1 : Proposer.MAX_IN_FLIGHT,
                 config.commandTimeout(), System::nanoTime, completions, metrics);
         this.readIndex = node.newReadIndex();
@@ -205,6 +206,10 @@ public final class AtomixReplicator implements Replicator {
         proposer.connect();
         var _ = pulse.scheduleAtFixedRate(silence::beat, 0, TICK.toMillis(), TimeUnit.MILLISECONDS);
         var _ = ticker.scheduleAtFixedRate(this::tick, TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private boolean understandsOneWayMessages(MemberId member) {
+        return versions.of(member.id(), false).filter(MemberVersion::oneWayMessages).isPresent();
     }
 
     private void applied(long index, Batch batch, byte[] outcomes) {

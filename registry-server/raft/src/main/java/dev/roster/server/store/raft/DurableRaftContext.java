@@ -11,6 +11,7 @@ import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
+import io.atomix.protocols.raft.session.RaftSession;
 import io.atomix.protocols.raft.session.RaftSessionRegistry;
 import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.protocols.raft.storage.log.RaftLog;
@@ -23,10 +24,12 @@ import io.atomix.protocols.raft.storage.snapshot.SnapshotStore;
 import io.atomix.protocols.raft.storage.system.Configuration;
 import io.atomix.storage.journal.Indexed;
 import io.atomix.storage.journal.JournalReader;
+import io.atomix.utils.concurrent.SingleThreadContext;
 import io.atomix.utils.concurrent.ThreadContextFactory;
 import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +49,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class DurableRaftContext extends RaftContext implements ReadIndex.State {
 
+    private static final PrivateField EXECUTOR = new PrivateField(SingleThreadContext.class, "executor");
+
     private final VoteLedger votes;
     private final NonVotingRecovery abstention;
     private final HighWaterMark mark;
@@ -54,7 +59,10 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
     private final FatalHandler fatal;
     private final SequencedSessions sequencedSessions;
     private final Set<MemberId> abstaining = ConcurrentHashMap.newKeySet();
-    private @Nullable Indexed<RaftLogEntry> lastSynced;
+    private final CommitNotices notices = new CommitNotices(this, System::nanoTime);
+    private Runnable commitListener = () -> {};
+    private long syncedIndex;
+    private boolean syncQueued;
     private volatile boolean ending;
     private volatile Appended lastBatch = new Appended(ReadIndex.UNKNOWN, 0);
     private final AtomicLong leaderCommitIndex = new AtomicLong();
@@ -78,6 +86,10 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         this.metrics = metrics;
         this.fatal = fatal;
         this.sequencedSessions = new SequencedSessions(this, threads);
+        if (EXECUTOR.get(getThreadContext()) instanceof ScheduledThreadPoolExecutor executor) {
+            // Each append cancels the election timer, which would still wake the thread when it is due.
+            executor.setRemoveOnCancelPolicy(true);
+        }
         // Atomix's file with the term has no checksum, and reads as term 0 when it is gone.
         Indexed<RaftLogEntry> last = getLogWriter().getLastEntry();
         setTerm(Math.max(votes.term(), last == null ? 0 : last.entry().term()));
@@ -193,6 +205,15 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         }
     }
 
+    CommitNotices notices() {
+        return notices;
+    }
+
+    /** Sets the listener that runs when this member, as the leader, raises the commit index. */
+    void onCommit(Runnable listener) {
+        commitListener = listener;
+    }
+
     ActiveConfiguration configuration() {
         return configuration;
     }
@@ -253,15 +274,12 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         return !abstaining.contains(member);
     }
 
-    /**
-     * Syncs the log unless nothing was appended since the last sync. Every append, even after a truncation, creates a
-     * new last entry object, so comparing identities is enough.
-     */
+    /** Syncs the log unless nothing was appended since the last sync. */
     void syncLog() {
         Indexed<RaftLogEntry> last = getLogWriter().getLastEntry();
-        if (last != null && last != lastSynced) {
+        if (last != null && last.index() > syncedIndex) {
             try {
-                metrics.recordSync(getLogWriter()::flush);
+                metrics.recordSync(memberLog()::sync);
                 if (memberLog().hasSegmentAfter(lastSegment)) {
                     // Syncing a new file does not sync its directory entry.
                     MemberDirectory.syncDirectory(getStorage().directory().toPath());
@@ -273,7 +291,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
                 fatal.fatal("The log could not be synced to disk. Check the disk, then start again.", e);
                 throw e;
             }
-            lastSynced = last;
+            syncedIndex = last.index();
         }
     }
 
@@ -308,6 +326,11 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
     public @Nullable MemberId knownLeader() {
         RaftMember leader = getLeader();
         return leader == null ? null : leader.memberId();
+    }
+
+    @Override
+    public void readWaitsFor(MemberId member, long index) {
+        notices.readWaitsFor(member, index);
     }
 
     @Override
@@ -390,6 +413,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
 
         @Override
         public void afterCut(long index) {
+            syncedIndex = Math.min(syncedIndex, index);
             memberLog().cutAfter(index);
             configuration.cutAfter(index);
             String name = getStorage().prefix();
@@ -411,12 +435,21 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
             if (!(entry.entry() instanceof ConfigurationEntry)) {
                 memberLog().tail().add(entry);
             }
-            if (getRole() == RaftServer.Role.LEADER && entry.entry() instanceof CommandEntry) {
+            if (getRole() == RaftServer.Role.LEADER && entry.entry() instanceof CommandEntry command) {
+                RaftSession session = getSessions().getSession(command.session());
+                if (session != null) {
+                    notices.awaitedBy(session.memberId(), entry.index());
+                }
                 lastBatch = new Appended(entry.entry().term(), entry.index());
             }
-            if (getRole() == RaftServer.Role.LEADER && !getCluster().getRemoteMemberStates().isEmpty()) {
-                // Sync after the entry is sent, so that the leader and the followers sync in parallel.
-                getThreadContext().execute(DurableRaftContext.this::syncLog);
+            if (getRole() == RaftServer.Role.LEADER && !syncQueued && !getCluster().getRemoteMemberStates().isEmpty()) {
+                // Atomix has yet to queue the task that sends the entry. Queued twice, the sync runs after that task,
+                // in parallel with the followers' syncs.
+                syncQueued = true;
+                getThreadContext().execute(() -> getThreadContext().execute(() -> {
+                    syncQueued = false;
+                    syncLog();
+                }));
             }
         }
 
@@ -431,9 +464,14 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         if (commitIndex <= getCommitIndex()) {
             return super.setCommitIndex(commitIndex);
         }
-        syncLog();
+        if (commitIndex > syncedIndex) {
+            syncLog();
+        }
         long previous = super.setCommitIndex(commitIndex);
-        CommitAnnouncement.send(this);
+        if (isLeader()) {
+            commitListener.run();
+            notices.committed();
+        }
         return previous;
     }
 

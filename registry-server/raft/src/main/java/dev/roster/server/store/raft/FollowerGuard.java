@@ -71,6 +71,7 @@ final class FollowerGuard {
                 return response;
             }
             raft.syncLog();
+            raft.notices().commitNoticed();
             raft.regainVote(request);
             // The leader keeps sending, but does not count this member toward a majority.
             return raft.abstention().isOn() ? response(response.term(), true, 0) : response;

@@ -11,6 +11,9 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
+import io.netty.util.concurrent.EventExecutor;
+import io.netty.util.concurrent.EventExecutorChooserFactory.EventExecutorChooser;
+import io.netty.util.concurrent.MultithreadEventExecutorGroup;
 import java.lang.reflect.Constructor;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -23,6 +26,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
@@ -58,6 +62,8 @@ final class GuardedMessaging extends NettyMessagingService {
     private static final PrivateField SERVER_THREADS = field("serverGroup");
     private static final PrivateField CHANNEL_TYPE = field("clientChannelClass");
     private static final PrivateField LISTENER = field("serverChannel");
+    private static final PrivateField TIMEOUTS = field("timeoutExecutor");
+    private static final PrivateField CHOOSER = new PrivateField(MultithreadEventExecutorGroup.class, "chooser");
 
     private final PeerVerifier verifier;
     private final PeerConnections connections;
@@ -112,11 +118,23 @@ final class GuardedMessaging extends NettyMessagingService {
     public CompletableFuture<MessagingService> start() {
         return super.start().thenApply(started -> {
             ((Channel) LISTENER.get(this)).pipeline().addFirst(new AcceptedConnections(idleTimeout));
+            useOneEventLoop();
             for (PrivateField threads : List.of(SERVER_THREADS, CLIENT_THREADS)) {
                 threads.set(this, ChannelThreads.of((EventLoopGroup) threads.get(this)));
             }
             return started;
         });
+    }
+
+    /** With a loop for each connection and a pool for timeouts, each message would wake two threads of its own. */
+    private void useOneEventLoop() {
+        EventLoopGroup group = (EventLoopGroup) CLIENT_THREADS.get(this);
+        EventExecutor loop = group.next();
+        EventExecutorChooser chooser = () -> loop;
+        CHOOSER.set(group, chooser);
+        ScheduledThreadPoolExecutor localTimeouts = (ScheduledThreadPoolExecutor) TIMEOUTS.get(this);
+        TIMEOUTS.set(this, loop);
+        var _ = loop.terminationFuture().addListener(_ -> localTimeouts.shutdown());
     }
 
     @Override

@@ -57,7 +57,7 @@ final class GuardedProtocol extends RaftServerCommunicator {
         return guards.join().replication().append(member, request);
     }
 
-    /** Sends a {@link CommitAnnouncement}. It may arrive late, so a rejection implies nothing about the peer's log. */
+    /** Sends an append for {@link CommitNotices}. It may arrive late, so a rejection implies nothing about the peer's log. */
     CompletableFuture<AppendResponse> announce(MemberId member, AppendRequest request) {
         return wire.append(member, request);
     }
@@ -150,6 +150,11 @@ final class GuardedProtocol extends RaftServerCommunicator {
     public void registerCommandHandler(Function<CommandRequest, CompletableFuture<CommandResponse>> handler) {
         super.registerCommandHandler(request -> guards.thenCompose(
                 guard -> guard.transfer().commandsMayPass().thenCompose(ended -> handler.apply(request))));
+    }
+
+    /** Completes when no leadership transfer is under way. */
+    CompletableFuture<?> commandsMayPass() {
+        return guards.join().transfer().commandsMayPass();
     }
 
     /** During shutdown a member neither writes nor responds; the leader notices when the connection closes. */

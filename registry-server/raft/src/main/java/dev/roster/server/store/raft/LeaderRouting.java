@@ -5,18 +5,15 @@ import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.protocols.raft.partition.impl.RaftClientCommunicator;
 import io.atomix.protocols.raft.protocol.CloseSessionRequest;
 import io.atomix.protocols.raft.protocol.CloseSessionResponse;
-import io.atomix.protocols.raft.protocol.CommandRequest;
-import io.atomix.protocols.raft.protocol.CommandResponse;
 import io.atomix.protocols.raft.protocol.KeepAliveRequest;
 import io.atomix.protocols.raft.protocol.KeepAliveResponse;
 import io.atomix.protocols.raft.protocol.OpenSessionRequest;
 import io.atomix.protocols.raft.protocol.OpenSessionResponse;
 import io.atomix.utils.serializer.Serializer;
 import java.net.ConnectException;
+import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends the requests of this member's Raft client to the leader that this member knows. The client of Atomix 3.1.12 tries the
@@ -24,12 +21,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class LeaderRouting extends RaftClientCommunicator {
 
-    private final Supplier<@Nullable MemberId> leader;
+    private final DurableRaftContext raft;
 
     LeaderRouting(String name, Serializer serializer, ClusterCommunicationService communication,
-            Supplier<@Nullable MemberId> leader) {
+            DurableRaftContext raft) {
         super(name, serializer, communication);
-        this.leader = leader;
+        this.raft = raft;
     }
 
     @Override
@@ -44,16 +41,15 @@ final class LeaderRouting extends RaftClientCommunicator {
 
     @Override
     public CompletableFuture<KeepAliveResponse> keepAlive(MemberId chosen, KeepAliveRequest request) {
-        return send(to -> super.keepAlive(to, request));
-    }
-
-    @Override
-    public CompletableFuture<CommandResponse> command(MemberId chosen, CommandRequest request) {
-        return send(to -> super.command(to, request));
+        // Every member keeps a session's results up to this number. Batches bypass the client, which would report 0.
+        long[] applied = Arrays.stream(request.sessionIds()).mapToObj(raft.getSessions()::getSession)
+                .mapToLong(session -> session == null ? 0 : session.getCommandSequence()).toArray();
+        return send(
+                to -> super.keepAlive(to, new KeepAliveRequest(request.sessionIds(), applied, request.eventIndexes())));
     }
 
     private <R> CompletableFuture<R> send(Function<MemberId, CompletableFuture<R>> call) {
-        MemberId to = leader.get();
+        MemberId to = raft.knownLeader();
         return to == null ? CompletableFuture.failedFuture(new ConnectException("no leader is known")) : call.apply(to);
     }
 }

@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft;
 
+import dev.roster.server.store.raft.GuardedLogWriter.End;
 import io.atomix.protocols.raft.storage.log.RaftLog;
 import io.atomix.protocols.raft.storage.log.RaftLogReader;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
@@ -7,9 +8,10 @@ import io.atomix.storage.journal.JournalReader;
 import io.atomix.storage.journal.JournalSegment;
 import io.atomix.storage.journal.SegmentedJournal;
 import io.atomix.storage.journal.SegmentedJournalReader;
+import io.atomix.storage.journal.SegmentedJournalWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Field;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,9 +26,11 @@ import java.util.WeakHashMap;
  */
 final class MemberLog extends RaftLog {
 
-    private static final Field JOURNAL = field(RaftLog.class, "journal");
-    private static final Field WRITER = field(JournalSegment.class, "writer");
-    private static final Field CHANNEL = field(WRITER.getType(), "channel");
+    private static final PrivateField JOURNAL = new PrivateField(RaftLog.class, "journal");
+    private static final PrivateField SEGMENT = new PrivateField(SegmentedJournalWriter.class, "currentSegment");
+    private static final PrivateField WRITER = new PrivateField(JournalSegment.class, "writer");
+    private static final PrivateField CHANNEL = new PrivateField(WRITER.type(), "channel");
+    private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 * 1024).asReadOnlyBuffer();
 
     private final SegmentedJournal<RaftLogEntry> journal;
     private final LogTail tail = new LogTail();
@@ -37,6 +41,10 @@ final class MemberLog extends RaftLog {
     /** Open file readers, including those of dropped readers: Atomix would leak a channel and 5 MB for each. */
     private final Set<SegmentedJournalReader<RaftLogEntry>> files = Collections.newSetFromMap(new IdentityHashMap<>());
 
+    /** The end of the log at the last call of {@link #end}, which follows every append. */
+    private End written = new End(0, 0);
+    private End allocated = written;
+
     private MemberLog(SegmentedJournal<RaftLogEntry> journal) {
         super(journal, false);
         this.journal = journal;
@@ -44,21 +52,7 @@ final class MemberLog extends RaftLog {
 
     @SuppressWarnings("unchecked")
     static MemberLog over(RaftLog log) {
-        try {
-            return new MemberLog((SegmentedJournal<RaftLogEntry>) JOURNAL.get(log));
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("made accessible below", e);
-        }
-    }
-
-    private static Field field(Class<?> type, String name) {
-        try {
-            Field field = type.getDeclaredField(name);
-            field.setAccessible(true);
-            return field;
-        } catch (NoSuchFieldException e) {
-            throw new IllegalStateException("this is not Atomix 3.1.12", e);
-        }
+        return new MemberLog((SegmentedJournal<RaftLogEntry>) JOURNAL.get(log));
     }
 
     @Override
@@ -126,15 +120,47 @@ final class MemberLog extends RaftLog {
     }
 
     /** Returns where the next entry goes. */
-    GuardedLogWriter.End end() {
-        JournalSegment<RaftLogEntry> last = journal.segments().stream().reduce((one, next) -> next).orElseThrow();
+    End end() {
+        JournalSegment<?> last = lastSegment();
         try {
-            return new GuardedLogWriter.End(last.index(), ((FileChannel) CHANNEL.get(WRITER.get(last))).position());
-        } catch (IllegalAccessException e) {
-            throw new IllegalStateException("made accessible below", e);
+            written = new End(last.index(), channelOf(last).position());
+            return written;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot look at " + last, e);
         }
+    }
+
+    /** Syncs the data of the last file, without its modification time. Atomix syncs a file before it starts the next. */
+    void sync() {
+        JournalSegment<?> last = lastSegment();
+        try {
+            if (written.segment() != allocated.segment() || written.position() > allocated.position()) {
+                allocateAhead(last);
+            }
+            channelOf(last).force(false);
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot sync " + last, e);
+        }
+    }
+
+    /** The files are sparse, and a sync that allocates a block also waits for the file system's journal. */
+    private void allocateAhead(JournalSegment<?> last) {
+        long position = end().position();
+        int bytes = Math.clamp(last.descriptor().maxSegmentSize() - position, 0, ZEROS.capacity());
+        allocated = new End(last.index(), position + bytes);
+        try {
+            channelOf(last).write(ZEROS.slice(0, bytes), position);
+        } catch (IOException _) {
+            // No entry is affected. If the disk is full, the append that does not fit reports it.
+        }
+    }
+
+    private JournalSegment<?> lastSegment() {
+        return (JournalSegment<?>) SEGMENT.get(journal.writer());
+    }
+
+    private static FileChannel channelOf(JournalSegment<?> segment) {
+        return (FileChannel) CHANNEL.get(WRITER.get(segment));
     }
 
     /** Tells whether there is a file that begins after this index. */

@@ -9,21 +9,31 @@ import org.jspecify.annotations.Nullable;
  *
  * @param program the program version, null if unknown
  * @param knows the newest data version that it can read
+ * @param oneWayMessages whether it understands one-way proposals and commit notices
  */
-public record MemberVersion(@Nullable String program, DataVersion knows) {
+public record MemberVersion(@Nullable String program, DataVersion knows, boolean oneWayMessages) {
 
     /** This program, with its program version unknown. */
     public static final MemberVersion UNNAMED = new MemberVersion(null, DataVersion.NEWEST);
 
-    /** Encodes two lines: data version, then program version. Readers ignore lines that later versions add. */
+    private static final String ONE_WAY = "one-way";
+
+    /** Creates the report of a member that understands all messages of this program. */
+    public MemberVersion(@Nullable String program, DataVersion knows) {
+        this(program, knows, true);
+    }
+
+    /** Encodes three lines: data version, program version, messages. Readers ignore lines that later versions add. */
     byte[] toBytes() {
-        return (knows.number() + "\n" + (program == null ? "" : program) + "\n").getBytes(StandardCharsets.UTF_8);
+        return (knows.number() + "\n" + (program == null ? "" : program) + "\n" + (oneWayMessages ? ONE_WAY : "")
+                + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** Decodes another member's report; fails if it is malformed. */
     static MemberVersion of(byte[] bytes) {
         String[] lines = new String(bytes, StandardCharsets.UTF_8).split("\n", -1);
         String program = lines.length > 1 ? lines[1] : "";
-        return new MemberVersion(program.isEmpty() ? null : program, new DataVersion(Integer.parseInt(lines[0])));
+        return new MemberVersion(program.isEmpty() ? null : program, new DataVersion(Integer.parseInt(lines[0])),
+                lines.length > 2 && lines[2].equals(ONE_WAY));
     }
 }

@@ -2,7 +2,7 @@ package dev.roster.server.store.raft;
 
 import java.lang.reflect.Field;
 
-/** A private field of Atomix 3.1.12, whose transport has no extension points, or of a Netty handler that it creates. */
+/** A private field of Atomix 3.1.12, which has few extension points, or of a Netty handler that it creates. */
 final class PrivateField {
 
     private final Field field;
@@ -14,6 +14,10 @@ final class PrivateField {
             throw new IllegalStateException("this version of " + type.getName() + " has no field " + name, e);
         }
         field.setAccessible(true);
+    }
+
+    Class<?> type() {
+        return field.getType();
     }
 
     Object get(Object owner) {

@@ -2,11 +2,11 @@ package dev.roster.server.store.raft;
 
 import dev.roster.server.store.Command;
 import dev.roster.server.store.CommandResult;
-import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
+import dev.roster.server.store.StoreException;
 import dev.roster.server.store.codec.BatchMachine.Batch;
 import dev.roster.server.store.codec.CommandCodec;
 import dev.roster.server.store.codec.CommandOutcome;
@@ -458,9 +458,7 @@ final class Proposer implements AutoCloseable {
         /** A session: batches sent by it are appended in the order in which they were sent. */
         interface Session {
 
-            /**
-             * Sends a batch. Success means that it is in the log; after a failure it may or may not be.
-             */
+            /** Sends a batch. The future need not complete; after a failure the batch may or may not be in the log. */
             CompletableFuture<Void> send(byte[] batch);
 
             /** Ends the session; what was sent may still be appended. */

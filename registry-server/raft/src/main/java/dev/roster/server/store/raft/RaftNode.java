@@ -40,6 +40,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -150,7 +151,7 @@ final class RaftNode implements AutoCloseable {
                     .withClientId(config.member())
                     .withMemberId(self)
                     .withPartitionId(PartitionId.from(GROUP, 1))
-                    .withProtocol(new LeaderRouting(GROUP, Serializer.using(PROTOCOL), scope, raft::knownLeader))
+                    .withProtocol(new LeaderRouting(GROUP, Serializer.using(PROTOCOL), scope, raft))
                     .build();
             return new RaftNode(transport, scope, raft, client, members, identity, captured, metrics,
                     config.joinsByItself(), fatal);
@@ -356,8 +357,10 @@ final class RaftNode implements AutoCloseable {
         return transport;
     }
 
-    RaftClient client() {
-        return client;
+    /** Starts handling proposals and commit notices, and returns the link for this member's own batches. */
+    SessionLink openLink(StorePrimitiveType type, Predicate<MemberId> understandsOneWayMessages) {
+        raft.notices().open(scope, understandsOneWayMessages);
+        return new SessionLink(client, type, raft, scope, understandsOneWayMessages);
     }
 
     /** Returns the leader as far as this member knows, or null. */

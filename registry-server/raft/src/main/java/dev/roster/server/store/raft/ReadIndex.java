@@ -47,6 +47,9 @@ final class ReadIndex {
         /** Returns whether a member has responded to this leader recently: each call to a dead one tries to connect. */
         boolean isWorthAsking(MemberId member);
 
+        /** Notes that a member waits until an entry is committed. */
+        default void readWaitsFor(MemberId member, long index) {}
+
         /** Returns null unless this member leads, its list of members is committed, and it has appended a batch since both. */
         @Nullable
         Leadership leadership();
@@ -91,6 +94,7 @@ final class ReadIndex {
         if (lead == null) {
             return CompletableFuture.completedFuture(UNKNOWN);
         }
+        state.readWaitsFor(asker, lead.lastBatch());
         List<MemberId> unheard = lead.voters().stream()
                 .filter(voter -> !voter.equals(self) && !(voter.equals(asker) && askersTerm == lead.term())).toList();
         int heard = lead.voters().size() - unheard.size();

@@ -56,6 +56,7 @@ final class ReplicationGuard {
         if (state == null) {
             return removed();
         }
+        raft.notices().sent(member, request);
         long snapshotSent = state.getSnapshotIndex();
         return exchange(state, () -> wire.append(member, request), response -> {
             if (response.succeeded()) {

@@ -84,8 +84,8 @@
  * <li>readers leave files open, each with a buffer of 5 MB. Guard: {@code MemberLogReader}, {@code MemberLog}. Tests:
  *     {@code MemberLogReaderTest}.
  * <li>reads 5 MB for each entry and follower to see that there is no other; followers learn of a commit with the next
- *     heartbeat †. Guard: {@code LogTail}, {@code MemberLogReader}, {@code CommitAnnouncement}. Tests:
- *     {@code MemberLogReaderTest}, {@code CommitAnnouncementTest}.
+ *     heartbeat †. Guard: {@code LogTail}, {@code MemberLogReader}, {@code CommitNotices}. Tests:
+ *     {@code MemberLogReaderTest}, {@code CommitNoticesTest}.
  * <li>an interrupt closes files that others use, and Atomix interrupts its threads when it stops. Guard:
  *     {@code RaftNode.close} waits for what is under way. Tests: {@code MemberLogReaderTest},
  *     {@code AtomixReplicatorTest}.

@@ -201,8 +201,20 @@ public final class SimulatedNetwork {
 
         @Override
         public CompletableFuture<Void> sendAsync(Address to, String subject, byte[] payload, boolean keepAlive) {
-            call(to, subject, payload, null);
-            return CompletableFuture.completedFuture(null);
+            CompletableFuture<Void> written = new CompletableFuture<>();
+            Message message = new Message(name, names.getOrDefault(to, "nobody"), subject, payload, false);
+            Runnable refusal = () -> thread.execute(() -> written.completeExceptionally(new ConnectException()));
+            observers.forEach(observer -> observer.accept(message, payload));
+            transmit(new Call(message, loop.effectTime() + TIMEOUT.toNanos()), message, process, () -> {
+                Endpoint other = endpoints.get(message.to());
+                if (other == null || !other.running || !other.process.isAlive()) {
+                    refusal.run();
+                } else {
+                    thread.execute(() -> written.complete(null));
+                    other.thread.execute(() -> other.handle(address, subject, payload));
+                }
+            }, refusal);
+            return written;
         }
 
         @Override

@@ -11,6 +11,7 @@ public final class SimulatedProcess {
     private boolean alive = true;
     private long pausedUntil;
     private long syncNanos = FAST_SYNC_NANOS;
+    private long syncs;
     private long blockedUntil = EventLoop.current() == null ? 0 : EventLoop.current().nanoTime();
     private Runnable afterTask = () -> {};
 
@@ -21,6 +22,10 @@ public final class SimulatedProcess {
     /** Runs none of its tasks any more, like SIGKILL. */
     public void kill() {
         alive = false;
+    }
+
+    public long syncs() {
+        return syncs;
     }
 
     public boolean isAlive() {
@@ -55,6 +60,7 @@ public final class SimulatedProcess {
 
     /** Returns how long a sync takes that begins at a time. */
     long sync(long at) {
+        syncs++;
         if (syncNanos > FAST_SYNC_NANOS) {
             blockedUntil = Math.max(blockedUntil, at + syncNanos);
         }

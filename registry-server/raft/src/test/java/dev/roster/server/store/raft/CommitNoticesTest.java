@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three members whose leader has no heartbeat to speak of: what is committed they learn from the announcement only. */
-class CommitAnnouncementTest {
+class CommitNoticesTest {
 
     @TempDir
     Path directory;
