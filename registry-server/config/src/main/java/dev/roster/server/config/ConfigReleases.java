@@ -29,6 +29,7 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RecordingView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
@@ -55,7 +56,7 @@ import org.slf4j.LoggerFactory;
  * replica.
  *
  * <p>A change or list of changes is one optimistic transaction, recomputed and retried if its items changed meanwhile.
- * It is computed from a linearizable view, so a lagging member never causes a rejection. Every change, including a
+ * Only a linearizable view rejects it, so a lagging member never causes a rejection. Every change, including a
  * deletion, creates a version and prunes those beyond the retention policy.
  */
 public final class ConfigReleases {
@@ -68,6 +69,9 @@ public final class ConfigReleases {
 
     /** Maximum length of a document that parses in under a millisecond. */
     private static final int LIGHT_CHARACTERS = 2048;
+
+    /** Maximum length of a document that is cheap enough to validate twice. */
+    private static final int SPECULATIVE_CHARACTERS = 16 * 1024;
 
     /** Matches YAML aliases, multiple documents, placeholders, Spring keys, and escapes that could hide any of them. */
     private static final Pattern MAY_TAKE_LONG = Pattern.compile("\\*|---|\\$\\{|(?i:spring)|\\\\");
@@ -213,7 +217,7 @@ public final class ConfigReleases {
         changes.forEach(change -> caller.require(Role.EDITOR, change.item().place()));
         SortedSet<NamespaceName> namespaces = new TreeSet<>();
         changes.forEach(change -> namespaces.add(change.item().namespace()));
-        return commit(view -> {
+        Function<ReadView, ChangePlan> planner = view -> {
             List<Compare> rules = new ArrayList<>();
             boolean passed = false;
             for (NamespaceName namespace : namespaces) {
@@ -227,6 +231,39 @@ public final class ConfigReleases {
             }
             return new ChangePlan(caller.name(), changes, rules, versions -> List.of())
                     .reviewedAfterwards(passed ? emergency : null);
+        };
+        return emergency == null && changes.size() == 1 && changes.getFirst() instanceof ItemChange.Publish publish
+                ? publishWithoutBarrier(publish, planner).orElseGet(() -> commit(planner))
+                : commit(planner);
+    }
+
+    /**
+     * Decides on the local replica, and commits if all that was read is still current. Secrets and Git are left out,
+     * because they have effects outside the transaction.
+     *
+     * @return empty if a linearizable view has to decide
+     */
+    private Optional<List<Published>> publishWithoutBarrier(ItemChange.Publish publish,
+            Function<ReadView, ChangePlan> planner) {
+        RecordingView view = new RecordingView(store.view());
+        String content = publish.publication().content();
+        if (content.length() > SPECULATIVE_CHARACTERS || SecretText.concerns(content)
+                || view.find(GitMark.of(publish.item().namespace())).isPresent()) {
+            return Optional.empty();
+        }
+        Proposal proposal;
+        try {
+            ChangePlan plan = planner.apply(view);
+            proposal = new Proposal(plan, decide(view, plan));
+        } catch (RuntimeException _) {
+            // The replica may be stale. If the rejection holds, the second attempt reports it.
+            return Optional.empty();
+        }
+        List<Operation> operations = proposal.operations();
+        return view.compares().filter(_ -> operations.size() < Txn.MAX_OPERATIONS).flatMap(reads -> {
+            reads.forEach(proposal::require);
+            return outcome(proposal, Outcome.await(store.commit(new Txn(proposal.compares(), operations, List.of()))),
+                    null);
         });
     }
 
@@ -272,18 +309,21 @@ public final class ConfigReleases {
                 Emergencies.requireRoom(view, namespace);
             }
             Proposal proposal = new Proposal(plan, decide(view, plan));
-            TxnResult result = proposer.apply(view, proposal);
-            if (result.succeeded()) {
-                List<ChangeDecision> decisions = proposal.decisions();
-                decisions.forEach(decision -> metrics.recordChange(decision.entry().action()));
-                if (emergency != null) {
-                    metrics.recordEmergency();
-                    tell(emergency, decisions);
-                }
-                return Optional.of(decisions.stream().map(decision -> published(decision, result.revision())).toList());
-            }
-            return Optional.<List<Published>>empty();
+            return outcome(proposal, proposer.apply(view, proposal), emergency);
         }).orElseThrow(() -> new ItemContendedException(last.get().changes().getFirst().item()));
+    }
+
+    private Optional<List<Published>> outcome(Proposal proposal, TxnResult result, @Nullable Emergency emergency) {
+        if (!result.succeeded()) {
+            return Optional.empty();
+        }
+        List<ChangeDecision> decisions = proposal.decisions();
+        decisions.forEach(decision -> metrics.recordChange(decision.entry().action()));
+        if (emergency != null) {
+            metrics.recordEmergency();
+            tell(emergency, decisions);
+        }
+        return Optional.of(decisions.stream().map(decision -> published(decision, result.revision())).toList());
     }
 
     private static void tell(Emergency emergency, List<ChangeDecision> decisions) {

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ConfigException.VersionRequiredException;
 import dev.roster.server.config.ConfigReleases.Published;
 import dev.roster.server.config.ItemChange.Expectation;
+import dev.roster.server.config.check.ApplicationMetadatas;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
@@ -63,6 +65,32 @@ class ConfigReleasesRaceTest {
                 .isInstanceOfSatisfying(VersionMismatchException.class,
                         e -> assertThat(e.currentVersion()).isEqualTo(2));
         assertThat(releases.getRelease(EDITOR, ITEM).content()).isEqualTo("a: 2");
+    }
+
+    @Test
+    void publishesWithoutAReadBarrier() {
+        ConfigReleases direct = releases(new ForwardingStore(local.store) {
+            @Override
+            public CompletableFuture<ReadView> linearizableView() {
+                throw new AssertionError("a barrier costs a round trip, and under load a log entry");
+            }
+        });
+
+        publish(direct, "a: 0", NONE);
+        for (int version = 1; version <= ConfigReleases.MAX_HISTORY + 1; version++) {
+            publish(direct, "a: " + version, new Expectation.Version(version));
+        }
+
+        assertThat(releases.getRelease(EDITOR, ITEM).content()).isEqualTo("a: 101");
+    }
+
+    @Test
+    void obeysValidationRulesThatTheReplicaHasNotSeen() {
+        ConfigReleases stale = releases(before(() -> new ApplicationMetadatas(local.store).set(EDITOR,
+                NamespaceName.DEFAULT, "orders", """
+                        {"properties": [{"name": "server.port", "type": "java.lang.Integer"}]}""", false, true)));
+
+        assertThatThrownBy(() -> publish(stale, "server.port: x", NONE)).isInstanceOf(InvalidDocumentException.class);
     }
 
     @Test
