@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
@@ -109,9 +110,8 @@ public final class CheckEvaluator implements AutoCloseable {
     /** Evaluates every instance assigned to this member. */
     public void tick() {
         try {
-            runners.announce();
             instances.follow();
-            Assignment assignment = runners.assignment();
+            Assignment assignment = assignment();
             List<RegisteredInstance> own = instances.all().stream()
                     .filter(instance -> assignment.isOf(self, instance.key())).toList();
             share = own.size();
@@ -120,6 +120,16 @@ public final class CheckEvaluator implements AutoCloseable {
         } catch (StoreException e) {
             log.debug("Checks are not judged now, trying again", e);
         }
+    }
+
+    /** Taking part costs quorum rounds every second, so a member does so only while checks exist. */
+    private Assignment assignment() {
+        if (instances.all().isEmpty()) {
+            runners.leave();
+            return new Assignment(Set.of());
+        }
+        runners.announce();
+        return runners.assignment();
     }
 
     @Override

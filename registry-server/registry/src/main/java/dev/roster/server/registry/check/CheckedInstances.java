@@ -4,48 +4,55 @@ import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.RegistryView;
+import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
-import dev.roster.server.store.Watch;
-import dev.roster.server.store.Watch.WatchListener;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The instances that have checks or are flapping, slightly behind the local replica. Call {@link #follow} and
- * {@link #close} from one thread; the rest is thread-safe.
+ * The instances that have checks or are flapping, as of the last call of {@link #follow}. It reads changes in
+ * bulk, since a watch would wake a thread on every member for each registration. Not thread-safe.
  */
 final class CheckedInstances implements AutoCloseable {
     private final Store store;
-    private final Map<InstanceKey, RegisteredInstance> instances = new ConcurrentHashMap<>();
-    private volatile boolean behind = true;
-    private @Nullable Watch watch;
+    private final Map<InstanceKey, RegisteredInstance> instances = new HashMap<>();
+    private volatile @Nullable ChangeCursor cursor;
 
     CheckedInstances(Store store) {
         this.store = store;
     }
 
-    /** Starts watching the store, or restarts after a compaction. */
+    /** Catches up with the local replica. */
     void follow() {
-        if (!behind) {
-            return;
-        }
-        close();
-        instances.clear();
         ReadView view = store.view();
-        new RegistryView(view).forEachInstance(this::note);
+        ChangeCursor changes = cursor;
+        if (changes == null || !readChanges(changes, view.revision().value())) {
+            close();
+            instances.clear();
+            new RegistryView(view).forEachInstance(this::note);
+            cursor = store.cursor(List.of(RegistryChanges.everything()), view.revision(), () -> {});
+        }
+    }
+
+    /** Returns false if the changes have been compacted. */
+    private boolean readChanges(ChangeCursor changes, long upTo) {
         try {
-            watch = store.watch(List.of(RegistryChanges.everything()), view.revision(), new Follower());
-            behind = false;
-        } catch (RevisionCompactedException e) {
-            // So much was written meanwhile that the next call has to read all of it again.
-            behind = true;
+            boolean more = true;
+            while (more) {
+                more = changes.read(upTo, (_, events) -> {
+                    events.forEach(this::changed);
+                    return true;
+                }) && changes.position().value() < upTo;
+            }
+            return true;
+        } catch (RevisionCompactedException _) {
+            return false;
         }
     }
 
@@ -55,11 +62,11 @@ final class CheckedInstances implements AutoCloseable {
 
     @Override
     public void close() {
-        if (watch != null) {
-            watch.close();
-            watch = null;
+        ChangeCursor open = cursor;
+        cursor = null;
+        if (open != null) {
+            open.close();
         }
-        behind = true;
     }
 
     private void note(RegisteredInstance instance) {
@@ -70,29 +77,14 @@ final class CheckedInstances implements AutoCloseable {
         }
     }
 
-    private final class Follower implements WatchListener {
-        @Override
-        public void onEvents(Revision revision, List<KeyEvent> events) {
-            for (KeyEvent event : events) {
-                RegistryChanges.decodeInstance(event).ifPresent(change -> {
-                    RegisteredInstance instance = change.instance();
-                    if (instance == null) {
-                        instances.remove(change.key());
-                    } else {
-                        note(instance);
-                    }
-                });
+    private void changed(KeyEvent event) {
+        RegistryChanges.decodeInstance(event).ifPresent(change -> {
+            RegisteredInstance instance = change.instance();
+            if (instance == null) {
+                instances.remove(change.key());
+            } else {
+                note(instance);
             }
-        }
-
-        @Override
-        public void onProgress(Revision revision) {
-            // Only changes matter here.
-        }
-
-        @Override
-        public void onCompacted(Revision oldest) {
-            behind = true;
-        }
+        });
     }
 }

@@ -26,6 +26,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.ForwardingStore;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Lease.LeaseStatus;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Outcome;
@@ -77,6 +78,21 @@ class CheckEvaluatorTest {
         long revision = local.revision();
         pass(Duration.ofSeconds(1));
         assertThat(local.revision()).as("it is recorded once").isEqualTo(revision);
+    }
+
+    @Test
+    void holdsNoLeaseWhileThereAreNoChecks() {
+        KeyRange runners = KeyRange.prefix("registry-runners/");
+        keeper.tick();
+        assertThat(local.store.view().count(runners)).isZero();
+
+        register("i1", CheckStatus.PASSING, null);
+        keeper.tick();
+        assertThat(local.store.view().count(runners)).isOne();
+
+        catalog.deregister(CALLER, key("i1"));
+        keeper.tick();
+        assertThat(local.store.view().count(runners)).isZero();
     }
 
     @Test
