@@ -15,7 +15,7 @@ import java.util.List;
  *
  * @param ports the leader's first, so that a single connection goes to the leader of either
  */
-record Cluster(List<Integer> ports, List<ProcessHandle> processes) {
+public record Cluster(List<Integer> ports, List<ProcessHandle> processes) {
 
     private static final int HEADER = 1;
     private static final int MEMBER_OF_HEADER = 2;
@@ -27,17 +27,17 @@ record Cluster(List<Integer> ports, List<ProcessHandle> processes) {
      * @param serverMicros processor time of all members for one operation
      * @param clientMicros that of this program
      */
-    record Measured(Latencies latencies, double serverMicros, double clientMicros) {}
+    public record Measured(Latencies latencies, double serverMicros, double clientMicros) {}
 
     /** Writes the keys that are read, and finds the leader. */
-    static Cluster filled(List<Integer> ports, List<ProcessHandle> processes) throws IOException {
+    public static Cluster filled(List<Integer> ports, List<ProcessHandle> processes) throws IOException {
         try (GrpcClient client = new GrpcClient(ports)) {
             Operation.fill(client);
         }
         return new Cluster(ports.stream().sorted(Comparator.comparing(Cluster::follows)).toList(), processes);
     }
 
-    Measured measure(Operation operation, int connections, Duration duration) throws IOException {
+    public Measured measure(Operation operation, int connections, Duration duration) throws IOException {
         try (GrpcClient client = new GrpcClient(ports)) {
             Load load = operation.connect(client, connections);
             ProcessorUse servers = ProcessorUse.of(processes);

@@ -8,7 +8,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** What is measured. Reads are linearizable, which is etcd's default. */
-enum Operation {
+public enum Operation {
     /** Overwrites one of 10,000 keys. */
     PUT,
     /** Reads one of 1,000 keys. */

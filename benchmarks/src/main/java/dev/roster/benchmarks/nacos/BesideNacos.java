@@ -5,8 +5,8 @@ import com.alibaba.nacos.api.config.ConfigService;
 import com.alibaba.nacos.api.exception.NacosException;
 import com.alibaba.nacos.api.naming.NamingService;
 import com.alibaba.nacos.api.naming.pojo.Instance;
-import dev.roster.benchmarks.measure.RatioTable;
 import dev.roster.benchmarks.measure.RatioTable.Asked;
+import dev.roster.benchmarks.measure.RatioTable;
 import dev.roster.benchmarks.measure.WaitingClients;
 import dev.roster.benchmarks.measure.WorkDirectory;
 import dev.roster.test.RosterProcess;
@@ -152,7 +152,8 @@ public final class BesideNacos {
 
     private static void run(Path directory, NacosProcess nacos, Duration warmUp, RatioTable table) throws Exception {
         int port = NacosProcess.freePorts();
-        try (RosterProcess roster = RosterProcess.builder().untunedJvm().property("roster.security.enabled", "false")
+        try (RosterProcess roster = RosterProcess.builder().untunedJvm()
+                .property("roster.protocol.anonymous-role", "editor")
                 .property("roster.protocol.enabled", "nacos")
                 .property("roster.protocol.nacos.port", Integer.toString(port))
                 .dataDirectory(directory.resolve("roster")).build().start().awaitReady();
@@ -162,7 +163,7 @@ public final class BesideNacos {
             our.warmUp(warmUp);
             table.printHeading();
             for (Row row : ROWS) {
-                table.compare(row.name, List.of(their.asked(row), our.asked(row)), CLIENTS);
+                table.compare(row.name, List.of(their.asked(row), our.asked(row)), 1, CLIENTS);
                 their.requireNoFailure("Nacos");
                 our.requireNoFailure("Roster");
             }

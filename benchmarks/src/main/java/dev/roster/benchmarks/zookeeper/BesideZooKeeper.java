@@ -34,11 +34,13 @@ public final class BesideZooKeeper {
         System.exit(0);
     }
 
-    private static void run(Path directory, Duration warmUp, RatioTable table) throws Exception {
+    /** Prints the table. */
+    public static void run(Path directory, Duration warmUp, RatioTable table) throws Exception {
         int theirPort = FreePorts.next();
         int ourPort = FreePorts.next();
         Process rival = startZooKeeper(Files.createDirectories(directory.resolve("zookeeper")), theirPort);
-        try (RosterProcess roster = RosterProcess.builder().untunedJvm().property("roster.security.enabled", "false")
+        try (RosterProcess roster = RosterProcess.builder().untunedJvm()
+                .property("roster.protocol.anonymous-role", "editor")
                 .property("roster.protocol.enabled", "zookeeper")
                 .property("roster.protocol.zookeeper.port", Integer.toString(ourPort))
                 .dataDirectory(directory.resolve("roster")).build().start().awaitReady();
@@ -49,7 +51,7 @@ public final class BesideZooKeeper {
                         i -> calls.set(i).thenCompose(_ -> calls.get(i)).thenCompose(_ -> calls.createAndDelete(i)));
             }
             table.printHeading();
-            table.compare("setData", List.of(their.asked(their::set), our.asked(our::set)), 1, CLIENTS);
+            table.compare("setData", List.of(their.asked(their::set), our.asked(our::set)), 1, 16, CLIENTS);
             table.compare("create and delete",
                     List.of(their.asked(their::createAndDelete), our.asked(our::createAndDelete)), 1, CLIENTS);
             table.compare("getData", List.of(their.asked(their::get), our.asked(our::get)), 1, CLIENTS);

@@ -1,0 +1,179 @@
+package dev.roster.benchmarks.server;
+
+import dev.roster.benchmarks.etcd.EtcdGroup;
+import dev.roster.benchmarks.keys.Cluster;
+import dev.roster.benchmarks.keys.Operation;
+import dev.roster.benchmarks.measure.ProcessorUse;
+import dev.roster.benchmarks.measure.RatioTable;
+import dev.roster.benchmarks.measure.WorkDirectory;
+import dev.roster.benchmarks.nacos.BesideNacos;
+import dev.roster.benchmarks.zookeeper.BesideZooKeeper;
+import dev.roster.test.FreePorts;
+import dev.roster.test.RosterCluster;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.StringJoiner;
+
+/**
+ * Writes beside etcd on one and three members, then beside ZooKeeper and Nacos, and the time to start. Both servers run all
+ * the time and take turns; a cell is the median ratio of the rounds, with the lowest and highest.
+ *
+ * <p>Roster's security and audit log are on, and its members use TLS; etcd has neither. Registrations and publications are
+ * new ones, sent with a token, and are compared to a put at etcd's JSON gateway. Puts have 256 bytes and use the
+ * anonymous role. A single client talks to the leader, and more are spread over all members.
+ *
+ * <p>Arguments: cluster sizes (1,3), seconds of warm-up for each operation and member (20), rounds of two seconds (3), the
+ * directory of an unpacked Nacos 2 (none).
+ */
+public final class Writes {
+    private static final List<Integer> CLIENTS = List.of(1, 16, 64);
+    private static final Duration ROUND = Duration.ofSeconds(2);
+    private static final Duration TEN_SECONDS = Duration.ofSeconds(10);
+    private static final String VALUE = Base64.getEncoder().encodeToString(new byte[256]);
+    /** Enough that no namespace reaches its limit of instances. */
+    private static final int NAMESPACES = 16;
+
+    private final int members;
+    private final Duration warmUp;
+    private final int rounds;
+    private long sent;
+
+    private interface Rate {
+        double measure(int clients, Duration duration) throws IOException;
+    }
+
+    private Writes(int members, Duration warmUp, int rounds) {
+        this.members = members;
+        this.warmUp = warmUp.multipliedBy(members);
+        this.rounds = rounds;
+    }
+
+    /** Runs the benchmark and prints its tables. */
+    public static void main(String[] args) throws Exception {
+        Duration warmUp = Duration.ofSeconds(args.length > 1 ? Long.parseLong(args[1]) : 20);
+        int rounds = args.length > 2 ? Integer.parseInt(args[2]) : 3;
+        try (WorkDirectory work = WorkDirectory.of(new String[0], 0, "writes")) {
+            System.out.println("| Members | Operation | Ratio to etcd, 1 / 16 / 64 clients | Roster, per second |");
+            System.out.println("| ---: | --- | ---: | ---: |");
+            for (String size : (args.length > 0 ? args[0] : "1,3").split(",", -1)) {
+                new Writes(Integer.parseInt(size), warmUp, rounds).run(work.path());
+            }
+            System.out.println();
+            BesideZooKeeper.run(work.path(), warmUp.multipliedBy(2),
+                    new RatioTable(System.out, "ZooKeeper", "znodes", 1, rounds, 1024));
+            System.out.println();
+            IdleServer.print(System.out, rounds, Files.createTempDirectory(work.path(), "start"));
+        }
+        if (args.length > 3) {
+            BesideNacos.main(new String[]{args[3]});
+        }
+        System.exit(0);
+    }
+
+    private void run(Path directory) throws IOException, InterruptedException {
+        List<Integer> ports = new ArrayList<>();
+        try (EtcdGroup theirs = EtcdGroup.start(directory, members);
+                RosterCluster ours = RosterCluster.start(members, member -> {
+                    ports.add(FreePorts.next());
+                    // Like the launcher: this JVM has the options of jvm.options.
+                    member.untunedJvm()
+                            .jvmOptions(ManagementFactory.getRuntimeMXBean().getInputArguments().toArray(String[]::new))
+                            .property("roster.protocol.enabled", "etcd")
+                            .property("roster.protocol.anonymous-role", "editor")
+                            .property("roster.protocol.etcd.port", ports.getLast().toString());
+                })) {
+            double first = gatewayPuts(ports).measure(16, TEN_SECONDS);
+            List<ProcessHandle> processes = ours.members().stream()
+                    .map(one -> ProcessHandle.of(one.pid()).orElseThrow()).toList();
+            awaitCompilers(processes);
+            row("puts in the first 10 s, 16 clients",
+                    format("%.2f", first / gatewayPuts(theirs.clientPorts()).measure(16, TEN_SECONDS)),
+                    format("%,.0f", first));
+
+            Cluster roster = Cluster.filled(ports, processes);
+            Cluster etcd = Cluster.filled(theirs.clientPorts(), theirs.processes());
+            compare("put by gRPC", processes, grpcPuts(roster), grpcPuts(etcd));
+
+            ProcessorUse idleRoster = ProcessorUse.of(processes);
+            ProcessorUse idleEtcd = ProcessorUse.of(etcd.processes());
+            Thread.sleep(TEN_SECONDS);
+            row("CPU time while idle", format("%.2f", idleRoster.seconds() / idleEtcd.seconds()),
+                    format("%.0f ms", idleRoster.seconds() * 100));
+
+            List<Integer> api = roster.ports().stream().map(port -> ours.addresses().get(ports.indexOf(port)).getPort())
+                    .toList();
+            String token = "Authorization: Bearer " + ours.token() + "\r\n";
+            compare("registration", processes, new HttpLoad(api, () -> HttpLoad.request("PUT",
+                    nextNamespace() + "/services/s" + sent % 4096 + "/instances/i" + sent, token,
+                    "{\"host\":\"127.0.0.1\",\"port\":8080,\"ttl\":\"PT10M\"}"))::run, gatewayPuts(etcd.ports()));
+            compare("publication", processes, new HttpLoad(api, () -> HttpLoad.request("PUT",
+                    nextNamespace() + "/configs/c" + sent, token,
+                    "{\"format\":\"yaml\",\"content\":\"greeting: hello\\nnumber: " + sent + "\"}"))::run,
+                    gatewayPuts(etcd.ports()));
+        }
+    }
+
+    private String nextNamespace() {
+        return "/api/v1/namespaces/n" + ++sent % NAMESPACES;
+    }
+
+    private Rate gatewayPuts(List<Integer> ports) {
+        return new HttpLoad(ports, () -> HttpLoad.request("POST", "/v3/kv/put", "",
+                "{\"key\":\"a2V5" + (1000 + ++sent % 9000) + "\",\"value\":\"" + VALUE + "\"}"))::run;
+    }
+
+    private static Rate grpcPuts(Cluster cluster) {
+        return (clients, duration) -> cluster.measure(Operation.PUT, clients, duration).latencies().perSecond();
+    }
+
+    private void compare(String operation, List<ProcessHandle> processes, Rate roster, Rate etcd)
+            throws IOException, InterruptedException {
+        for (int clients : List.of(64, 1, 16, 64)) {
+            roster.measure(clients, warmUp.dividedBy(4));
+        }
+        etcd.measure(16, ROUND);
+        StringJoiner ratios = new StringJoiner(" / ");
+        StringJoiner rates = new StringJoiner(" / ");
+        for (int clients : CLIENTS) {
+            double[] rate = new double[rounds];
+            double[] ratio = new double[rounds];
+            for (int i = 0; i < rounds; i++) {
+                rate[i] = roster.measure(clients, ROUND);
+                awaitCompilers(processes);
+                ratio[i] = rate[i] / etcd.measure(clients, ROUND);
+            }
+            Arrays.sort(rate);
+            Arrays.sort(ratio);
+            ratios.add(String.format(Locale.ROOT, "%.2f (%.2f-%.2f)", ratio[rounds / 2], ratio[0], ratio[rounds - 1]));
+            rates.add(format("%,.0f", rate[rounds / 2]));
+        }
+        row(operation, ratios.toString(), rates.toString());
+    }
+
+    /** Waits up to ten seconds until Roster is quiet: its compilers would take processor time from etcd's turn. */
+    private static void awaitCompilers(List<ProcessHandle> processes) throws InterruptedException {
+        for (int i = 0; i < 40; i++) {
+            ProcessorUse use = ProcessorUse.of(processes);
+            Thread.sleep(250);
+            if (use.share() < 0.1) {
+                return;
+            }
+        }
+    }
+
+    private void row(String operation, String ratio, String rate) {
+        System.out.printf("| %d | %s | %s | %s |%n", members, operation, ratio, rate);
+    }
+
+    private static String format(String format, double number) {
+        return String.format(Locale.ROOT, format, number);
+    }
+}
