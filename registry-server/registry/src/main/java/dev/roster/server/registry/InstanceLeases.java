@@ -95,7 +95,7 @@ final class InstanceLeases {
         if (lease.isNone()) {
             return;
         }
-        CompletableFuture<?> _ = store.revoke(new RevokeLeases(List.of(lease))).whenComplete((_, failure) -> {
+        CompletableFuture<?> _ = store.revokeWithNext(new RevokeLeases(List.of(lease))).whenComplete((_, failure) -> {
             if (failure != null) {
                 log.debug("Lease {} is left to lapse", lease, failure);
             }

@@ -77,7 +77,7 @@ class ServiceCatalogRaceTest {
         catalog.register(CALLER, KEY, livingFor(TTL.plusSeconds(1)));
         ServiceCatalog dying = catalog(new ForwardingStore(local.store) {
             @Override
-            public CompletableFuture<LeasesRevoked> revoke(RevokeLeases command) {
+            public CompletableFuture<LeasesRevoked> revokeWithNext(RevokeLeases command) {
                 return CompletableFuture.failedFuture(new OutcomeUnknownException("died"));
             }
         });

@@ -69,6 +69,9 @@ public interface Store {
     /** Revokes leases and deletes their keys. */
     CompletableFuture<LeasesRevoked> revoke(RevokeLeases command);
 
+    /** Revokes leases in the log entry of the next write, or a moment later: for cleanup that nobody waits for. */
+    CompletableFuture<LeasesRevoked> revokeWithNext(RevokeLeases command);
+
     /** Discards old revisions. */
     CompletableFuture<Compacted> compact(Compact command);
 

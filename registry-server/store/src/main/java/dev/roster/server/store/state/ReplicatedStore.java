@@ -14,8 +14,8 @@ import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.Lease;
 import dev.roster.server.store.Lease.LeaseStatus;
+import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
@@ -23,9 +23,9 @@ import dev.roster.server.store.RevisionCause;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.RevisionAheadException;
 import dev.roster.server.store.Txn;
-import dev.roster.server.store.Watch;
 import dev.roster.server.store.Watch.WatchFilter;
 import dev.roster.server.store.Watch.WatchListener;
+import dev.roster.server.store.Watch;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -75,6 +75,11 @@ public final class ReplicatedStore implements Store {
     @Override
     public CompletableFuture<LeasesRevoked> revoke(RevokeLeases command) {
         return replicator.propose(command).thenApply(LeasesRevoked.class::cast);
+    }
+
+    @Override
+    public CompletableFuture<LeasesRevoked> revokeWithNext(RevokeLeases command) {
+        return replicator.proposeWithNext(command).thenApply(LeasesRevoked.class::cast);
     }
 
     @Override
