@@ -1,0 +1,129 @@
+package dev.roster.client.flags;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Reads and writes the JSON of flags as maps, lists and scalars. Edits keep the rest of a document's text. */
+public final class FlagJson {
+    private static final int WIDTH = 100;
+    private static final JsonMapper MAPPER = JsonMapper
+            .builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(50).build()).build())
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
+
+    private FlagJson() {}
+
+    /**
+     * Parses one value.
+     *
+     * @throws IllegalArgumentException if the text is not JSON
+     */
+    public static @Nullable Object read(String json) {
+        try {
+            return MAPPER.readValue(json, Object.class);
+        } catch (JacksonException e) {
+            TokenStreamLocation at = e.getLocation();
+            throw new IllegalArgumentException(
+                    "invalid JSON" + (at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr()),
+                    e);
+        }
+    }
+
+    /** Returns the fields of a parsed object; none for any other value. */
+    @SuppressWarnings("unchecked")
+    public static Map<String, @Nullable Object> fields(@Nullable Object value) {
+        return value instanceof Map ? (Map<String, @Nullable Object>) value : Collections.emptyMap();
+    }
+
+    /** Writes a value without white space. */
+    public static String compact(@Nullable Object value) {
+        return MAPPER.writeValueAsString(value);
+    }
+
+    /** Writes a value for people: what fits stays on one line. */
+    public static String pretty(@Nullable Object value) {
+        return pretty(value, "");
+    }
+
+    private static String pretty(@Nullable Object value, String indent) {
+        String inner = indent + "  ";
+        List<String> parts = new ArrayList<>();
+        if (value instanceof Map<?, ?> map) {
+            map.forEach((name, field) -> parts.add(compact(name) + ": " + pretty(field, inner)));
+        } else if (value instanceof List<?> list) {
+            list.forEach(element -> parts.add(pretty(element, inner)));
+        } else {
+            return compact(value);
+        }
+        String body = String.join(", ", parts);
+        if (indent.length() + body.length() > WIDTH || body.contains("\n") || fields(value).containsKey("variants")) {
+            body = "\n" + inner + String.join(",\n" + inner, parts) + "\n" + indent;
+        }
+        return value instanceof Map ? "{" + body + "}" : "[" + body + "]";
+    }
+
+    /**
+     * Adds, replaces or removes a field.
+     *
+     * @param json valid JSON, in which the field's parent is an object
+     * @param value null removes the field
+     * @param path the names that lead to the field
+     */
+    public static String with(String json, @Nullable Object value, String... path) {
+        try (JsonParser parser = MAPPER.createParser(json)) {
+            parser.nextToken();
+            int previousEnd = 0;
+            for (String name : path) {
+                previousEnd = seek(parser, name);
+            }
+            String indent = "  ".repeat(path.length);
+            String before = json.substring(0, previousEnd);
+            boolean first = before.endsWith("{");
+            int start = (int) parser.currentTokenLocation().getCharOffset();
+            if (parser.hasToken(JsonToken.END_OBJECT)) {
+                return value == null
+                        ? json
+                        : before + (first ? "\n" : ",\n") + indent + compact(path[path.length - 1]) + ": "
+                                + pretty(value, indent) + "\n" + indent.substring(2) + json.substring(start);
+            }
+            String after = json.substring(skipValue(parser));
+            return value == null
+                    ? before + (first ? after.replaceFirst("\\A\\s*,", "") : after)
+                    : json.substring(0, start) + pretty(value, indent) + after;
+        }
+    }
+
+    /** Moves to the value of a field, or to the end of the object. Returns where the preceding value or brace ends. */
+    private static int seek(JsonParser parser, String name) {
+        if (!parser.hasToken(JsonToken.START_OBJECT)) {
+            throw new IllegalArgumentException("the parent of " + name + " is no object");
+        }
+        int end = (int) parser.currentTokenLocation().getCharOffset() + 1;
+        while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
+            boolean found = parser.currentName().equals(name);
+            parser.nextToken();
+            if (found) {
+                break;
+            }
+            end = skipValue(parser);
+        }
+        return end;
+    }
+
+    private static int skipValue(JsonParser parser) {
+        parser.skipChildren();
+        parser.finishToken();
+        return (int) parser.currentLocation().getCharOffset();
+    }
+}

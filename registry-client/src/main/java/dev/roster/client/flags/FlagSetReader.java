@@ -1,0 +1,157 @@
+package dev.roster.client.flags;
+
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Validates and compiles the document of a flag set. */
+final class FlagSetReader {
+
+    /** Limit (Feature flags): Metadata entries of a flag or a set. */
+    private static final int MAX_METADATA = 32;
+
+    /** Limit (Feature flags): Characters of a metadata entry, key and value together. */
+    private static final int MAX_METADATA_CHARACTERS = 500;
+
+    private static final int MAX_PROBLEMS = 20;
+
+    private final List<FlagProblem> problems = new ArrayList<>();
+
+    private FlagSetReader() {}
+
+    static FlagSet read(String json) {
+        Map<String, @Nullable Object> root;
+        try {
+            root = FlagJson.fields(FlagJson.read(json));
+        } catch (IllegalArgumentException e) {
+            return unreadable(new FlagProblem("", "found invalid JSON", "a JSON object with the field flags"));
+        }
+        if (!(root.get("flags") instanceof Map<?, ?> flags)) {
+            return unreadable(FlagProblem.found("flags", root.get("flags"), "an object with a field for each flag"));
+        }
+        return flags.size() > FlagSet.MAX_FLAGS
+                ? unreadable(
+                        new FlagProblem("flags", "found " + flags.size() + " flags", "at most " + FlagSet.MAX_FLAGS))
+                : new FlagSetReader().set(root);
+    }
+
+    private static FlagSet unreadable(FlagProblem problem) {
+        return new FlagSet(Map.of(), List.of(problem), false);
+    }
+
+    private FlagSet set(Map<String, @Nullable Object> root) {
+        checkFields("", root, List.of("$schema", "$evaluators", "flags", "metadata"));
+        Map<String, Object> shared = metadata("metadata", root.get("metadata"));
+        RuleCompiler compiler = new RuleCompiler(object("$evaluators", root.get("$evaluators")), problems);
+        Map<String, Flag> flags = new LinkedHashMap<>();
+        FlagJson.fields(root.get("flags")).forEach((key, value) -> {
+            if (FlagSet.isName(key)) {
+                flags.put(key, flag(key, object("flags." + key, value), shared, compiler));
+            } else {
+                reject("flags." + key, key, "a key of " + FlagSet.NAME_FORM);
+            }
+        });
+        return new FlagSet(Collections.unmodifiableMap(flags), problems.stream().limit(MAX_PROBLEMS).toList(), true);
+    }
+
+    private Flag flag(String key, Map<String, @Nullable Object> fields, Map<String, Object> shared,
+            RuleCompiler compiler) {
+        String path = "flags." + key + ".";
+        checkFields(path, fields, List.of("state", "variants", "defaultVariant", "targeting", "metadata"));
+        Map<String, Object> metadata = new LinkedHashMap<>(shared);
+        metadata.putAll(metadata(path + "metadata", fields.get("metadata")));
+
+        // The problems so far do not stop evaluation, so that a later version can add fields.
+        int harmless = problems.size();
+        Object state = fields.get("state");
+        if (!"ENABLED".equals(state) && !"DISABLED".equals(state)) {
+            reject(path + "state", state, "ENABLED or DISABLED");
+        }
+        Map<String, Object> variants = variants(path + "variants", fields.get("variants"));
+        Object fallback = fields.get("defaultVariant");
+        if (fallback != null && !variants.containsKey(fallback)) {
+            reject(path + "defaultVariant", fallback, RuleCompiler.oneOf(variants.keySet()));
+        }
+        Map<String, @Nullable Object> targeting = object(path + "targeting", fields.get("targeting"));
+        Rule rule = targeting.isEmpty() ? null : compiler.compile(path + "targeting", targeting, variants.keySet());
+        return new Flag(key, fields, variants, metadata, rule,
+                problems.size() > harmless ? problems.get(harmless) : null,
+                (state + " " + variants + fallback + compiler.fingerprint(targeting)).hashCode());
+    }
+
+    private Map<String, Object> variants(String path, @Nullable Object given) {
+        Map<String, @Nullable Object> fields = FlagJson.fields(given);
+        if (fields.isEmpty()) {
+            reject(path, given, "an object with at least one variant");
+            return Map.of();
+        }
+        String type = Coercion.type(fields.values().iterator().next());
+        // Some OFREP providers reject 1 where they expect a floating-point number.
+        boolean floating = fields.values().stream().anyMatch(Double.class::isInstance);
+        Map<String, Object> variants = new LinkedHashMap<>();
+        fields.forEach((name, value) -> {
+            if (name.isEmpty() || name.length() > 128) {
+                reject(path, name, "a variant name of 1 to 128 characters");
+            } else if (value == null || value instanceof List) {
+                reject(path + "." + name, value, "a boolean, a string, a number or an object");
+            } else {
+                if (!Coercion.type(value).equals(type)) {
+                    reject(path + "." + name, value, "the type of the first variant: " + type);
+                } else if (value instanceof Number number && !Double.isFinite(number.doubleValue())) {
+                    reject(path + "." + name, value, "a finite number");
+                }
+                variants.put(name, floating && value instanceof Number number ? (Object) number.doubleValue() : value);
+            }
+        });
+        return variants;
+    }
+
+    private Map<String, Object> metadata(String path, @Nullable Object given) {
+        Map<String, Object> metadata = new LinkedHashMap<>();
+        object(path, given).forEach((name, value) -> {
+            String place = path + "." + name;
+            if (value == null || value instanceof Map || value instanceof List) {
+                reject(place, value, "a boolean, a string or a number");
+            } else if (metadata.size() == MAX_METADATA || (name + value).length() > MAX_METADATA_CHARACTERS) {
+                reject(place, value,
+                        "at most " + MAX_METADATA + " entries of " + MAX_METADATA_CHARACTERS + " characters");
+            } else if (name.equals("expires") && !isDate(value.toString())) {
+                reject(place, value, "a date such as 2030-01-31");
+            } else if (name.equals("permanent") && !(value instanceof Boolean)) {
+                reject(place, value, "true or false");
+            } else {
+                metadata.put(name, value);
+            }
+        });
+        return metadata;
+    }
+
+    private static boolean isDate(String text) {
+        try {
+            return LocalDate.parse(text).getYear() > 0;
+        } catch (DateTimeParseException e) {
+            return false;
+        }
+    }
+
+    private Map<String, @Nullable Object> object(String path, @Nullable Object value) {
+        if (value != null && !(value instanceof Map)) {
+            reject(path, value, "an object");
+        }
+        return FlagJson.fields(value);
+    }
+
+    private void checkFields(String prefix, Map<String, @Nullable Object> fields, List<String> known) {
+        fields.keySet().stream().filter(name -> !known.contains(name))
+                .forEach(name -> reject(prefix + name, name, "one of the fields " + String.join(", ", known)));
+    }
+
+    private void reject(String path, @Nullable Object value, String expected) {
+        problems.add(FlagProblem.found(path, value, expected));
+    }
+}
