@@ -53,6 +53,10 @@
             <artifactId>registry-api</artifactId>
         </dependency>
         <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-client</artifactId>
+        </dependency>
+        <dependency>
             <groupId>com.fasterxml.jackson.core</groupId>
             <artifactId>jackson-annotations</artifactId>
         </dependency>

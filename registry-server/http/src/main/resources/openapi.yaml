@@ -26,6 +26,7 @@ security:
 tags:
   - {name: registry, description: Services and their instances}
   - {name: configuration, description: Documents with their versions}
+  - {name: flags, description: Feature flags}
   - {name: overview, description: 'Services, configuration and coordination together'}
   - {name: watch, description: One stream of all changes}
   - {name: access, description: 'Users, groups, applications, tokens, and who may do what'}
@@ -2878,6 +2879,98 @@ paths:
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/flags:
+    get:
+      operationId: listFlags
+      tags: [flags]
+      summary: List feature flags with their owners and last use
+      description: |
+        Leaves out the sets that the caller may not read. To evaluate flags, give an OFREP provider the base URL
+        `/api/flags/{namespace}/{sets}`. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: set, in: query, description: Only this flag set, schema: {type: string}, example: orders}
+        - {name: q, in: query, description: 'Part of the set, key, owner or description', schema: {type: string}, example: checkout}
+        - {name: stale, in: query, description: Only stale flags, schema: {type: boolean, default: false}}
+        - {name: offset, in: query, description: Flags to skip, schema: {type: integer, minimum: 0, default: 0}}
+        - {name: limit, in: query, description: Most flags to return, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The flags
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/FeatureFlags'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/flag-sets/{set}/flags/{flag}/state:
+    put:
+      operationId: setFlagState
+      tags: [flags]
+      summary: Disable or enable a feature flag
+      description: |
+        Publishes a new version of the set, unless the flag already has that state. Like any publication, it is rejected if the
+        namespace requires review or the set has a running gray release. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: set, in: path, required: true, description: 'The flag set, which is the item `roster.flags.<set>`', schema: {type: string}, example: orders}
+        - {name: flag, in: path, required: true, description: The key of the flag, schema: {type: string}, example: new-checkout}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/FlagStateRequest'}
+            example: {enabled: false}
+      responses:
+        '204':
+          description: The flag has that state
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/ConfigNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/flag-sets/{set}/uses:
+    post:
+      operationId: reportFlagUses
+      tags: [flags]
+      summary: Report which feature flags were evaluated
+      description: |
+        For providers that evaluate locally. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: set, in: path, required: true, description: 'The flag set, which is the item `roster.flags.<set>`', schema: {type: string}, example: orders}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/FlagUsesRequest'}
+            example: {flags: [new-checkout]}
+      responses:
+        '204':
+          description: Recorded
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -9556,6 +9649,44 @@ components:
         publishedBy: {type: string}
         revision: {type: integer, format: int64}
         emergency: {$ref: '#/components/schemas/EmergencyPublication', description: Only of versions that were published without review}
+    FeatureFlag:
+      type: object
+      required: [set, key, enabled, type, targeted, changedAt]
+      properties:
+        set: {type: string}
+        key: {type: string}
+        enabled: {type: boolean}
+        type: {type: string, description: 'boolean, string, number or object'}
+        defaultVariant: {type: string}
+        targeted: {type: boolean, description: Whether a targeting rule is in effect}
+        owner: {type: string}
+        description: {type: string}
+        changedAt: {type: string, format: date-time, description: 'When its state, variants or rules last changed'}
+        lastUsedAt: {type: string, format: date-time, description: Up to an hour too early; absent if no use was reported}
+        stale: {$ref: '#/components/schemas/FlagStaleness'}
+    FlagStaleness:
+      type: string
+      description: '`expired`: past the date in its metadata. For 30 days, `unused`: not evaluated; `constant`: unchanged with no rule in effect'
+      enum: [expired, unused, constant]
+    FeatureFlags:
+      type: object
+      required: [total, stale, items, invalidSets]
+      properties:
+        total: {type: integer, format: int32, description: Flags that match `set` and `q`}
+        stale: {type: integer, format: int32, description: How many of those are stale}
+        items: {type: array, items: {$ref: '#/components/schemas/FeatureFlag'}, description: By set and key}
+        invalidSets: {type: array, items: {type: string}, description: Sets with errors}
+    FlagStateRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        enabled: {type: boolean, description: Required}
+        emergency: {type: string, maxLength: 200, description: Why it cannot wait for a required review; for admins of the namespace}
+    FlagUsesRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        flags: {type: array, maxItems: 1000, items: {type: string}, description: Required. Unknown keys are ignored}
     EmergencyPublication:
       type: object
       required: [namespace, name, version, reason, publishedBy, publishedAt]

@@ -146,6 +146,15 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     }
 
     @Test
+    void flagsShareTheClientsEvaluatorAndKnowNoHttp() {
+        check(classes().that().resideInAPackage(in("rollout.flags")).should().onlyDependOnClassesThat()
+                .resideInAnyPackage(platformAnd(in("rollout.flags"), in("store"), in("argument"), in("security"),
+                        in("registry"), in("config.."), "dev.roster.api.flags", "dev.roster.client.flags",
+                        "com.github.benmanes.caffeine.."))
+                .because("a flag must give the same result on the server as in an application"));
+    }
+
+    @Test
     void logLevelsJoinTheRegistryWithTheReviewRules() {
         check(classes().that().resideInAPackage(in("loglevel")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("loglevel"), in("store"), in("argument"), in("security"),

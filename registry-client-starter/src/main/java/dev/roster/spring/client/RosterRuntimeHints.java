@@ -148,6 +148,10 @@ import dev.roster.api.coordination.ValueRequest;
 import dev.roster.api.federation.DataCenters;
 import dev.roster.api.federation.FollowRequest;
 import dev.roster.api.federation.FollowedChanges;
+import dev.roster.api.flags.FeatureFlag;
+import dev.roster.api.flags.FeatureFlags;
+import dev.roster.api.flags.FlagStateRequest;
+import dev.roster.api.flags.FlagUsesRequest;
 import dev.roster.api.kubernetes.ControllerListing;
 import dev.roster.api.kv.KeyLease;
 import dev.roster.api.kv.KeyListing;
@@ -259,6 +263,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             EnvironmentSpecific.class, EnvironmentSpecificRequest.class, PromotableItem.class, PromotableProperty.class,
             PromotedProperty.class, PromotionComparison.class, PromotionDraft.class, PromotionRequest.class,
             PromotionResult.class, PropertyMark.class,
+            FeatureFlag.class, FeatureFlags.class, FlagStateRequest.class, FlagUsesRequest.class,
             ConfigDifference.class, ConfigFinding.class, ConfigHint.class, ConfigHistoryPolicy.class,
             ItemProperties.class, ItemProperty.class, PropertyEditRequest.class, PropertyEditsRequest.class,
             PropertyHistory.class, PropertyVersion.class,

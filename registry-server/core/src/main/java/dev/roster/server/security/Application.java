@@ -26,6 +26,9 @@ public record Application(ApplicationName name, List<String> profiles, String cr
 
     /** Name of the item that all applications of a namespace share. */
     private static final String SHARED = "application";
+    /** Prefix of the items that hold feature flags. */
+    private static final String FLAG_SET = "roster.flags.";
+
     /** The profile of Spring Boot when there is none. */
     private static final String NO_PROFILE = "default";
     private static final Pattern PROFILE = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
@@ -51,7 +54,7 @@ public record Application(ApplicationName name, List<String> profiles, String cr
 
     /**
      * Returns its implicit rights in its namespace: register its own instances, look up services, read the
-     * configuration that Spring Boot loads, and use the coordination keys named after it.
+     * configuration that Spring Boot loads and its feature flags, and use the coordination keys named after it.
      */
     List<Grant> ownGrants() {
         String own = name.name();
@@ -61,6 +64,7 @@ public record Application(ApplicationName name, List<String> profiles, String cr
                 new Grant(Role.APPLICATION, Kind.KEYS, own + ":*")));
         for (String item : List.of(SHARED, own)) {
             grants.add(new Grant(Role.READER, Kind.ITEMS, item));
+            grants.add(new Grant(Role.READER, Kind.ITEMS, FLAG_SET + item));
             grants.add(new Grant(Role.READER, Kind.ITEMS, item + "-" + NO_PROFILE));
             profiles.forEach(profile -> grants.add(new Grant(Role.READER, Kind.ITEMS, item + "-" + profile)));
         }

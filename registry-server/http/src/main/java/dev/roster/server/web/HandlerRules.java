@@ -39,7 +39,7 @@ final class HandlerRules implements SmartInitializingSingleton {
         return switch (httpMethod) {
             case "GET", "HEAD" -> STATUS.contains(pattern) ? Kind.STATUS : Kind.READ;
             case "OPTIONS" -> Kind.STATUS;
-            default -> pattern.equals("/api/v1/watch") ? Kind.READ : Kind.WRITE;
+            default -> pattern.equals("/api/v1/watch") || pattern.startsWith("/api/flags/") ? Kind.READ : Kind.WRITE;
         };
     }
 

@@ -1,0 +1,58 @@
+package dev.roster.server.rollout.flags;
+
+import dev.roster.client.flags.FlagSet;
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.check.CheckFinding;
+import dev.roster.server.config.check.ItemKind;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.registry.RegistryView;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Rejects invalid flag sets, and warns of one that no application seems to read. */
+public final class FlagSetKind implements ItemKind {
+
+    @Override
+    public boolean covers(String item) {
+        return CompiledSets.isFlagSet(item);
+    }
+
+    @Override
+    public List<CheckFinding> check(Document document) {
+        if (document.format() != DocumentFormat.JSON) {
+            return List.of(document.error("", "found a flag set in " + document.format(), "JSON in flagd's format"));
+        }
+        if (SecretText.concerns(document.content())) {
+            return List.of(document.error("", "found a secret in a flag set", "secrets in configuration items only"));
+        }
+        List<CheckFinding> findings = new ArrayList<>();
+        FlagSet.parse(document.content()).problems()
+                .forEach(one -> findings.add(document.error(one.path(), one.problem(), one.expected())));
+        ItemKey item = new ItemKey(document.namespace(), new ItemName(document.item()));
+        String set = CompiledSets.name(item);
+        if (!set.equals(FlagSet.SHARED) && document.mayRead(AccessScope.of(Kind.SERVICES, item.namespace(), set))
+                && !hasInstances(document, set) && !SetUsage.read(document.view(), item).wasUsed()) {
+            findings.add(document.warning("flags",
+                    "no instance of " + set + " is registered, and no use of this set was reported",
+                    "the name of an application, or a set that roster.flags.sets or an OFREP URL names"));
+        }
+        return findings;
+    }
+
+    private static boolean hasInstances(Document document, String name) {
+        try {
+            ServiceKey service = new ServiceKey(document.namespace(), new ServiceName(name));
+            return !new RegistryView(document.view()).service(service).instances().isEmpty();
+        } catch (InvalidArgumentException e) {
+            // Not every name of a set can be that of a service.
+            return false;
+        }
+    }
+}
