@@ -58,6 +58,8 @@ public final class Shell {
         SERVICES("s", true, "maintenance", "dependencies", "registration"),
         /** How they run. */
         CONFIGS("c", true, "editor", "effective", "compare", "imports", "exports", "copies", "git"),
+        /** Feature flags. */
+        FLAGS("v", true),
         /** What is not live for everybody yet. */
         CHANGES("h", true, "releases", "emergencies", "replace"),
         /** What programs agree upon. */
@@ -163,7 +165,7 @@ public final class Shell {
         return switch (entry) {
             case DASHBOARD, OVERVIEW, NAMESPACES, TOKENS, API -> true;
             case SERVICES -> sees(Kind.SERVICES);
-            case CONFIGS, CHANGES -> sees(Kind.ITEMS);
+            case CONFIGS, FLAGS, CHANGES -> sees(Kind.ITEMS);
             case COORDINATION -> sees(Kind.KEYS);
             case KEYS -> sees(Kind.KV);
             case RULES -> mayHere(Role.READER);

@@ -2,6 +2,7 @@ package dev.roster.server.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.client.flags.FlagJson;
 import dev.roster.server.ServerTest;
 import java.io.IOException;
 import java.lang.reflect.Parameter;
@@ -249,6 +250,8 @@ class ConsolePagesTest extends ServerTest {
         post("/configs/promoted/gray-releases/2/actions", 1, "{\"action\":\"promote\"}");
         assertThat(send(json(asAdmin("/api/v1/groups/team"), "PUT", "{\"members\":[\"admin\"]}")).statusCode())
                 .isEqualTo(200);
+        put("/configs/roster.flags.x", FlagJson.compact(Map.of("format", "json", "content",
+                "{\"flags\":{\"x\":{\"state\":\"ENABLED\",\"variants\":{\"a\":1}}}}")));
         put("/keys/a/b?ttl=PT1H", "{}");
         put("/applications/orders", "{\"profiles\":[\"production\"]}");
         put("/grants/group:team", "{\"grants\":[{\"role\":\"admin\"},"
