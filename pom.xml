@@ -106,6 +106,7 @@
         <nimbus-jose.version>10.9.1</nimbus-jose.version>
         <nimbus-oidc.version>11.38.2</nimbus-oidc.version>
         <nullaway.version>0.14.4</nullaway.version>
+        <openfeature.version>1.22.0</openfeature.version>
         <pcollections.version>5.0.0</pcollections.version>
         <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
         <picocli.version>4.7.7</picocli.version>
@@ -1100,6 +1101,7 @@
             <modules>
                 <module>benchmarks/config-server</module>
                 <module>benchmarks/eureka-server</module>
+                <module>benchmarks/flags</module>
                 <module>benchmarks/startup</module>
             </modules>
         </profile>
@@ -1133,6 +1135,7 @@
             <id>long</id>
             <modules>
                 <module>system-tests/dubbo</module>
+                <module>system-tests/openfeature</module>
             </modules>
             <properties>
                 <roster.tier.long>long | matrix</roster.tier.long>

@@ -21,6 +21,7 @@
     </properties>
 
     <modules>
+        <module>storefront</module>
         <module>orders</module>
         <module>inventory</module>
     </modules>

@@ -714,6 +714,33 @@
                         </exclusion>
                     </exclusions>
                 </dependency>
+                <!-- Likewise, for FeatureFlagsIT. -->
+                <dependency>
+                    <groupId>dev.roster</groupId>
+                    <artifactId>openfeature</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
+                <dependency>
+                    <groupId>dev.roster</groupId>
+                    <artifactId>storefront-sample</artifactId>
+                    <version>${project.version}</version>
+                    <type>pom</type>
+                    <scope>test</scope>
+                    <exclusions>
+                        <exclusion>
+                            <groupId>*</groupId>
+                            <artifactId>*</artifactId>
+                        </exclusion>
+                    </exclusions>
+                </dependency>
             </dependencies>
             <build>
                 <plugins>

@@ -39,7 +39,7 @@ class ClassPathMatrixTest {
     record Combination(Web web, boolean loadBalancer, boolean actuator, boolean gateway) {
 
         ClassLoader classLoader() {
-            Set<Library> missing = EnumSet.of(Library.INTEGRATION);
+            Set<Library> missing = EnumSet.of(Library.INTEGRATION, Library.OPEN_FEATURE);
             if (!loadBalancer) {
                 missing.add(Library.LOAD_BALANCER);
             }
@@ -101,6 +101,7 @@ class ClassPathMatrixTest {
                     expect(found, "rosterLoadBalancerCacheEviction", given.loadBalancer());
                     expect(found, "rosterHealthIndicator", given.actuator());
                     expect(found, "rosterApplicationHealth", given.actuator());
+                    found.doesNotHaveBean("rosterFeatureProvider");
                     expect(found, "rosterMetrics", given.actuator());
                     expect(found, "rosterCallObservations", given.actuator());
                     expect(found, "routeDefinitionRouteLocator", given.gateway());

@@ -11,7 +11,7 @@ enum Library {
             "spring-boot-(starter-)?(actuator|health|micrometer)|micrometer-(core|jakarta)"), GATEWAY(
                     "spring-cloud(-starter)?-gateway"), INTEGRATION("spring-integration"), SERVLET(
                             "tomcat|webmvc|servlet|websocket"), WEBFLUX(
-                                    "webflux|netty"), REACTOR("reactor|reactive-streams");
+                                    "webflux|netty"), REACTOR("reactor|reactive-streams"), OPEN_FEATURE("^sdk-");
 
     private final String jars;
 

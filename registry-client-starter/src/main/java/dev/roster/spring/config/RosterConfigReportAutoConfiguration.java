@@ -17,8 +17,9 @@ public final class RosterConfigReportAutoConfiguration {
 
     @Bean
     RosterConfigReports rosterConfigReports(RosterConfigSource source, ObjectProvider<ApplicationHealth> health,
-            ObjectProvider<PropertyStates> states, ObjectProvider<RosterRegistration> registration) {
+            ObjectProvider<PropertyStates> states, ObjectProvider<RosterRegistration> registration,
+            ObjectProvider<ReportedItems> others) {
         return new RosterConfigReports(source, health.getIfAvailable(), states.getIfAvailable(),
-                registration.getIfUnique());
+                registration.getIfUnique(), others.stream().toList());
     }
 }

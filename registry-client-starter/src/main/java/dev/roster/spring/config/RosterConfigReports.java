@@ -43,6 +43,7 @@ final class RosterConfigReports
     private final @Nullable ApplicationHealth health;
     private final @Nullable PropertyStates states;
     private final @Nullable RosterRegistration registration;
+    private final List<ReportedItems> others;
     private volatile @Nullable ConfigReporter reporter;
 
     /**
@@ -53,7 +54,8 @@ final class RosterConfigReports
      * @param registration null if the application does not register
      */
     RosterConfigReports(RosterConfigSource source, @Nullable ApplicationHealth health,
-            @Nullable PropertyStates states, @Nullable RosterRegistration registration) {
+            @Nullable PropertyStates states, @Nullable RosterRegistration registration, List<ReportedItems> others) {
+        this.others = others;
         this.source = source;
         this.health = health;
         this.states = states;
@@ -66,6 +68,7 @@ final class RosterConfigReports
                 this);
         reporter = begun;
         source.onReport(begun::changed);
+        others.forEach(other -> other.onDelivery(begun::changed));
         begun.changed();
     }
 
@@ -103,6 +106,12 @@ final class RosterConfigReports
                 ofNamespace.add(item(report));
             }
         }
+        others.stream().flatMap(other -> other.deliveries().stream()).forEach(item -> {
+            List<ItemDeliveryRequest> own = items.computeIfAbsent(source.namespace(), name -> new ArrayList<>());
+            if (own.size() < MAX_ITEMS && own.stream().noneMatch(one -> Objects.equals(one.name(), item.name()))) {
+                own.add(item);
+            }
+        });
         Boolean healthy = healthy();
         Map<String, DeliveryReportRequest> reports = new TreeMap<>();
         items.forEach((namespace, ofNamespace) -> reports.put(namespace, report(namespace, healthy, ofNamespace)));

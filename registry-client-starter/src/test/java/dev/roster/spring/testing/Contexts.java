@@ -32,7 +32,7 @@ public final class Contexts {
         return new ApplicationContextRunner()
                 .withConfiguration(AutoConfigurations.of(all.toArray(Class<?>[]::new)))
                 .withPropertyValues("spring.application.name=orders", "roster.client.addresses=http://127.0.0.1:1",
-                        "roster.client.last-good.directory=" + lastGood);
+                        "roster.flags.enabled=false", "roster.client.last-good.directory=" + lastGood);
     }
 
     /** Returns contexts of an application that imports its configuration from Roster, too. */

@@ -1,0 +1,5 @@
+/** Flag evaluation by JMH. */
+@NullMarked
+package dev.roster.benchmarks.flags;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,157 @@
+package dev.roster.system.starter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.PublishRequest;
+import dev.roster.api.flags.FeatureFlag;
+import dev.roster.api.flags.FeatureFlags;
+import dev.roster.api.flags.FlagStateRequest;
+import dev.roster.client.ApiCall;
+import dev.roster.client.ApiOperations;
+import dev.roster.client.flags.FlagJson;
+import dev.roster.system.JavaProcess;
+import dev.roster.test.FreePorts;
+import dev.roster.test.RosterProcess;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Feature flags in real applications, beside OpenFeature's own OFREP providers and flagd's evaluator. */
+@Tag("long")
+class FeatureFlagsIT {
+    private static final ConditionFactory SOON = await().atMost(Application.PATIENCE).ignoreExceptions();
+    private static final Pattern LEFT_OUT = Pattern.compile("jdbc|jpa|hibernate|Hikari");
+    private static final String ITEM = "roster.flags.flagged";
+    private static final int CONTEXTS = 10_000;
+
+    @TempDir
+    private Path directory;
+
+    private RosterProcess server;
+    private String flags;
+    private String ofrep;
+
+    @BeforeEach
+    void start() throws IOException {
+        server = RosterProcess.builder().startTimeout(Duration.ofMinutes(3)).build().start().awaitReady();
+        flags = Files.readString(Path.of("applications/flagged/flags.json"));
+        server.client().configs().create(ITEM, new PublishRequest(ConfigFormat.JSON, flags, null));
+        ofrep = server.address() + "/api/flags/default/application,flagged";
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+    }
+
+    @Test
+    void allProvidersAgree() throws Exception {
+        assumeTrue(Files.isDirectory(Path.of("openfeature/node_modules")),
+                "SKIPPED: the OFREP provider for Node.js is missing: 'bin/install-tools long' installs it");
+        long seed = Long.getLong("roster.seed", 1);
+        System.out.println("Seed " + seed);
+        Random seeds = new Random(seed);
+        try (Application application = application(BootLine.BOOT_4_2)) {
+            application.start("--ofrep=" + ofrep, "--roster.flags.timeout=60s");
+            for (int i = 0; i < CONTEXTS / 100; i++) {
+                assertThat(application.get("/compare?seed=" + seeds.nextLong())).as(application::output)
+                        .isEqualTo("equal");
+            }
+        }
+        List<String> cases = Files.readAllLines(directory.resolve("cases"));
+        Map<String, Long> outcomes = cases.stream().map(line -> FlagJson.fields(FlagJson.read(line))).collect(
+                Collectors.groupingBy(one -> one.get("key") + " " + one.get("expected"), TreeMap::new,
+                        Collectors.counting()));
+        System.out.println(cases.size() + " evaluations: " + outcomes);
+        assertThat(outcomes).as("every possible outcome").hasSize(19);
+
+        Path log = directory.resolve("node-output");
+        try (JavaProcess node = new JavaProcess(
+                new ProcessBuilder("node", Path.of("openfeature/compare.mjs").toAbsolutePath().toString(), ofrep)
+                        .directory(directory.toFile()).redirectErrorStream(true).redirectOutput(log.toFile()).start(),
+                log)) {
+            node.process().waitFor(Duration.ofMinutes(15));
+            assertThat(node.output()).endsWith(cases.size() + " equal\n");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void followsChangesAndOutlastsTheServer(BootLine line) throws Exception {
+        try (Application application = application(line)) {
+            application.start("--ofrep=" + ofrep, "--roster.flags.timeout=60s");
+            assertThat(application.get("/fixed")).isEqualTo("true READY");
+            ApiOperations api = server.client().api();
+            SOON.until(() -> api.ask(ApiCall.get("/namespaces/default/flags"), FeatureFlags.class).items().stream()
+                    .filter(flag -> flag.lastUsedAt() != null).map(FeatureFlag::key).toList().equals(List.of("fixed")));
+
+            disable("flagged", "fixed");
+            SOON.until(() -> application.get("/fixed").equals("false READY"));
+
+            api.tell(ApiCall.post("/namespaces/default/configs/{item}/gray-releases", ITEM).replacing(2)
+                    .body(Map.of("format", "json",
+                            "content", flags, "steps",
+                            List.of(Map.of("labels", Map.of("application", "flagged"), "bake", "PT3S")))));
+            SOON.until(() -> server.client().configs().adoption(ITEM).version() == 4
+                    && server.client().configs().adoption(ITEM).applied() == 1);
+
+            server.kill();
+            SOON.until(() -> application.get("/fixed").equals("true STALE"));
+            application.stop();
+            assertThat(application.start("--ofrep=" + ofrep).get("/fixed")).startsWith("true");
+        }
+    }
+
+    @Test
+    void theSampleFollowsTheKillSwitch() throws Exception {
+        Path sample = Path.of("../config-samples/storefront").toAbsolutePath();
+        server.client().configs().create("roster.flags.storefront", new PublishRequest(ConfigFormat.JSON,
+                Files.readString(sample.resolve("configuration/roster.flags.storefront.json")), null));
+        int port = FreePorts.next();
+        URI checkout = URI.create("http://127.0.0.1:" + port + "/checkout?user=42&plan=beta");
+        try (JavaProcess _ = JavaProcess.start(Runtime.version().feature(), directory,
+                List.of("-Duser.home=" + directory, "-jar",
+                        sample.resolve("target/storefront-exec.jar").toString(), "--server.address=127.0.0.1",
+                        "--server.port=" + port,
+                        "--roster.client.addresses=" + server.address(), "--roster.client.username=admin",
+                        "--roster.client.password=" + server.adminPassword()))) {
+            SOON.until(() -> contentOf(checkout.toURL()).equals("new\n"));
+            disable("storefront", "new-checkout");
+            SOON.until(() -> contentOf(checkout.toURL()).equals("old\n"));
+        }
+    }
+
+    private void disable(String set, String flag) {
+        server.client().api().tell(ApiCall.put("/namespaces/default/flag-sets/{set}/flags/{flag}/state", set, flag)
+                .body(new FlagStateRequest(false, null)));
+    }
+
+    private Application application(BootLine line) throws IOException, InterruptedException {
+        String openFeature = Files.readString(Path.of("openfeature/target/class-path"));
+        return new Application(server, "default", "flagged", line, directory, Stream.concat(
+                line.jars().stream().filter(jar -> !LEFT_OUT.matcher(jar.getFileName().toString()).find()),
+                Stream.of(openFeature.split(File.pathSeparator)).map(Path::of)).toList()).issueToken();
+    }
+}
