@@ -56,6 +56,7 @@ nav:
           - guides/validation.md
           - guides/review.md
           - guides/gray-releases.md
+          - guides/feature-flags.md
           - guides/secrets.md
           - guides/promotion.md
           - guides/import-export.md
