@@ -46,6 +46,7 @@
         <module>registry-server/agent</module>
         <module>registry-server</module>
         <module>registry-test</module>
+        <module>kubernetes-controller</module>
         <module>registry-client-starter</module>
         <module>registry-client-starter-boot3</module>
         <module>config-samples</module>

@@ -1,12 +1,13 @@
 package dev.roster.server.notices;
 
-import dev.roster.server.platform.Sha256;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -22,10 +23,12 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * Writes {@code THIRD-PARTY.txt} and a CycloneDX SBOM for the libraries on its own class path and in the console's
  * scripts. Maven's plugins for this would list the jars that the executable jar leaves out, and download the
- * texts.
+ * texts. The controller's build runs it from source, so it uses no other class of the server.
  */
 final class Notices {
     private static final String RULE = "\n" + "=".repeat(100) + "\n";
+    private static final String SERVER = "registry-server";
+    private static final String ARTIFACT = System.getProperty("artifact", SERVER);
 
     private Notices() {}
 
@@ -35,7 +38,7 @@ final class Notices {
      * @param arguments the project's folder, the folder to write into, Maven's local repository, Roster's version, and
      *     {@code GROUP:ARTIFACT} of the libraries to leave out, separated by commas
      */
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, NoSuchAlgorithmException {
         Path project = Path.of(arguments[0]);
         Path output = Path.of(arguments[1]);
         Path repository = Path.of(arguments[2]).toAbsolutePath().normalize();
@@ -56,6 +59,9 @@ final class Notices {
 
     /** The npm packages that the console's build has joined into a script, as paths in the repository. */
     private static Stream<String> bundledInConsole() throws IOException {
+        if (!ARTIFACT.equals(SERVER)) {
+            return Stream.empty();
+        }
         try (InputStream list = Notices.class.getResourceAsStream("/META-INF/roster/bundled-libraries")) {
             if (list == null) {
                 throw new IllegalStateException("admin-ui has no list of its bundled libraries: build it with Maven");
@@ -66,8 +72,8 @@ final class Notices {
 
     private static String texts(List<Library> libraries, Path project) throws IOException {
         var result = new StringBuilder("""
-                Roster's server includes these libraries. Their sources are on Maven Central.
-                Those of org.mvnpm are minified into the console's codemirror.js; the others are unchanged.
+                This program includes these libraries. Their sources are on Maven Central.
+                Any of org.mvnpm are minified into the console's codemirror.js; the others are unchanged.
                 The licenses and notices follow, each once, after the names of the jars that it is for.
 
                 """);
@@ -85,11 +91,12 @@ final class Notices {
         return result.toString();
     }
 
-    private static String billOfMaterials(List<Library> libraries, String version) throws IOException {
+    private static String billOfMaterials(List<Library> libraries, String version)
+            throws IOException, NoSuchAlgorithmException {
         ObjectNode bill = JsonMapper.shared().createObjectNode().put("bomFormat", "CycloneDX")
                 .put("specVersion", "1.6").put("version", 1);
         bill.putObject("metadata").putObject("component").put("type", "application").put("bom-ref", "roster")
-                .put("group", "dev.roster").put("name", "registry-server").put("version", version).putArray("licenses")
+                .put("group", "dev.roster").put("name", ARTIFACT).put("version", version).putArray("licenses")
                 .addObject().putObject("license").put("id", "Apache-2.0");
         ArrayNode components = bill.putArray("components");
         ArrayNode used = bill.putArray("dependencies").addObject().put("ref", "roster").putArray("dependsOn");
@@ -99,7 +106,8 @@ final class Notices {
                     .put("group", library.group()).put("name", library.artifact()).put("version", library.version())
                     .put("purl", library.url());
             component.putArray("hashes").addObject().put("alg", "SHA-256").put("content",
-                    HexFormat.of().formatHex(Sha256.of(Files.readAllBytes(library.jar()))));
+                    HexFormat.of()
+                            .formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(library.jar()))));
             ArrayNode licenses = component.putArray("licenses");
             for (String name : library.licenses()) {
                 ObjectNode license = licenses.addObject().putObject("license");

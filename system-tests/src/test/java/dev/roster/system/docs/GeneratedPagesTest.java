@@ -27,8 +27,8 @@ class GeneratedPagesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"server, registry-server.*",
-            "applications, (?!registry-server|benchmarks|config-samples|system-tests).*"})
+    @CsvSource({"server, registry-server.*", "controller, kubernetes-controller",
+            "applications, (?!registry-server|kubernetes-controller|benchmarks|config-samples|system-tests).*"})
     void metrics(String section, String modules) throws IOException {
         assertCurrent("metrics", section, Metric.table(Metric.in(modules)));
     }

@@ -1,0 +1,143 @@
+package dev.roster.controller;
+
+import dev.roster.api.registry.InstanceStatus;
+import dev.roster.api.registry.ServiceInstances;
+import dev.roster.api.registry.ServiceSummary;
+import dev.roster.client.AcknowledgementHold;
+import dev.roster.client.ApiCall;
+import dev.roster.client.RosterClient;
+import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.ServiceBuilder;
+import io.fabric8.kubernetes.api.model.ServicePort;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Keeps a Service with EndpointSlices in one Kubernetes namespace for each chosen service of Roster. */
+final class ServiceImporter {
+    private static final Duration DNS_REFRESH = Duration.ofSeconds(30);
+
+    private final SyncContext context;
+    private final RosterClient roster;
+    private final Ownership ownership;
+    private final ServiceCaches target;
+    private final List<String> patterns;
+    private final ImportedService.Resolver resolver;
+    private final WorkQueue queue;
+    private final RosterWatches watches;
+
+    /** Make an instance that drains wait for the attempt to update its endpoint. */
+    private final Map<String, AcknowledgementHold> holds = new ConcurrentHashMap<>();
+
+    ServiceImporter(SyncContext context, ServiceCaches target, List<String> patterns,
+            ImportedService.Resolver resolver) {
+        this.context = context;
+        this.roster = context.roster();
+        this.ownership = context.ownership();
+        this.target = target;
+        this.patterns = patterns;
+        this.resolver = resolver;
+        queue = context.queue("Import into " + target.namespace() + " of ", name -> {
+            try (var _ = holds.remove(name)) {
+                reconcile(name);
+            }
+        });
+        watches = context.watches(queue, (stream, name) -> stream.service(name, state -> {
+            if (state.instances().stream().anyMatch(instance -> instance.status() == InstanceStatus.DRAINING)) {
+                holds.computeIfAbsent(name, _ -> stream.holdAcknowledgements());
+            }
+            queue.add(name);
+        }));
+    }
+
+    void start() {
+        target.whenLoaded(() -> {
+            target.services().onChange(service -> ownership.source(service)
+                    .or(() -> ServiceExporter.exportedAs(service).filter(watches::contains)).ifPresent(queue::recheck));
+            target.slices().onChange(slice -> ownership.source(slice).ifPresent(queue::recheck));
+            context.every(SyncContext.POLL, "List of services for " + target.namespace(), () -> Names
+                    .expand(patterns,
+                            prefix -> RosterReads.all(prefix, roster.registry()::list).map(ServiceSummary::name))
+                    .stream().filter(name -> !watches.contains(name)).forEach(queue::add));
+        });
+    }
+
+    private void reconcile(String name) {
+        Optional<Service> current = target.services().find(Names.inKubernetes(name));
+        Optional<ServiceInstances> source = Names.matches(patterns, name) ? read(name) : Optional.empty();
+        if (source.isEmpty()) {
+            // Kubernetes deletes the slices with their owner.
+            current.filter(service -> ownership.owns(service, name)).ifPresent(context::delete);
+            watches.remove(name);
+            return;
+        }
+        watches.add(name);
+        if (!patterns.contains(name) && current.flatMap(ServiceExporter::exportedAs).filter(name::equals).isPresent()) {
+            // A prefix has matched what this namespace exports itself.
+            return;
+        }
+        ImportedService imported = new ImportedService(source.get(), ownership, resolver);
+        if (imported.isEmpty() && current.filter(service -> ownership.owns(service, name)).isEmpty()) {
+            return;
+        }
+        Service service = current.map(existing -> update(existing, name, imported))
+                .orElseGet(() -> create(name, imported));
+        writeSlices(service, name, imported);
+        if (imported.usesDns()) {
+            queue.recheckAfter(name, DNS_REFRESH);
+        }
+        SyncException.throwIfAny(imported.problems());
+    }
+
+    /** A service without instances keeps its cluster IP while it is listed by name, or until it is retired. */
+    private Optional<ServiceInstances> read(String name) {
+        return RosterReads.unless("service-not-found", () -> roster.registry().get(name)).or(() -> {
+            var empty = new ServiceInstances(roster.namespace(), name, 0, List.of());
+            if (patterns.contains(name)) {
+                return Optional.of(empty);
+            }
+            return RosterReads.unless("service-not-found", () -> {
+                roster.api().tell(
+                        ApiCall.get("/namespaces/{namespace}/services/{service}/report", roster.namespace(), name));
+                queue.recheckAfter(name, SyncContext.POLL);
+                return empty;
+            });
+        });
+    }
+
+    private Service create(String name, ImportedService imported) {
+        return context.kubernetes().resource(new ServiceBuilder()
+                .withMetadata(ownership.mark(target.namespace(), Names.inKubernetes(name), name)).withNewSpec()
+                .withIpFamilyPolicy("PreferDualStack").withPorts(imported.ports(List.of())).endSpec().build()).create();
+    }
+
+    private Service update(Service service, String name, ImportedService imported) {
+        ownership.require(service, name);
+        List<ServicePort> ports = imported.ports(service.getSpec().getPorts());
+        return ports.equals(service.getSpec().getPorts())
+                ? service
+                : context.kubernetes()
+                        .resource(new ServiceBuilder(service).editSpec().withPorts(ports).endSpec().build()).update();
+    }
+
+    private void writeSlices(Service service, String name, ImportedService imported) {
+        Map<String, EndpointSlice> leftover = new HashMap<>();
+        target.slicesOf(service.getMetadata().getName()).stream().filter(slice -> ownership.owns(slice, name))
+                .forEach(slice -> leftover.put(slice.getMetadata().getName(), slice));
+        for (EndpointSlice slice : imported.slices(service, List.copyOf(leftover.values()))) {
+            EndpointSlice current = leftover.remove(slice.getMetadata().getName());
+            if (current == null) {
+                context.kubernetes().resource(slice).create();
+            } else if (!slice.getEndpoints().equals(current.getEndpoints())
+                    || !slice.getPorts().equals(current.getPorts())) {
+                slice.setMetadata(current.getMetadata());
+                context.kubernetes().resource(slice).update();
+            }
+        }
+        leftover.values().forEach(context::delete);
+    }
+}
