@@ -411,6 +411,26 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- The controller, started as a process, and the types of its roles. -->
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>kubernetes-controller</artifactId>
+            <version>${project.version}</version>
+            <classifier>exec</classifier>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>io.fabric8</groupId>
+            <artifactId>kubernetes-model-rbac</artifactId>
+            <version>${kubernetes-model.version}</version>
+            <scope>test</scope>
+        </dependency>
         <!-- The samples, started as processes. -->
         <dependency>
             <groupId>dev.roster</groupId>

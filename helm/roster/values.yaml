@@ -285,6 +285,31 @@ protocolService:
   # list of CIDRs: as service.loadBalancerSourceRanges.
   loadBalancerSourceRanges: []
 
+# Synchronizes services (docs/guides/kubernetes-sync.md) and configuration (docs/guides/kubernetes-configmaps.md) with Kubernetes.
+controller:
+  # boolean: whether the controller runs.
+  enabled: false
+  # map of Kubernetes namespace to {rosterNamespace, services, configMaps, secrets, restarts}: where it works, and what it writes there.
+  # It gets only the rights that these entries need. Empty means that it exports from the release's namespace to Roster's 'default'.
+  namespaces: {}
+  # string: this cluster's name in Roster, unique among all clusters; empty means kubernetes. It marks what the controller owns, so keep it.
+  cluster: ""
+  # list of strings: the addresses of a Roster elsewhere; empty means this release. Needs cluster and tokenSecret.
+  addresses: []
+  # string: name of a secret whose key 'token' holds its token for Roster. Empty means that it signs in with its service account, for
+  # which auth.kubernetes.issuer must be right.
+  tokenSecret: ""
+  # string: name of a secret whose key 'ca.crt' holds the CA of that Roster, if Java does not trust it.
+  caSecret: ""
+  # integer: number of replicas. One leads, and the others stand by.
+  replicaCount: 2
+  # string: its image with tag or digest; empty means <image.repository>-controller with the server's tag.
+  image: ""
+  # ResourceRequirements: empty means 100m of CPU and 256Mi of memory, which is enough for 10,000 endpoints.
+  resources: {}
+  # map of string to string: annotations of its pods.
+  podAnnotations: {}
+
 networkPolicy:
   # boolean: whether only members may reach the members' port 7401, and only 'clients' port 7400.
   enabled: true

@@ -1,9 +1,20 @@
 {{/* Whether members fetch the keys of service account tokens from the API server, which needs a token and the cluster's CA: empty if not. */}}
 {{- define "roster.callsApiServer" -}}
-{{- $kubernetes := (.Values.auth).kubernetes | default dict -}}
+{{- $kubernetes := include "roster.kubernetesAuth" . | fromJson -}}
 {{- $from := $kubernetes.keysFrom | default "auto" -}}
 {{- $internal := regexMatch "^https://kubernetes\\.default(\\.svc[^/]*|:\\d+)?/?$" (include "roster.kubernetesIssuer" .) -}}
 {{- if and $kubernetes.enabled (or (eq $from "apiServer") (and (eq $from "auto") $internal)) -}}true{{- end -}}
+{{- end -}}
+
+{{/* auth.kubernetes with the controller's service account added, as JSON. */}}
+{{- define "roster.kubernetesAuth" -}}
+{{- $kubernetes := (.Values.auth).kubernetes | default dict | deepCopy -}}
+{{- if include "roster.controllerSignsIn" . -}}
+{{- $rules := list (printf "%s/%s-controller=default:kubernetes-controller" .Release.Namespace (include "roster.fullname" .)) -}}
+{{- if $kubernetes.enabled -}}{{- $rules = concat $rules ($kubernetes.applications | default list) -}}{{- end -}}
+{{- $_ := set (set $kubernetes "enabled" true) "applications" $rules -}}
+{{- end -}}
+{{- toJson $kubernetes -}}
 {{- end -}}
 
 {{- define "roster.kubernetesIssuer" -}}
@@ -13,7 +24,7 @@
 {{/* The server's properties that the values under 'auth' stand for, as JSON. */}}
 {{- define "roster.authProperties" -}}
 {{- $properties := dict -}}
-{{- $kubernetes := (.Values.auth).kubernetes | default dict -}}
+{{- $kubernetes := include "roster.kubernetesAuth" . | fromJson -}}
 {{- if $kubernetes.enabled -}}
 {{- $settings := omit $kubernetes "enabled" "keysFrom" -}}
 {{- $_ := set $settings "issuer" (include "roster.kubernetesIssuer" .) -}}

@@ -34,6 +34,11 @@ spec:
         - podSelector:
             matchLabels:
               {{- include "roster.jobSelectorLabels" $ | nindent 14 }}
+        {{- if ($.Values.controller).enabled }}
+        - podSelector:
+            matchLabels:
+              {{- include "roster.controllerSelectorLabels" $ | nindent 14 }}
+        {{- end }}
       {{- end }}
     {{- if include "roster.clustered" . }}
     - ports:

@@ -143,6 +143,10 @@ spec:
             - name: ROSTER_HTTP_TRUSTEDPROXIES
               value: {{ join "," . | quote }}
             {{- end }}
+            {{- if include "roster.controllerSignsIn" . }}
+            - name: ROSTER_DEPLOYMENT_MANIFEST
+              value: {{ include "roster.controllerManifest" . | quote }}
+            {{- end }}
             {{- with include "roster.authEnv" . | trim }}
             {{- . | nindent 12 }}
             {{- end }}

@@ -40,6 +40,13 @@ public final class JavaCommand {
         return ofJar(jar, List.of("-XX:+PerfDisableSharedMem", "-Xmx256m"));
     }
 
+    /** Returns the command of the Kubernetes controller, with its image's options and the chart's memory limit. */
+    public static List<String> ofController(Path jar) throws IOException {
+        return ofJar(jar,
+                Stream.concat(Files.readAllLines(Path.of("..", "kubernetes-controller", "jvm.options")).stream()
+                        .filter(line -> line.startsWith("-")), Stream.of("-XX:MaxRAM=256m")).toList());
+    }
+
     private static List<String> ofJar(Path jar, List<String> options) {
         Path supervisor = Path.of(
                 URI.create(Supervised.class.getProtectionDomain().getCodeSource().getLocation().toString()));

@@ -155,7 +155,7 @@ record Chart(List<Manifest> manifests) {
     List<Manifest> pods() {
         return manifests.stream().flatMap(manifest -> switch (manifest.kind()) {
             case "Pod" -> Stream.of(manifest);
-            case "StatefulSet", "Job" -> Stream.of(new Manifest(manifest.map("spec.template")));
+            case "StatefulSet", "Deployment", "Job" -> Stream.of(new Manifest(manifest.map("spec.template")));
             case "CronJob" -> Stream.of(new Manifest(manifest.map("spec.jobTemplate.spec.template")));
             default -> Stream.empty();
         }).toList();

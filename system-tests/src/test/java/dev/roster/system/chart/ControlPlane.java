@@ -43,19 +43,21 @@ final class ControlPlane implements AutoCloseable {
     private final Path directory;
     private final Path programs;
     private final String url = "https://127.0.0.1:" + freePort();
+    private final String etcd = "http://127.0.0.1:" + freePort();
     private final HttpClient client;
+    private Process apiServer;
 
     ControlPlane(KubernetesVersion version, Path directory) throws IOException {
         this.directory = Files.createDirectories(directory).toAbsolutePath();
         this.programs = tools().resolve(version.number).resolve("bin");
         try {
+            startEtcd();
             startApiServer();
             await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(file("apiserver.key")));
             client = HttpClient.newBuilder().sslContext(SslBundle.of(new PemSslStoreBundle(null,
                     PemSslStoreDetails.forCertificate(Files.readString(file("apiserver.crt"))))).createSslContext())
                     .build();
-            await().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(1)).ignoreExceptions()
-                    .until(() -> call("GET", "/readyz", "").statusCode() == 200);
+            awaitReady();
             require("POST", "/api/v1/namespaces", """
                     {"metadata": {"name": "infra", "labels": {"pod-security.kubernetes.io/enforce": "restricted"}}}""");
         } catch (IOException | RuntimeException | AssertionError e) {
@@ -72,10 +74,43 @@ final class ControlPlane implements AutoCloseable {
         return URI.create(url).getPort();
     }
 
-    private void startApiServer() throws IOException {
-        String etcd = "http://127.0.0.1:" + freePort();
+    Path certificate() {
+        return file("apiserver.crt");
+    }
+
+    void killApiServer() {
+        apiServer.destroyForcibly().onExit().join();
+    }
+
+    /** Starts it again. It has no history then, so watches that resume at an earlier version are expired. */
+    void restartApiServer() throws IOException {
+        startApiServer();
+        awaitReady();
+    }
+
+    /** Returns the audit log of the requests of the service account {@code demo-roster-controller}. */
+    List<Manifest> controllerRequests() throws IOException {
+        return Files.readAllLines(file("audit.log")).stream().filter(line -> line.endsWith("}}"))
+                .map(line -> new Manifest(JsonMapper.shared().readValue(line, Map.class))).toList();
+    }
+
+    private void awaitReady() {
+        await().atMost(Duration.ofMinutes(3)).pollInterval(Duration.ofSeconds(1)).ignoreExceptions()
+                .until(() -> call("GET", "/readyz", "").statusCode() == 200);
+    }
+
+    private void startEtcd() throws IOException {
         start(Tools.require("etcd"), "--data-dir=" + file("etcd"), "--listen-client-urls=" + etcd,
                 "--advertise-client-urls=" + etcd, "--listen-peer-urls=http://127.0.0.1:" + freePort());
+    }
+
+    private void startApiServer() throws IOException {
+        Files.writeString(file("audit.yaml"), """
+                apiVersion: audit.k8s.io/v1
+                kind: Policy
+                omitStages: [RequestReceived, ResponseStarted]
+                rules: [{level: Metadata, users: ["system:serviceaccount:infra:demo-roster-controller"]}]
+                """);
         Files.writeString(file("tokens"), token + ",test,test,system:masters\n");
         Files.writeString(file("kubeconfig"), """
                 apiVersion: v1
@@ -89,10 +124,12 @@ final class ControlPlane implements AutoCloseable {
         start(programs.resolve("kube-apiserver"), "--etcd-servers=" + etcd, "--cert-dir=" + directory,
                 "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", "--endpoint-reconciler-type=none",
                 "--secure-port=" + port(), "--token-auth-file=" + file("tokens"),
-                "--authorization-mode=RBAC", "--service-cluster-ip-range=10.0.0.0/24",
+                "--authorization-mode=RBAC", "--service-cluster-ip-range=10.0.0.0/16",
+                "--audit-policy-file=" + file("audit.yaml"), "--audit-log-path=" + file("audit.log"),
                 "--service-account-issuer=https://kubernetes.default.svc.cluster.local",
                 "--service-account-key-file=" + file("apiserver.key"),
                 "--service-account-signing-key-file=" + file("apiserver.key"));
+        apiServer = processes.getLast();
     }
 
     /** Starts those that create pods, the endpoints of Services, and the config map with the cluster's CA. */
@@ -100,7 +137,7 @@ final class ControlPlane implements AutoCloseable {
         start(programs.resolve("kube-controller-manager"), "--kubeconfig=" + file("kubeconfig"), "--secure-port=0",
                 "--leader-elect=false", "--root-ca-file=" + file("apiserver.crt"),
                 "--controllers=statefulset,job,garbagecollector,serviceaccount,"
-                        + "deployment,replicaset,endpoint,root-ca-cert-publisher");
+                        + "deployment,replicaset,endpoint,endpointslice,root-ca-cert-publisher");
     }
 
     private void start(Path program, String... arguments) throws IOException {

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /**
  * The images that a {@link TestBed} can pull: the chart's default, which has the server of this build, one for each
- * release, tagged with its commit, and the samples with any tag. An image is only the command of a JVM; the project's
+ * release, tagged with its commit, the controller, and the samples with any tag. An image is only the command of a JVM; the project's
  * Dockerfiles are not used.
  */
 final class Images {
@@ -22,6 +22,9 @@ final class Images {
     static Optional<List<String>> entryPoint(String image) throws IOException {
         if (image.equals(REPOSITORY + System.getProperty("roster.version"))) {
             return Optional.of(JavaCommand.ofServer());
+        }
+        if (image.equals("roster-controller:" + System.getProperty("roster.version"))) {
+            return Optional.of(JavaCommand.ofController(SampleProcess.jar("kubernetes-controller")));
         }
         if (image.matches("(orders|inventory)-sample:.+")) {
             return Optional.of(JavaCommand.ofApplication(SampleProcess.jar(image.substring(0, image.indexOf(':')))));

@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
  * <li>It polls the API server, and binds every pod at once: requests, affinities and the state of claims don't count.
  * <li>Only the first container of a pod runs. Its secrets are read once, when the pod starts.
  * <li>Every pod of a StatefulSet is taken for a member of the release {@code demo}, and for an endpoint of its Service
- * while it is ready. There are no EndpointSlices, and network policies have no effect.
+ * while it is ready. EndpointSlices route nothing, and network policies have no effect.
  * <li>The status has only phase, address, the condition Ready and the container's state. There are no events, and logs
  * are in files, not in the API.
  * </ul>
@@ -63,6 +63,8 @@ final class Kubelet implements AutoCloseable {
     Kubelet(ControlPlane kubernetes, Path directory) throws IOException, InterruptedException {
         this.kubernetes = kubernetes;
         this.bed = new TestBed(directory, kubernetes);
+        kubernetes.require("POST", "/api/v1/nodes", """
+                {"metadata": {"name": "bed", "labels": {"topology.kubernetes.io/zone": "bed-a"}}}""");
         var _ = loop.scheduleWithFixedDelay(this::sync, 0, 1, TimeUnit.SECONDS);
     }
 

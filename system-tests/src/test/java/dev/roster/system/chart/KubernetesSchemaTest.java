@@ -11,6 +11,7 @@ import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.Secret;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
@@ -19,6 +20,8 @@ import io.fabric8.kubernetes.api.model.gatewayapi.v1.HTTPRoute;
 import io.fabric8.kubernetes.api.model.networking.v1.Ingress;
 import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.fabric8.kubernetes.api.model.rbac.Role;
+import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
 import io.fabric8.openshift.api.model.monitoring.v1.PrometheusRule;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
 import java.io.IOException;
@@ -47,7 +50,7 @@ class KubernetesSchemaTest {
     private static final Map<String, Class<?>> TYPES = Stream
             .<Class<?>>of(StatefulSet.class, Service.class, Secret.class,
                     ServiceAccount.class, NetworkPolicy.class, PodDisruptionBudget.class, ConfigMap.class, Pod.class,
-                    Job.class,
+                    Job.class, Deployment.class, Role.class, RoleBinding.class,
                     CronJob.class, Certificate.class, Issuer.class, ServiceMonitor.class, PrometheusRule.class,
                     Ingress.class, HTTPRoute.class, BackendTLSPolicy.class)
             .collect(Collectors.toMap(Class::getSimpleName, Function.identity()));

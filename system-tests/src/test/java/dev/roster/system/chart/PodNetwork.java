@@ -131,7 +131,8 @@ final class PodNetwork implements AutoCloseable {
      * @param authorization empty for none
      * @param timeout for connecting, and for each wait for data
      */
-    Response call(String address, int port, String request, String authorization, String body, Duration timeout) {
+    Response call(String address, int port, String request, String authorization, String body, Duration timeout,
+            String... headers) {
         try (SocketChannel channel = callInside(SocketChannel::open)) {
             var socket = channel.socket();
             socket.connect(new InetSocketAddress(address, port), (int) timeout.toMillis());
@@ -139,6 +140,7 @@ final class PodNetwork implements AutoCloseable {
             // HTTP/1.0, so that the response is not chunked and ends with the connection.
             socket.getOutputStream().write((request + " HTTP/1.0\r\nHost: " + address + ":" + port + "\r\n"
                     + (authorization.isEmpty() ? "" : "Authorization: " + authorization + "\r\n")
+                    + String.join("", Stream.of(headers).map(header -> header + "\r\n").toList())
                     + "Content-Type: application/json\r\nContent-Length: " + body.getBytes(UTF_8).length + "\r\n\r\n"
                     + body).getBytes(UTF_8));
             String[] parts = new String(socket.getInputStream().readAllBytes(), UTF_8).split("\r\n\r\n", 2);

@@ -10,7 +10,7 @@ enum ValueSet {
              certManager: null, serviceMonitor: null, prometheusRule: null, dashboard: null, backup: null, jobs: null,
              auth: null, podSecurityContext: null, securityContext: null, global: null, extraEnvFrom: null, extraVolumes: null,
              extraVolumeMounts: null, extraContainers: null, extraInitContainers: null, ingress: null, httpRoute: null,
-             trustedProxies: null, protocolService: null, docsUrl: null, valuesVersion: null,
+             trustedProxies: null, controller: null, protocolService: null, docsUrl: null, valuesVersion: null,
              apply: null, upgradeWithoutMajority: null, probes: {serviceLeadsTo: null, startupSeconds: 60, periodSeconds: 5},
              service: {tlsSecret: null, tlsHost: null, tlsTrustKey: null, sessionAffinity: null, appProtocol: null,
                        externalTrafficPolicy: null, loadBalancerSourceRanges: null, protocolPorts: null,
@@ -42,6 +42,17 @@ enum ValueSet {
             {tls: {existingSecret: members}, secrets: {masterKeySecret: key}, admin: {passwordSecret: sesame},
              service: {tlsSecret: web, tlsHost: roster.example.org, tlsTrustKey: ca.crt}, jobs: {shrinkAlways: true},
              secretProperties: {roster.security.ldap.reader-password: {name: ldap, key: password}}, secretFiles: [git.example.org]}"""),
+
+    CONTROLLER(0,
+            """
+            service: {tlsSecret: web}
+            networkPolicy: {clients: [{namespaceSelector: {}}]}
+            nodeSelector: {a: b}
+            controller:
+              enabled: true
+              podAnnotations: {a: b}
+              namespaces:
+                infra: {services: ["*"], configMaps: [], secrets: {items: [db], serviceAccount: orders}, restarts: true}"""),
 
     SINGLE_SIGN_ON(0, """
             auth:

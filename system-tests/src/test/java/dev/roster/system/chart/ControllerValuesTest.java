@@ -1,0 +1,49 @@
+package dev.roster.system.chart;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.ResourceLock;
+
+/** The rights and the sign-in that the chart gives the controller. */
+@ResourceLock(KubernetesApi.RESOURCE)
+class ControllerValuesTest {
+    private final KubernetesApi kubernetes = new KubernetesApi();
+
+    @AfterEach
+    void stop() {
+        kubernetes.close();
+    }
+
+    @Test
+    void oneValueStartsItWithReadAccessToServicesOnly() {
+        Chart chart = Chart.render("controller: {enabled: true}");
+
+        assertThat(rules(chart)).containsExactly("[services] null [list, watch]",
+                "[endpointslices] null [list, watch]");
+        assertThat(chart.environment()).containsEntry("ROSTER_SECURITY_KUBERNETES_APPLICATIONS_0",
+                "infra/demo-roster-controller=default:kubernetes-controller");
+    }
+
+    @Test
+    void secretsAndTokensAreRestrictedByName() {
+        assertThat(rules(ValueSet.CONTROLLER.render())).filteredOn(rule -> rule.matches(".*(secrets|token).*"))
+                .containsExactly("[secrets] [db] [get, update]", "[serviceaccounts/token] [orders] [create]");
+    }
+
+    @Test
+    void anotherClusterNeedsAName() {
+        assertThatThrownBy(
+                () -> Chart.render("controller: {enabled: true, tokenSecret: a, addresses: ['http://127.0.0.1:1']}"))
+                .hasMessageContaining("controller.cluster");
+    }
+
+    private static List<String> rules(Chart chart) {
+        return chart.only("Role", "demo-roster-controller-sync").items("rules").stream()
+                .map(rule -> rule.get("resources") + " " + rule.find("resourceNames") + " " + rule.get("verbs"))
+                .toList();
+    }
+}
