@@ -89,11 +89,14 @@ class ReleaseScriptTest {
                 "REGISTRY_PASSWORD", "sesame"));
         String image = "localhost:1/team/roster:1.2.3";
 
+        String controller = image.replace(":1.2.3", "-controller:1.2.3");
         assertThat(release("push-jars", 0)).contains("=roster::file:///packages deploy").doesNotContain("sesame");
         assertThat(release("push-image arm64", 0)).containsSubsequence("linux/arm64 --tag " + image + "-arm64 .",
+                "SERVER=" + image + "-arm64 --tag " + controller + "-arm64 .",
                 "docker login localhost:1 --username robot --password-stdin\ninput: sesame\n",
-                "docker push " + image + "-arm64\n");
+                "docker push " + image + "-arm64\n", "docker push " + controller + "-arm64\n");
         assertThat(release("push-image-index amd64 arm64", 0))
+                .contains("create --tag " + controller + " " + controller + "-amd64 " + controller + "-arm64\n")
                 .endsWith("create --tag " + image + " " + image + "-amd64 " + image + "-arm64\n");
         assertThat(release("push-chart", 0)).isEqualTo("""
                 helm registry login localhost:2 --username robot --password-stdin

@@ -30,7 +30,8 @@ class VersionTest {
     void findsAndRewritesNamesOfAnotherVersion() throws Exception {
         List<String> files = List.of("helm/roster/Chart.yaml", "docker/Dockerfile", "docker/compose.yaml",
                 "docs/operating/install.md", "docs/start/quickstart.md", "config-samples/README.md",
-                "config-samples/chart/Chart.yaml", "config-samples/Dockerfile", CONTAINER);
+                "config-samples/chart/Chart.yaml", "config-samples/Dockerfile", "docker/controller.Dockerfile",
+                CONTAINER);
         Program.copyFromProject(folder, files);
         Program.copyFromProject(folder, List.of("build/set-version", "bin/lib/common.sh", ".mvn/maven.config"));
         String history = "Since " + VERSION + ".\n<artifactId>other</artifactId>\n<version>" + VERSION + "</version>\n";
