@@ -50,6 +50,7 @@ nav:
           - guides/service-discovery.md
           - guides/health-checks.md
           - guides/zero-downtime.md
+          - guides/kubernetes-sync.md
           - guides/log-levels.md
       - Configuration:
           - guides/configuration.md
@@ -61,6 +62,7 @@ nav:
           - guides/promotion.md
           - guides/import-export.md
           - guides/git.md
+          - guides/kubernetes-configmaps.md
       - Keys and locks:
           - guides/keys.md
           - guides/coordination.md
