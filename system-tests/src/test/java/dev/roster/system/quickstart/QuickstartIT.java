@@ -92,10 +92,10 @@ class QuickstartIT {
                 .contains("BOOT-INF/classes/openapi.yaml");
     }
 
-    /** The server's pom depends on them, so they are published with it. */
+    /** The server's pom depends on them, so they are published with it. Flattened poms need no parent. */
     private static List<String> serverModules() throws IOException {
         return Workspace.list(Path.of("..", "registry-server")).stream()
-                .filter(module -> Files.exists(module.resolve("pom.xml")))
+                .filter(module -> Files.exists(module.resolve("pom.xml")) && !module.endsWith("parent"))
                 .map(module -> "registry-server-" + module.getFileName()).toList();
     }
 
