@@ -93,7 +93,7 @@ final class LauncherCalls {
             context.init(null, managers.getTrustManagers(), null);
             return context;
         } catch (IOException | GeneralSecurityException e) {
-            throw new Refused("--ca-file=" + file + " is no file with certificates in PEM: " + e.getMessage());
+            throw new Refused("--ca-file=" + file + " is not a PEM certificate file: " + e.getMessage());
         }
     }
 
@@ -120,13 +120,13 @@ final class LauncherCalls {
                 return Files.readString(path).strip();
             }
         }
-        throw new Refused("nothing to sign in with in " + files + ": has the server finished its first start?");
+        throw new Refused("no credentials in " + files + ": has the server finished its first start?");
     }
 
     private String leader() throws Refused, InterruptedException {
         var leader = LEADER.matcher(expect(call("GET", "/api/v1/cluster", null), 200));
         if (!leader.find()) {
-            throw new Refused("no member leads at this moment");
+            throw new Refused("there is no leader at the moment");
         }
         return leader.group(1);
     }
@@ -136,7 +136,7 @@ final class LauncherCalls {
                 "{\"description\": \"samples\", \"role\": \"application\", \"ttl\": \"P30D\"}"), 200, 201);
         var secret = SECRET.matcher(answer);
         if (!secret.find()) {
-            throw new Refused("the server has answered without a token");
+            throw new Refused("the server returned no token");
         }
         Files.deleteIfExists(tokenFile);
         Files.createFile(tokenFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
@@ -160,7 +160,7 @@ final class LauncherCalls {
         var item = name.substring(0, dot);
         var path = "/api/v1/namespaces/default/configs/" + item;
         if (call("GET", path, null).statusCode() == 200) {
-            System.out.println("roster: configuration " + item + " is there already and stays as it is");
+            System.out.println("roster: configuration " + item + " already exists and was not changed");
             return;
         }
         expect(call("PUT", path, "{\"format\": \"" + format + "\", \"content\": " + quote(Files.readString(file))
@@ -187,7 +187,7 @@ final class LauncherCalls {
                 reason = server + " has no certificate that is trusted for this name: " + e.getMessage()
                         + "; call it by a name in its certificate with --url=…, and name its authority with --ca-file=…";
             } catch (IOException e) {
-                reason = server + " does not answer as Roster does: " + e.getMessage()
+                reason = server + " does not respond like a Roster server: " + e.getMessage()
                         + "; with TLS it is named by --url=https://…";
             }
         }

@@ -41,7 +41,7 @@ final class MemberCertificates {
         var hosts = List.of(args).subList(1, args.length);
         var target = folder.resolve("tls.key");
         if (Files.exists(target)) {
-            System.err.println("roster: " + target + " is there already; members that use it would no longer know new ones");
+            System.err.println("roster: " + target + " already exists; members that use it would not trust new certificates");
             System.exit(1);
         }
         Files.createDirectories(folder);

@@ -75,7 +75,7 @@ maven() {
   trap - INT TERM HUP
   if [ "$build_code" -ne 0 ]; then
     grep -F '[ERROR]' "$build_log" | head -n 12 >&2 || true
-    fail "the build has failed (exit code $build_code); everything it said is in $build_log"
+    fail "the build has failed (exit code $build_code); its output is in $build_log"
   fi
   say "built in $(($(date +%s) - build_began)) s"
 }
@@ -130,7 +130,7 @@ write_start_up_cache() {
   rm -rf "$training"
   "$jdk/bin/java" @registry-server/jvm.options "-XX:AOTCacheOutput=$server_cache" -Dspring.context.exit=onRefresh \
     -jar "$server_jar" "--roster.data-dir=$training" --server.port=0 --roster.cluster.port=7409 \
-    >"$state/start-up.log" 2>&1 || say "there will be none: see $state/start-up.log"
+    >"$state/start-up.log" 2>&1 || say "the cache could not be created: see $state/start-up.log"
   rm -rf "$training"
 }
 

@@ -92,7 +92,7 @@ cluster_start() {
   case " $*" in
     *' --server.ssl.'*) scheme=https ;;
   esac
-  say 'three members start:'
+  say 'starting three members:'
   for number in 1 2 3; do say "  member-$number  $scheme://127.0.0.1:74$((number - 1))0  data in $data/member-$number"; done
   say "Ctrl-C here, or 'bin/roster stop' elsewhere, stops them"
   say "'bin/roster cluster kill-leader' ends the leader, 'bin/roster cluster restart N' starts member N again"

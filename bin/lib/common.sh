@@ -11,7 +11,7 @@ fail() {
 }
 
 usage_error() {
-  printf "roster: %s; 'bin/roster -h' lists what there is\n" "$*" >&2
+  printf "roster: %s; 'bin/roster -h' lists the commands\n" "$*" >&2
   exit 2
 }
 

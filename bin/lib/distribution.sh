@@ -13,7 +13,7 @@ make_distribution() {
   if command -v dpkg-deb >/dev/null 2>&1; then
     set -- archive deb
   else
-    say 'there will be no .deb: that takes dpkg-deb'
+    say 'there will be no .deb: it needs dpkg-deb'
   fi
   say "packing the server with a run time from the JDK at $jdk"
   exec packaging/make-packages "$jdk" "$packed_jar" "$destination" "$@"

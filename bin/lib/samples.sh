@@ -26,7 +26,7 @@ samples() {
   calls prepare-samples "$sample_urls" "$sample_passwords" "$state/samples-token" config-samples/configuration "$@"
   end_on_signals
   for sample in inventory orders; do start_behind "$sample" exec_sample "$sample"; done
-  say 'both samples start; Ctrl-C stops them; config-samples/README.md says what to try'
+  say 'starting both samples; Ctrl-C stops them; config-samples/README.md says what to try'
   watch_started
 }
 

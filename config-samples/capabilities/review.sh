@@ -19,7 +19,7 @@ call PUT "$set_url/drafts/orders" '{"action": "publish", "format": "yaml", "cont
 call POST "$set_url/actions" '{"action": "request_review"}' --header 'If-Match: "2"' | expect '"status":"in_review"'
 
 step 'who wrote it may not approve it'
-call POST "$set_url/actions" '{"action": "approve"}' --header 'If-Match: "3"' | expect 'by others than those who wrote it'
+call POST "$set_url/actions" '{"action": "approve"}' --header 'If-Match: "3"' | expect 'by users other than its authors'
 
 step 'another person does, and the editor publishes it'
 credentials=$admin

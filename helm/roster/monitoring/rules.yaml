@@ -11,14 +11,14 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "Prometheus knows no member of Roster, so no other alert can fire"
+          summary: "Prometheus has no Roster target, so no other alert can fire"
           runbook_url: docs/operating/monitoring.md#rosternotscraped
       - alert: RosterMemberDown
         expr: up{job="roster"} == 0
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not answer Prometheus"
+          summary: "{{ $labels.instance }} cannot be scraped by Prometheus"
           runbook_url: docs/operating/monitoring.md#rostermemberdown
       - alert: RosterMemberRestarts
         expr: changes(process_start_time_seconds{job="roster"}[30m]) >= 3
@@ -32,7 +32,7 @@ groups:
         for: 0s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} knows no leader: it refuses writes, and reads may be old"
+          summary: "{{ $labels.instance }} has no leader: it rejects writes, and reads may be stale"
           runbook_url: docs/operating/monitoring.md#rosternoleader
       - alert: RosterMemberUnreachable
         expr: roster_cluster_unreachable{job="roster"} > 0
@@ -58,7 +58,7 @@ groups:
         for: 0s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} does not apply what is committed"
+          summary: "{{ $labels.instance }} is not applying committed entries"
           runbook_url: docs/operating/monitoring.md#rosternothingapplied
       - alert: RosterDiskFills
         expr: roster_store_disk_usable_bytes{job="roster"} < 1024 * 1024 * 1024
@@ -81,7 +81,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} refuses new keys: they do not get the last quarter of the store"
+          summary: "{{ $labels.instance }} rejects new keys: they may not use the last quarter of the store"
           runbook_url: docs/operating/monitoring.md#rosterkeysrefused
       - alert: RosterStoreFills
         expr: roster_store_state_size_bytes{job="roster"} / roster_store_state_limit_bytes{job="roster"} > 0.8
@@ -117,14 +117,14 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has refused requests for ten minutes because others took long"
+          summary: "{{ $labels.instance }} has been rejecting CPU-heavy requests for ten minutes"
           runbook_url: docs/operating/monitoring.md#rosteroverloaded
       - alert: RosterInstancesHeldBack
         expr: max without (instance, pod) (roster_lease_held_back{job="roster"}) == 1
         for: 0s
         labels: {severity: critical}
         annotations:
-          summary: "Very many instances fell silent at once; they are kept for now"
+          summary: "Self-preservation is active: many instances stopped sending heartbeats at once"
           runbook_url: docs/operating/monitoring.md#rosterinstancesheldback
       - alert: RosterServiceProtected
         expr: max without (instance, pod) (roster_registry_services_protected{job="roster"}) > 0
@@ -151,7 +151,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "A namespace does not get what is pushed to its Git repository"
+          summary: "A namespace is out of sync with its Git repository"
           runbook_url: docs/operating/monitoring.md#rostergitfailing
       - alert: RosterSecretUnreadable
         expr: |-
@@ -160,7 +160,7 @@ groups:
         for: 0s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} cannot decrypt a secret of configuration"
+          summary: "{{ $labels.instance }} cannot decrypt a configuration secret"
           runbook_url: docs/operating/monitoring.md#rostersecretunreadable
   - name: roster-security
     rules:
@@ -169,14 +169,14 @@ groups:
         for: 0s
         labels: {severity: critical}
         annotations:
-          summary: "The certificate that {{ $labels.instance }} shows to {{ $labels.shown_to }} ends in {{ $value | humanizeDuration }}"
+          summary: "The certificate that {{ $labels.instance }} shows to {{ $labels.shown_to }} expires in {{ $value | humanizeDuration }}"
           runbook_url: docs/operating/monitoring.md#rostercertificateends
       - alert: RosterTokenEnds
         expr: min without (instance, pod) (roster_token_remaining_seconds{job="roster"}) < 7 * 86400
         for: 0s
         labels: {severity: warning}
         annotations:
-          summary: "Token {{ $labels.token }} of {{ $labels.user }} is in use and ends in {{ $value | humanizeDuration }}"
+          summary: "Token {{ $labels.token }} of {{ $labels.user }} is in use and expires in {{ $value | humanizeDuration }}"
           runbook_url: docs/operating/monitoring.md#rostertokenends
       - alert: RosterAuditIncomplete
         expr: |-
@@ -185,7 +185,7 @@ groups:
         for: 0s
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has left out entries of the audit log"
+          summary: "{{ $labels.instance }} has dropped audit log entries"
           runbook_url: docs/operating/monitoring.md#rosterauditincomplete
       - alert: RosterAuditUnsent
         expr: |-
@@ -194,7 +194,7 @@ groups:
         for: 0s
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} leaves out entries of the audit log that are for {{ $labels.outlet }}"
+          summary: "{{ $labels.instance }} is dropping audit log entries for {{ $labels.outlet }}"
           runbook_url: docs/operating/monitoring.md#rosterauditunsent
   - name: roster-backups
     rules:
@@ -221,7 +221,7 @@ groups:
         for: 0s
         labels: {severity: warning}
         annotations:
-          summary: "Backups that were whole once and are damaged now: {{ $value }}"
+          summary: "Previously verified backups that are now damaged: {{ $value }}"
           runbook_url: docs/operating/monitoring.md#rosterbackupdamaged
   - name: roster-neighbours
     rules:
@@ -233,14 +233,14 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: "Nothing was heard of data center {{ $labels.datacenter }} for {{ $value | humanizeDuration }}"
+          summary: "No contact with data center {{ $labels.datacenter }} for {{ $value | humanizeDuration }}"
           runbook_url: docs/operating/monitoring.md#rosterdatacentersilent
       - alert: RosterNotificationsFail
         expr: sum without (instance, pod, outcome) (increase(roster_notifications_total{job="roster", outcome="failed"}[10m])) > 0
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: "A receiver has not taken notifications for a quarter of an hour"
+          summary: "A receiver has not accepted notifications for 15 minutes"
           runbook_url: docs/operating/monitoring.md#rosternotificationsfail
       - alert: RosterNotificationsDropped
         expr: |-
@@ -249,5 +249,5 @@ groups:
         for: 0s
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} has given up notifications"
+          summary: "{{ $labels.instance }} has dropped notifications"
           runbook_url: docs/operating/monitoring.md#rosternotificationsdropped

@@ -62,7 +62,7 @@
 {{- end -}}
 {{- $monitor := .Values.serviceMonitor | default dict -}}
 {{- if and $monitor.enabled (eq (empty $monitor.tokenSecret) (empty $monitor.userSecret)) -}}
-{{- fail "serviceMonitor needs one of tokenSecret and userSecret: metrics are for those who sign in (helm/README.md)" -}}
+{{- fail "serviceMonitor needs one of tokenSecret and userSecret: metrics require authentication (helm/README.md)" -}}
 {{- end -}}
 {{- $backup := .Values.backup | default dict -}}
 {{- if $backup.enabled -}}
@@ -99,7 +99,7 @@
 {{- range $ordinal := until .before -}}
 {{- $pod := lookup "v1" "Pod" $namespace (printf "%s-%d" $name $ordinal) -}}
 {{- if not (contains "ROSTER_DEPLOYMENT_PODUID" (toJson $pod)) -}}
-{{- fail (printf "%s: %s-%d does not run as this chart makes it, and would not hear new members. Upgrade with replicaCount=%d first, and wait until that is done: kubectl -n %s rollout status statefulset/%s" $refusal $name $ordinal $.before $namespace $name) -}}
+{{- fail (printf "%s: %s-%d does not run this chart's pod template, and would not accept new members. Upgrade with replicaCount=%d first, and wait until that is done: kubectl -n %s rollout status statefulset/%s" $refusal $name $ordinal $.before $namespace $name) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -138,6 +138,6 @@
 {{- end -}}
 {{- $left := without $ready (sub $replicas 1 | int) -}}
 {{- if and (ge (len $ready) $majority) (lt (len $left) $majority) (gt $replicas 1) (not $root.Values.upgradeWithoutMajority) -}}
-{{- fail (printf "not ready: %s. An upgrade begins with %s-%d, and the cluster would lose its majority. Wait until all members are ready or repair them first; upgradeWithoutMajority=true upgrades all the same" (join ", " $others) (include "roster.fullname" $root) (sub $replicas 1)) -}}
+{{- fail (printf "not ready: %s. An upgrade begins with %s-%d, and the cluster would lose its majority. Wait until all members are ready or repair them first; upgradeWithoutMajority=true upgrades anyway" (join ", " $others) (include "roster.fullname" $root) (sub $replicas 1)) -}}
 {{- end -}}
 {{- end -}}

@@ -44,7 +44,7 @@ loadBalancerSourceRanges:
 {{- range $name, $strategy := $strategies -}}
 {{- if and $named (not (has (lower $strategy) (list "none" "?"))) -}}
 {{- $property := eq $name "serverforwardheadersstrategy" | ternary "server.forward-headers-strategy" "server.request.header.forwarded.strategy" -}}
-{{- fail (printf "trustedProxies is set, and %s is %s in properties or extraEnv, which believes every caller: remove one of them" $property $strategy) -}}
+{{- fail (printf "trustedProxies is set, and %s is %s in properties or extraEnv, which trusts every caller: remove one of them" $property $strategy) -}}
 {{- end -}}
 {{- end -}}
 {{- if and (or (.Values.ingress).enabled (.Values.httpRoute).enabled) (not $named) (not $strategies) -}}

@@ -81,7 +81,7 @@ class WrongTurnsIT {
         String address = "http://127.0.0.1:" + other.getAddress().getPort();
         try {
             assertThat(report("--roster.client.addresses=" + address))
-                    .contains("What answers at " + address + " is not Roster's API: check host and port",
+                    .contains("The server at " + address + " is not Roster's API: check host and port",
                             "roster.client.addresses");
         } finally {
             other.stop(0);
@@ -108,12 +108,12 @@ class WrongTurnsIT {
     @Test
     void saysThatTheTokenIsNotValid() throws IOException {
         assertThat(report(inFile("rst_" + "a".repeat(43)))).contains("unknown, expired or revoked",
-                "Roster at " + ROSTER.address() + " wants valid credentials in token file " + file);
+                "Roster at " + ROSTER.address() + " requires valid credentials in token file " + file);
     }
 
     @Test
     void saysThatTheRoleIsTooSmallToRead() throws IOException {
-        assertThat(report(inFile(ROSTER.issueToken(Role.NONE)))).contains(tooSmall(), "Reading takes the role reader");
+        assertThat(report(inFile(ROSTER.issueToken(Role.NONE)))).contains(tooSmall(), "Reading needs the role reader");
     }
 
     @Test

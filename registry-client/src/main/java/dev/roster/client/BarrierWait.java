@@ -69,7 +69,7 @@ final class BarrierWait {
                     arrival = null;
                     open = ending != null && leave(barrier, ending);
                     if (!open) {
-                        throw new TimeoutException("not all had arrived at barrier " + barrier);
+                        throw new TimeoutException("not all parties had arrived at barrier " + barrier);
                     }
                 }
             }
@@ -88,7 +88,7 @@ final class BarrierWait {
         }
         if (!arrival.session.isAlive()) {
             // To stand a second time, before the server has ended this one, would count this program twice.
-            throw new BrokenBarrierException("the session that stood at barrier " + barrier + " was lost");
+            throw new BrokenBarrierException("the session waiting at barrier " + barrier + " was lost");
         }
         BarrierState state = operations.arrive(barrier, arrival.id, arrival.session.id(), parties, deadline.left());
         return state.phase() == BarrierPhase.OPEN;

@@ -135,7 +135,7 @@ public final class ConfigReporter implements AutoCloseable {
         try {
             source.reports().forEach(this::tell);
         } catch (RuntimeException e) {
-            LOG.debug("What becomes of configuration cannot be told", e);
+            LOG.debug("Could not determine the configuration status", e);
         }
     }
 
@@ -192,7 +192,7 @@ public final class ConfigReporter implements AutoCloseable {
 
     private void failed(RosterException e) {
         if (!failing && !closed) {
-            LOG.info("What becomes of configuration is not reported: {}", e.getMessage());
+            LOG.info("Could not report the configuration status: {}", e.getMessage());
         }
         failing = true;
     }

@@ -17,7 +17,7 @@ final class Diagnosis {
     /** Returns the sentences to append to a refusal; empty if neither the address nor the credentials are at fault. */
     static String of(URI address, Supplier<Credentials> credentials, Problem problem) {
         return switch (problem.code()) {
-            case "unauthenticated" -> ". Roster at " + address + " wants valid credentials" + inFile(credentials);
+            case "unauthenticated" -> ". Roster at " + address + " requires valid credentials" + inFile(credentials);
             case "forbidden" -> ". Roster at " + address + " knows the credentials" + inFile(credentials)
                     + ", but they do not allow this: ask an admin for the role or grant";
             case "not-found" -> pathAdvice(address);
@@ -35,7 +35,7 @@ final class Diagnosis {
         } else if (e instanceof HttpConnectTimeoutException) {
             what = "no connection in time";
         } else if (e instanceof HttpTimeoutException) {
-            what = "no answer in time";
+            what = "no response in time";
         } else if (message.contains("plaintext connection")) {
             // The JDK has no type for this.
             what = "this port does not speak TLS: use http://" + address.getAuthority()
@@ -49,7 +49,7 @@ final class Diagnosis {
     }
 
     static String notRoster(URI address) {
-        return "What answers at " + address + " is not Roster's API"
+        return "The server at " + address + " is not Roster's API"
                 + (address.getRawPath().isEmpty() ? ": check host and port (7400 by default)" : pathAdvice(address));
     }
 

@@ -214,7 +214,7 @@ public final class InstanceKeeper implements AutoCloseable {
             return;
         }
         if (state != State.FAILING) {
-            LOG.warn("{} cannot be {} and is tried again: {}", this, registerNext ? "registered" : "kept registered",
+            LOG.warn("{} cannot be {}, retrying: {}", this, registerNext ? "registered" : "kept registered",
                     e.getMessage());
         }
         failure = e;
@@ -237,9 +237,10 @@ public final class InstanceKeeper implements AutoCloseable {
         try {
             DrainResult result = new HttpRegistry(session.retryingFor(LEAVE_FOR)).drain(service, id, wait);
             if (result.outcome() == DrainResult.Outcome.ACKNOWLEDGED) {
-                LOG.info("{} is draining, as all {} subscribers know", this, result.subscribers());
+                LOG.info("{} is draining, acknowledged by all {} subscribers", this, result.subscribers());
             } else {
-                LOG.warn("{} is draining, but {} subscribers have not acknowledged that, first of them {}; unheard {}",
+                LOG.warn(
+                        "{} is draining, but {} subscribers have not acknowledged it, including {}; no response from {}",
                         this, result.lagging(), result.pending().stream().findFirst().orElse(null),
                         result.unheardMembers());
             }
@@ -313,7 +314,7 @@ public final class InstanceKeeper implements AutoCloseable {
                 LOG.warn("{} was not deregistered: {}", this, e.getMessage());
             }
         } catch (RosterException e) {
-            LOG.warn("{} was not deregistered, it ends within {}: {}", this, ttl, e.getMessage());
+            LOG.warn("{} was not deregistered; it expires within {}: {}", this, ttl, e.getMessage());
         }
     }
 

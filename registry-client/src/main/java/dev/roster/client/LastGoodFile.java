@@ -107,7 +107,7 @@ final class LastGoodFile implements LastGood {
         } catch (IOException | JacksonException e) {
             if (!failing) {
                 LOG.warn(
-                        "The last good answers of Roster cannot be kept in {}: a start without Roster will not find them",
+                        "Cannot write the last good copy to {}: it will be missing if the application starts while Roster is unreachable",
                         file, e);
             }
             failing = true;
@@ -139,7 +139,7 @@ final class LastGoodFile implements LastGood {
         try {
             if (isPosix() && !Collections.disjoint(Files.getPosixFilePermissions(file),
                     Set.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE))) {
-                LOG.warn("{} is not read: others than its owner may write it", file);
+                LOG.warn("{} is ignored: it is writable by other users", file);
                 return;
             }
             Content content;
@@ -151,9 +151,9 @@ final class LastGoodFile implements LastGood {
             content.configs()
                     .forEach(state -> states.put(new WatchKey(Kind.CONFIG, state.namespace(), state.name()), state));
         } catch (NoSuchFileException e) {
-            LOG.debug("No last good answers in {}", file);
+            LOG.debug("No last good copy in {}", file);
         } catch (IOException | UncheckedIOException | JacksonException | IllegalArgumentException e) {
-            LOG.warn("The last good answers in {} cannot be read and are passed over", file, e);
+            LOG.warn("The last good copy in {} cannot be read and is ignored", file, e);
             states.clear();
         }
     }

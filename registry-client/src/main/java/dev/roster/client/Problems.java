@@ -24,12 +24,12 @@ final class Problems {
         }
         String text = body.strip().replaceAll("\\s+", " ");
         String detail = text.length() <= MAX_DETAIL_CHARACTERS ? text : text.substring(0, MAX_DETAIL_CHARACTERS) + "…";
-        return problem(status, "unexpected-answer", "Not an answer of Roster",
-                detail.isEmpty() ? "empty answer with status " + status : detail, path, List.of());
+        return problem(status, "unexpected-answer", "Not a Roster response",
+                detail.isEmpty() ? "empty response with status " + status : detail, path, List.of());
     }
 
     static Problem invalidArgument(String field, String value, String path) {
-        String expected = "a name that a path can carry";
+        String expected = "a name that is valid in a URL path";
         return problem(400, "invalid-argument", "An argument is not valid", field + ": expected " + expected, path,
                 List.of(new Problem.Violation(field, value, expected, null, null)));
     }

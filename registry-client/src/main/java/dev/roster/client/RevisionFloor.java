@@ -61,7 +61,7 @@ final class RevisionFloor {
                 .allMatch(since -> Duration.between(since, now).toSeconds() >= PATIENCE_SECONDS);
         if (all) {
             LOG.warn(
-                    "No member knows revision {} any more: the store was restored or begun anew; following it from where it is",
+                    "No member knows revision {} any more: the store was restored or recreated; continuing from its current revision",
                     revision);
             behindSince.clear();
             revision = 0;

@@ -180,7 +180,7 @@ public final class RosterClient implements AutoCloseable {
      */
     public WatchOperations watch() {
         if (!ownCredentials) {
-            throw new IllegalStateException("a client for another caller cannot follow anything");
+            throw new IllegalStateException("a client for another caller cannot subscribe to changes");
         }
         return new Watches(runtime.stream(), session.namespace());
     }

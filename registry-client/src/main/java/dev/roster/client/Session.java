@@ -76,7 +76,7 @@ record Session(Requests requests, Supplier<Credentials> credentials, String name
     }
 
     private static RosterException unreadable(Call call, JacksonException e) {
-        String what = call.method() + " " + call.target() + ": the answer cannot be read";
+        String what = call.method() + " " + call.target() + ": the response cannot be read";
         return call.repeat() == Call.Repeat.READ
                 ? new RosterUnavailableException(what, e)
                 : new RosterOutcomeUnknownException(what, e);

@@ -167,7 +167,7 @@ public final class SessionKeeper implements AutoCloseable {
         try {
             Future<?> unused = speaker.schedule(() -> speak(kept), delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("Closed: no more signs of life for {}", kept);
+            LOG.debug("Closed: no more heartbeats for {}", kept);
         }
     }
 
@@ -187,10 +187,10 @@ public final class SessionKeeper implements AutoCloseable {
                 lost(kept, "the server has ended it");
                 return;
             }
-            LOG.warn("{} cannot be kept alive and is tried again: {}", kept, e.getMessage());
+            LOG.warn("{} cannot be kept alive, retrying: {}", kept, e.getMessage());
             schedule(kept, part.dividedBy(2));
         } catch (RosterException e) {
-            LOG.warn("{} cannot be kept alive and is tried again: {}", kept, e.getMessage());
+            LOG.warn("{} cannot be kept alive, retrying: {}", kept, e.getMessage());
             schedule(kept, part.dividedBy(2));
         }
     }
@@ -208,21 +208,21 @@ public final class SessionKeeper implements AutoCloseable {
     /** Tells the loss when the time is over, and looks again when it has been put off. */
     private void watch(KeptSession kept) {
         if (!kept.isAlive()) {
-            lost(kept, "no sign of life was acknowledged for " + ttl);
+            lost(kept, "no heartbeat was acknowledged for " + ttl);
             return;
         }
         try {
             Future<?> unused = watchdog.schedule(() -> watch(kept), Math.max(1, kept.remaining().toNanos()),
                     TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
-            LOG.debug("Closed: {} is watched no more", kept);
+            LOG.debug("Closed: {} is no longer watched", kept);
         }
     }
 
     /** Ends a session that the server does not have any more. */
     void lost(KeptSession kept, String reason) {
         if (!closed && kept == current) {
-            LOG.warn("{} is lost, and all that was held by it: {}", kept, reason);
+            LOG.warn("{} is lost, with everything that it held: {}", kept, reason);
         }
         kept.lost();
     }
@@ -250,7 +250,7 @@ public final class SessionKeeper implements AutoCloseable {
             try {
                 operations(END_FOR).endSession(present.id());
             } catch (RosterException e) {
-                LOG.warn("{} was not ended, it ends within {}: {}", present, ttl, e.getMessage());
+                LOG.warn("{} was not ended; it expires within {}: {}", present, ttl, e.getMessage());
             }
         }
         if (present != null) {

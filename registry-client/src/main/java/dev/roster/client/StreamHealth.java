@@ -42,7 +42,7 @@ final class StreamHealth {
         }
         WatchStatus before = status;
         if (!before.connected() || !address.equals(before.address())) {
-            LOG.info("Following changes at {}, known so far: revision {}", address.getAuthority(), revision);
+            LOG.info("Watching changes at {} from revision {}", address.getAuthority(), revision);
         }
         status = new WatchStatus(true, address, 0, before.connected() ? before.since() : clock.instant(), null);
     }
@@ -54,9 +54,9 @@ final class StreamHealth {
         WatchStatus before = status;
         boolean news = before.connected() || before.failure() == null;
         if (news) {
-            LOG.warn("No changes are heard from Roster, what was known last stays in use: {}", reason.getMessage());
+            LOG.warn("The watch stream to Roster is disconnected; using the last known data: {}", reason.getMessage());
         } else {
-            LOG.debug("Still no changes are heard from Roster: {}", reason.getMessage());
+            LOG.debug("The watch stream to Roster is still disconnected: {}", reason.getMessage());
         }
         status = new WatchStatus(false, null, 0, news ? clock.instant() : before.since(), reason);
     }

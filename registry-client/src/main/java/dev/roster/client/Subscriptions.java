@@ -94,8 +94,8 @@ final class Subscriptions implements Followed {
             if (target == null) {
                 if (targets.size() >= WatchOperations.MAX_TARGETS) {
                     throw new IllegalStateException(
-                            "cannot follow '" + key.name() + "': " + WatchOperations.MAX_TARGETS
-                                    + " are followed already");
+                            "cannot subscribe to '" + key.name() + "': the limit of " + WatchOperations.MAX_TARGETS
+                                    + " subscriptions is reached");
                 }
                 target = new WatchTarget<>(key, same, dispatcher);
                 stored.apply(key).ifPresent(target::restore);

@@ -149,28 +149,28 @@ final class TokenKeeper {
         use(next.secret(), next);
         // A clock that is far ahead takes every successor for old.
         nextRequest = clock.instant().plus(next.life().length().dividedBy(4));
-        LOG.info("Renewed token {}: its successor {} ends at {}", token.id(), next.id(),
+        LOG.info("Renewed token {}: its successor {} expires at {}", token.id(), next.id(),
                 shown(next.life().expiresAt()));
     }
 
     private @Nullable String warning(Known token, Instant now) {
         TokenLife life = token.life();
         if (!now.isBefore(life.expiresAt())) {
-            return "The token for Roster ended at " + shown(life.expiresAt()) + ". Give the application a new one";
+            return "The token for Roster expired at " + shown(life.expiresAt()) + ". Give the application a new one";
         }
         if (life.isRenewable() && life.isInLastThird(now)) {
-            return "The token for Roster ends at " + shown(life.expiresAt()) + " and has not been renewed yet"
+            return "The token for Roster expires at " + shown(life.expiresAt()) + " and has not been renewed yet"
                     + failure;
         }
         List<String> warnings = new ArrayList<>();
         if (life.endsSoon(now)) {
-            warnings.add("The token for Roster ends at " + shown(life.end()) + " and cannot be renewed beyond that. "
+            warnings.add("The token for Roster expires at " + shown(life.end()) + " and cannot be renewed beyond that. "
                     + "Give the application a new one before then, or it loses its registration");
         }
         String unsaved = credentials.whyUnsaved(token.secret());
         if (unsaved != null) {
             warnings.add("The token for Roster is renewed in memory only, because " + unsaved
-                    + ". A restart after the end of the original token is refused: use a token file that the application may write");
+                    + ". After a restart, access is denied once the original token has expired: use a token file that the application may write");
         }
         return warnings.isEmpty() ? null : String.join(". ", warnings);
     }

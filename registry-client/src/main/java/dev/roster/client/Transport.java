@@ -193,7 +193,7 @@ final class Transport {
     }
 
     private static Attempt foreign(URI address, HttpResponse<?> response) {
-        String reason = "an answer of type '" + contentType(response) + "'. " + Diagnosis.notRoster(address);
+        String reason = "a response of type '" + contentType(response) + "'. " + Diagnosis.notRoster(address);
         return new Attempt.Failed(reason, true, true, false, null, new ProtocolException(reason));
     }
 

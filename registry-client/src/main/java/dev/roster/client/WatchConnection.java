@@ -51,7 +51,7 @@ final class WatchConnection implements AutoCloseable {
         try {
             return events.next();
         } catch (IOException e) {
-            throw silent ? new IOException("nothing heard for " + silence.toSeconds() + " s", e) : e;
+            throw silent ? new IOException("no data received for " + silence.toSeconds() + " s", e) : e;
         } finally {
             waitingSince = null;
         }

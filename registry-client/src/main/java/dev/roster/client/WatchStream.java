@@ -208,7 +208,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
             if (closed) {
                 return;
             }
-            LOG.error("The stream of changes failed and is begun anew", e);
+            LOG.error("The watch stream failed, reconnecting", e);
             followed.forgetRevision();
             pause();
         }
@@ -318,7 +318,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
         if (!told) {
             broken(stream, "the member ended it", true, false);
         } else if (!isOutdated()) {
-            LOG.debug("{} ended the stream of changes", stream.address().getAuthority());
+            LOG.debug("{} closed the watch stream", stream.address().getAuthority());
             pause();
         }
     }
@@ -327,7 +327,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
             throws InterruptedException {
         if (behind || !isOutdated()) {
             failed(stream.address(), new Attempt.Failed(
-                    stream.address().getAuthority() + ": stream of changes: " + why, false, addressAtFault, behind,
+                    stream.address().getAuthority() + ": watch stream: " + why, false, addressAtFault, behind,
                     null,
                     null));
         }
@@ -379,7 +379,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
                 }
                 acknowledgements.tellWhatIsTaken();
             }
-            default -> LOG.debug("Passed over an event of type {}", event.type());
+            default -> LOG.debug("Ignored an event of type {}", event.type());
         }
         return true;
     }

@@ -134,8 +134,8 @@ class TokenKeeperTest {
         keep(() -> FIRST, null);
 
         assertThat(checkAt(40).warning()).isNull();
-        assertThat(checkAt(41).warning()).contains("ends at 1970-01-01T01:00:00Z and cannot be renewed");
-        assertThat(checkAt(60).warning()).contains("ended at 1970-01-01T01:00:00Z");
+        assertThat(checkAt(41).warning()).contains("expires at 1970-01-01T01:00:00Z and cannot be renewed");
+        assertThat(checkAt(60).warning()).contains("expired at 1970-01-01T01:00:00Z");
         assertThat(server.asked()).hasSize(1);
     }
 
@@ -144,7 +144,7 @@ class TokenKeeperTest {
         keep(new TokenFile(file), minute(90));
         server.next(successor(SECOND, 30, minute(90)));
 
-        assertThat(checkAt(1).warning()).contains("ends at 1970-01-01T01:30:00Z");
+        assertThat(checkAt(1).warning()).contains("expires at 1970-01-01T01:30:00Z");
         checkAt(30);
         checkAt(89);
 

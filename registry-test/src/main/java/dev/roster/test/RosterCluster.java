@@ -95,7 +95,7 @@ public final class RosterCluster implements AutoCloseable {
     /** Returns the password of the user {@code admin}. */
     public String adminPassword() {
         return members.stream().filter(RosterProcess::hasAdminPassword).findFirst()
-                .orElseThrow(() -> new IllegalStateException("no member has made the user admin:\n" + logTails()))
+                .orElseThrow(() -> new IllegalStateException("no member has created the user admin:\n" + logTails()))
                 .adminPassword();
     }
 

@@ -92,7 +92,7 @@ public final class RosterProcess implements AutoCloseable {
      */
     public RosterProcess start(String... properties) {
         if (isRunning()) {
-            throw new IllegalStateException("the server runs already");
+            throw new IllegalStateException("the server is already running");
         }
         List<String> command = settings.command(port, clusterPort, dataDirectory, List.of(properties));
         ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
@@ -121,7 +121,7 @@ public final class RosterProcess implements AutoCloseable {
         while (!isReady()) {
             if (!isRunning()) {
                 throw new IllegalStateException(
-                        "the server ended with code " + started().exitValue() + " at its start:\n"
+                        "the server exited with code " + started().exitValue() + " at startup:\n"
                                 + logTail());
             }
             if (System.nanoTime() > deadline) {

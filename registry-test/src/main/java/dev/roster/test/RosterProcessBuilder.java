@@ -112,7 +112,7 @@ public final class RosterProcessBuilder {
         try {
             return new RosterProcess(this);
         } catch (IOException e) {
-            throw new UncheckedIOException("no temporary directory can be made", e);
+            throw new UncheckedIOException("cannot create a temporary directory", e);
         }
     }
 

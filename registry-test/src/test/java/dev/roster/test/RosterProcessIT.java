@@ -58,7 +58,7 @@ class RosterProcessIT {
                 server.pause();
                 assertThat(server.isRunning()).isTrue();
                 assertThatThrownBy(() -> impatient.security().identity()).isInstanceOf(RosterUnavailableException.class)
-                        .hasMessageContaining("no answer in time");
+                        .hasMessageContaining("no response in time");
 
                 server.resume();
                 await().atMost(Duration.ofSeconds(20)).until(server::isReady);
@@ -73,7 +73,7 @@ class RosterProcessIT {
             server.start();
 
             assertThatThrownBy(server::awaitReady).isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("ended with code").hasMessageContaining("server.port");
+                    .hasMessageContaining("exited with code").hasMessageContaining("server.port");
         }
     }
 

@@ -124,7 +124,7 @@ class GrantsTest extends PageTest {
         assertThat(browser.page().select("#things-error").text()).startsWith("Select the kind of resource");
 
         browser.submit(FORM, Map.of("kind", "ITEMS", "things", "*orders"));
-        assertThat(browser.page().select("#things-error").text()).contains("a name, or the beginning of names");
+        assertThat(browser.page().select("#things-error").text()).contains("a name, or a prefix");
 
         browser.submit(FORM, Map.of("who", "group", "kind", "", "things", ""));
         assertThat(browser.page().select("#name-error").text())

@@ -255,7 +255,7 @@ record FakeAccess(FakeRoster server, @Nullable String secret, @Nullable String u
         interfere();
         return callIn(namespace, () -> {
             if (request.renewableFor() != null && user == null) {
-                throw refused(403, "forbidden", "tokens that can be renewed are made with name and password", null);
+                throw refused(403, "forbidden", "renewable tokens must be created with name and password", null);
             }
             return server.issue(me(), namespace, application, request);
         });

@@ -131,7 +131,7 @@ final class FakeGrants {
         }
         wanted.stream().map(Grant::name).filter(name -> name != null && !name.matches("[A-Za-z0-9][\\w.:-]*\\*?"))
                 .findFirst().ifPresent(name -> {
-                    throw invalid("grants[0].name", name, "a name, or the beginning of names and *");
+                    throw invalid("grants[0].name", name, "a name, or a prefix followed by *");
                 });
         if (!exists(holder)) {
             throw refused(404, "holder-not-found", "no " + holder, null);

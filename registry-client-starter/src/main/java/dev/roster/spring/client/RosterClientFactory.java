@@ -118,7 +118,7 @@ public final class RosterClientFactory {
         } catch (IllegalArgumentException e) {
             throw new RosterSetupException(
                     PREFIX + "token holds no token for " + properties.addresses() + " (" + e.getMessage() + ").",
-                    "Set it to the token alone. Those of Roster begin with rst_.");
+                    "Set it to the token alone. Roster tokens begin with rst_.");
         }
     }
 }

@@ -34,11 +34,11 @@ enum Obstacle {
 
     /** What is shown does not allow enough. */
     ROLE("Roster refuses",
-            "Check roster.client.namespace and spring.application.name, or use credentials that may do more. "
-                    + "Reading takes the role reader, registering the role application."),
+            "Check roster.client.namespace and spring.application.name, or use credentials with more permissions. "
+                    + "Reading needs the role reader, registering the role application."),
 
     /** Any other refusal. */
-    REFUSAL("Roster refuses", "Correct what the reason names.");
+    REFUSAL("Roster refuses", "Fix the cause shown above.");
 
     private final String headline;
     private final String action;

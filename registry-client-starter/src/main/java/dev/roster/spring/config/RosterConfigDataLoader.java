@@ -92,7 +92,7 @@ final class RosterConfigDataLoader implements ConfigDataLoader<RosterConfigDataR
             if (answer.origin() == Origin.LAST_GOOD) {
                 log.warn(Obstacle.of(answer.failure()).headline() + ": " + resource + " is "
                         + (item == null
-                                ? "missing, as it was when Roster was last there"
+                                ? "missing, as it was when Roster was last reachable"
                                 : "the last good copy, version "
                                         + item.version())
                         + " (" + reason(answer.failure()) + ")"

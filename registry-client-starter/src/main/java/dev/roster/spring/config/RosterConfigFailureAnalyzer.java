@@ -18,7 +18,7 @@ final class RosterConfigFailureAnalyzer extends AbstractFailureAnalyzer<RosterCo
     @Override
     protected @Nullable FailureAnalysis analyze(Throwable rootFailure, RosterConfigUnavailableException cause) {
         String reason = cause.getCause() == null ? "" : String.valueOf(cause.getCause().getMessage());
-        String description = "The application requires configuration from Roster, which could not be had, and there is no "
+        String description = "The application requires configuration from Roster, which could not be loaded, and there is no "
                 + "last good copy of it.\n\n    Item:   " + cause.item() + "\n    Reason: " + reason;
         String grant = cause.grant() == null ? "" : cause.grant() + "\n\n";
         return new FailureAnalysis(description, grant + Obstacle.of(cause).action(), cause);

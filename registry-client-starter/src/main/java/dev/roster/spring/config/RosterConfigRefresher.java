@@ -74,7 +74,8 @@ final class RosterConfigRefresher implements ApplicationListener<ApplicationRead
                 LOG.debug("Closed during a refresh", e);
                 return;
             }
-            LOG.error("Configuration {} was not taken in, the application goes on with what it had: {}", outdated,
+            LOG.error("Configuration {} was not applied; the application keeps its previous configuration: {}",
+                    outdated,
                     e.getMessage(), e);
         }
         if (!source.outdated().isEmpty() && source.outdated().equals(outdated)) {

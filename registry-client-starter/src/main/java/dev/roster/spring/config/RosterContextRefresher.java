@@ -145,7 +145,7 @@ final class RosterContextRefresher extends ConfigDataContextRefresher {
             rebinder.getErrors().clear();
         } catch (RuntimeException | Error e) {
             cause.addSuppressed(e);
-            LOG.error("A refresh that failed could not be taken back by every bean", e);
+            LOG.error("Some beans could not be rolled back after a failed refresh", e);
         }
     }
 

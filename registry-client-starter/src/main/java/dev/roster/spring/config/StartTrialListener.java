@@ -83,7 +83,7 @@ final class StartTrialListener implements ApplicationListener<ApplicationEnviron
         } catch (RosterConfigRejectedException e) {
             return e.problems();
         } catch (RuntimeException | LinkageError e) {
-            log.warn("The configuration could not be tried, the start goes on with it", e);
+            log.warn("The configuration could not be validated; startup continues with it", e);
         }
         return List.of();
     }

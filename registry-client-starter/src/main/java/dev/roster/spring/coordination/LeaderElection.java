@@ -148,7 +148,7 @@ public final class LeaderElection {
                 stand();
             }
         } catch (InterruptedException e) {
-            LOG.debug("{}: stands no more", spec);
+            LOG.debug("{}: left the election", spec);
         }
     }
 
@@ -157,7 +157,7 @@ public final class LeaderElection {
         try {
             claim = keeper.claim(spec);
         } catch (RosterException e) {
-            LOG.warn("{}: the application cannot stand for election and tries again: {}", spec, e.getMessage());
+            LOG.warn("{}: the application cannot join the election, retrying: {}", spec, e.getMessage());
             pause();
             return;
         }
@@ -186,18 +186,18 @@ public final class LeaderElection {
         } finally {
             lock.unlock();
         }
-        LOG.info("{}: the application leads, with fencing token {}", spec, claim.fencingToken());
+        LOG.info("{}: the application is the leader, with fencing token {}", spec, claim.fencingToken());
         publish(new LeadershipGrantedEvent(spec.name(), claim.fencingToken()));
         boolean resigned = awaitEnd(claim);
         leadership = null;
         publish(new LeadershipRevokedEvent(spec.name(), claim.fencingToken(), resigned));
         try {
             claim.release();
-            LOG.info("{}: the application leads no more", spec);
+            LOG.info("{}: the application is no longer the leader", spec);
         } catch (ClaimLostException e) {
-            LOG.warn("{}: the application has lost the lead", spec);
+            LOG.warn("{}: the application has lost leadership", spec);
         } catch (RosterException e) {
-            LOG.warn("{}: the lead was not given up: {}", spec, e.getMessage());
+            LOG.warn("{}: could not give up leadership: {}", spec, e.getMessage());
         }
     }
 

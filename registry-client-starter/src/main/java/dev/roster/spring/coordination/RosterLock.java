@@ -163,7 +163,7 @@ public final class RosterLock implements Lock {
     /** Not supported. */
     @Override
     public Condition newCondition() {
-        throw new UnsupportedOperationException("a lock of several applications has no conditions");
+        throw new UnsupportedOperationException("a distributed lock does not support conditions");
     }
 
     /** Tells whether this thread holds the lock, and has not lost it. Asks nobody. */

@@ -71,7 +71,7 @@ final class ServiceNamesWatch implements SmartLifecycle {
                 }
             }
         } catch (RuntimeException e) {
-            LOG.warn("Not everybody was told that there are other services", e);
+            LOG.warn("A listener failed on a change of the service list", e);
         }
     }
 }

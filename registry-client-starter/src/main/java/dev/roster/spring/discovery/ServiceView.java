@@ -113,7 +113,7 @@ public final class ServiceView implements AutoCloseable {
             return all;
         } catch (RosterException e) {
             if (!namesAreOld) {
-                LOG.warn("The names of services are those last known: {}", e.getMessage());
+                LOG.warn("Using the last known service names: {}", e.getMessage());
             }
             namesAreOld = true;
             List<String> known = lastNames;
@@ -175,7 +175,7 @@ public final class ServiceView implements AutoCloseable {
                 return subscription;
             }));
         } catch (IllegalArgumentException e) {
-            LOG.debug("No service of Roster can be called '{}'", service);
+            LOG.debug("Invalid service name '{}'", service);
             return Optional.empty();
         }
     }
@@ -198,12 +198,12 @@ public final class ServiceView implements AutoCloseable {
         try {
             Optional<ServiceInstances> answer = first.await(lookupTimeout);
             if (first.origin() != Watched.Origin.SERVER) {
-                LOG.warn("Roster is away: the instances of {} are {}", service,
-                        answer.isPresent() ? "those known when it was last there" : "not known");
+                LOG.warn("Roster is unreachable: the instances of {} are {}", service,
+                        answer.isPresent() ? "the last known ones" : "not known");
             }
             return answer;
         } catch (RosterRejectedException e) {
-            LOG.error("Roster refuses to tell the instances of {}: {}", service, e.getMessage());
+            LOG.error("Roster rejected the lookup of {}: {}", service, e.getMessage());
             return first.current();
         } finally {
             firstLookup(service).complete(true);

@@ -158,8 +158,8 @@ final class HealthDrivenStatus implements SmartLifecycle, ApplicationListener<Av
         try {
             return health.get();
         } catch (RuntimeException e) {
-            LOG.debug("The health cannot be told", e);
-            return new Result(new Answer(State.ILL, "its health cannot be told: " + e), null);
+            LOG.debug("The health cannot be determined", e);
+            return new Result(new Answer(State.ILL, "its health cannot be determined: " + e), null);
         }
     }
 }

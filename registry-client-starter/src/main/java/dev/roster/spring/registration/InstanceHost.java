@@ -66,13 +66,13 @@ record InstanceHost(String name, String origin, boolean askedFor) {
         }
         if (!fitsUri()) {
             throw refusal(
-                    "no URI takes it as a host, which has only letters, digits, hyphens and dots, or is an IP address");
+                    "a host must be an IP address, or have only letters, digits, hyphens and dots");
         }
         if (isWildcard(name)) {
-            throw refusal("it stands for all addresses, and nobody can call it");
+            throw refusal("it is the wildcard address, which clients cannot connect to");
         }
         if (!askedFor && isLoopback(name) && !servers.stream().map(URI::getHost).allMatch(InstanceHost::isLoopback)) {
-            throw refusal("it is a loopback address, while Roster at " + servers + " tells it to other machines");
+            throw refusal("it is a loopback address, while Roster at " + servers + " returns it to other machines");
         }
     }
 

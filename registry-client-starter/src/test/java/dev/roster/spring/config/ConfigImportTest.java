@@ -343,7 +343,7 @@ class ConfigImportTest {
         ConfigurableApplicationContext context = run("--spring.config.import=roster:");
 
         roster.publish("orders", "greeting: [");
-        await().atMost(SOON).untilAsserted(() -> assertThat(output).contains("was not taken in"));
+        await().atMost(SOON).untilAsserted(() -> assertThat(output).contains("was not applied"));
         assertThat(context.getBean(Greeting.class).getText()).isEqualTo("one");
 
         roster.publish("orders", "greeting.text: three");

@@ -121,7 +121,7 @@ class ConfigRefreshTest {
         assertThat(context.getEnvironment().getProperty("limits.size")).isEqualTo("1");
         assertThat(context.getBean(HealthEndpoint.class).health().getStatus()).isEqualTo(Status.UP);
         assertThat(output)
-                .contains("Configuration [orders] was not taken in, the application goes on with what it had: "
+                .contains("Configuration [orders] was not applied; the application keeps its previous configuration: "
                         + "the application does not work with it: limits.size (configuration 'orders'");
 
         roster.publish("orders", "greeting.text: three\nlimits.size: 3");

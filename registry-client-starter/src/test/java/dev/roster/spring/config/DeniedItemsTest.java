@@ -54,7 +54,7 @@ class DeniedItemsTest {
 
         assertThat(values(environment)).isEqualTo("shared shared own own");
         assertThat(output).contains("Roster denies access to configuration 'orders-prod'", GRANT,
-                "Roster denies access to configuration 'application-prod'").doesNotContain("Roster is away");
+                "Roster denies access to configuration 'application-prod'").doesNotContain("Roster is unreachable");
         soon(() -> assertThat(roster.instanceJson("orders", "one"))
                 .contains("\"roster.config.denied\":\"application-prod,orders-prod\""));
         soon(() -> assertThat(roster.reports()).isNotEmpty());

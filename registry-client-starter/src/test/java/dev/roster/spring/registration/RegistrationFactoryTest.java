@@ -119,7 +119,8 @@ class RegistrationFactoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"orders_app, no URI takes it", "orders:8080, no URI takes it", "orders/x, no URI takes it",
+    @CsvSource({"orders_app, a host must be an IP address", "orders:8080, a host must be an IP address",
+            "orders/x, a host must be an IP address",
             "fe80::1%eth0, link-local", "fe80::1, link-local", "0.0.0.0, all addresses"})
     void refusesAHostThatNobodyCanCallUnlessNothingIsRegistered(String host, String reason) {
         assertThatThrownBy(() -> with("host", host).create())

@@ -88,7 +88,7 @@ class RegistrationTest {
 
         await().atMost(SOON).untilAsserted(() -> assertThat(roster.watches())
                 .anyMatch(watch -> watch.contains("\"subscriber\":\"" + name + "\"")));
-        assertThat(log.getOut()).doesNotContain("No changes are heard");
+        assertThat(log.getOut()).doesNotContain("The watch stream to Roster is disconnected");
     }
 
     @Test
@@ -142,7 +142,7 @@ class RegistrationTest {
         await().atMost(SOON).until(() -> roster.instances("orders").size() == 1);
         database.failing = true;
         await().atMost(SOON).until(() -> roster.instances("orders").isEmpty());
-        assertThat(output).contains("is taken out of service: its health cannot be told");
+        assertThat(output).contains("is taken out of service: its health cannot be determined");
 
         registry.setStatus(registration, "OUT_OF_SERVICE");
         database.failing = false;

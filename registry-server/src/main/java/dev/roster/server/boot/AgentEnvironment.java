@@ -183,8 +183,8 @@ final class AgentEnvironment {
     static Path folder(String setting, String name) {
         Path folder = Path.of(name);
         if (!Files.isDirectory(folder)) {
-            throw new StartRefusedException("roster.agent." + setting + " is " + name + ", which is no folder.",
-                    "Make the folder, which may be empty. Or remove the setting.");
+            throw new StartRefusedException("roster.agent." + setting + " is " + name + ", which is not a folder.",
+                    "Create the folder, which may be empty. Or remove the setting.");
         }
         return folder;
     }

@@ -85,7 +85,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
     private static final String USAGE = """
             Usage: roster agent --roster.agent.servers=URL[,URL…] [--property=value …]
 
-            Serves the programs of this host on http://127.0.0.1:7400, also while the servers are away.
+            Serves the programs of this host on http://127.0.0.1:7400, also while the servers are unreachable.
 
               --roster.agent.token-file=FILE     the agent's own token, to be listed in the console and for what follows
               --roster.agent.dns=true            answer DNS on port 8600
@@ -290,7 +290,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
                 started.pop().close();
             } catch (Exception e) {
                 // The other parts must still be closed.
-                log.warn("A part of the agent has not stopped in order", e);
+                log.warn("A part of the agent did not stop cleanly", e);
             }
         }
     }

@@ -83,7 +83,7 @@ class AuditConfiguration {
             bundles.getBundle(name);
         } catch (NoSuchSslBundleException e) {
             throw new StartRefusedException("There is no SSL bundle " + name + " (roster.audit.syslog.ssl-bundle).",
-                    "Define it as spring.ssl.bundle.pem." + name + ", or name one that there is.");
+                    "Define it as spring.ssl.bundle.pem." + name + ", or name an existing one.");
         }
         // Looked up each time, because a bundle can be reloaded.
         return () -> bundles.getBundle(name).createSslContext().getSocketFactory();

@@ -14,6 +14,6 @@ final class UnknownSettingFailureAnalyzer extends AbstractFailureAnalyzer<Unboun
         return new FailureAnalysis(
                 cause.getUnboundProperties().stream().map(unknown -> "There is no setting " + unknown.getName() + ".")
                         .collect(Collectors.joining("\n")),
-                "Correct the name, or take the setting out.", cause);
+                "Correct the name, or remove the setting.", cause);
     }
 }

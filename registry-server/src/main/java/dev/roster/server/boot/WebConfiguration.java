@@ -95,7 +95,7 @@ class WebConfiguration {
             String strategy = environment.getProperty(property, "none");
             if (!strategy.equalsIgnoreCase("none")) {
                 throw new StartRefusedException("roster.http.trusted-proxies is set, but " + property + " is "
-                        + strategy + ", which believes every caller.", "Remove one of them.");
+                        + strategy + ", which trusts every caller.", "Remove one of them.");
             }
         }
         return factory -> factory.addServerCustomizers(server -> {

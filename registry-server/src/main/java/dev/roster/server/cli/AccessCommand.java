@@ -39,16 +39,16 @@ final class AccessCommand {
     @Mixin
     private final ServerConnection server = new ServerConnection();
 
-    @Command(name = "list", description = "Shows who was granted what.", footer = "%nExample: bin/roster access list shop")
+    @Command(name = "list", description = "Lists the grants of a namespace.", footer = "%nExample: bin/roster access list shop")
     String list(@Parameters(paramLabel = "NAMESPACE", description = "Where.") String namespace)
             throws IOException, Refused {
         List<HolderGrants> all = all(namespace);
         return all.isEmpty()
-                ? "Nobody was granted anything in " + namespace + "; users have their roles everywhere."
+                ? "There are no grants in " + namespace + "; global roles still apply."
                 : all.stream().map(AccessCommand::line).collect(Collectors.joining("\n"));
     }
 
-    @Command(name = "grant", description = "Grants a role, besides what was granted before.", footer = EXAMPLE)
+    @Command(name = "grant", description = "Grants a role, in addition to existing grants.", footer = EXAMPLE)
     String grant(@Parameters(paramLabel = "NAMESPACE", description = "Where.") String namespace,
             @Option(names = "--to", paramLabel = "HOLDER", required = true, description = "user:NAME, group:NAME or application:NAMESPACE:NAME.") String holder,
             @Option(names = "--role", paramLabel = "ROLE", required = true, description = "reader, application, editor or admin.") String role,
@@ -65,18 +65,18 @@ final class AccessCommand {
         }
     }
 
-    @Command(name = "revoke", description = "Takes away all that somebody was granted.", footer = "%nExample: bin/roster access revoke shop --from=user:eve")
+    @Command(name = "revoke", description = "Revokes all grants of a user, group or application in a namespace.", footer = "%nExample: bin/roster access revoke shop --from=user:eve")
     String revoke(@Parameters(paramLabel = "NAMESPACE", description = "Where.") String namespace,
             @Option(names = "--from", paramLabel = "HOLDER", required = true, description = "As for grant.") String holder)
             throws IOException, Refused {
         try (InputStream _ = server.call("DELETE", path(namespace) + "/grants/" + encode(holder), "")) {
-            return holder + " has no grants in " + namespace + " any more. A role that they have everywhere stays.";
+            return holder + " has no grants in " + namespace + " any more. A global role still applies.";
         }
     }
 
-    @Command(name = "who", description = "Says who may do something, and why.", footer = "%nExample: bin/roster access who shop --role=editor --on=items/orders")
+    @Command(name = "who", description = "Lists who has a permission, and why.", footer = "%nExample: bin/roster access who shop --role=editor --on=items/orders")
     String who(@Parameters(paramLabel = "NAMESPACE", description = "Where.") String namespace,
-            @Option(names = "--role", paramLabel = "ROLE", required = true, description = "What they may do at least: reader, application, editor or admin.") String role,
+            @Option(names = "--role", paramLabel = "ROLE", required = true, description = "The minimum role: reader, application, editor or admin.") String role,
             @Option(names = "--on", paramLabel = "THINGS", description = "As for grant, with one kind and a whole name.") @Nullable String on)
             throws IOException, Refused {
         Map<String, String> wanted = described(role, on);
@@ -91,15 +91,15 @@ final class AccessCommand {
         return report.holders().isEmpty() ? "Nobody." : report.more() ? lines + "\n… and others" : lines;
     }
 
-    @Command(name = "quota", description = "Shows how much a namespace may have, or changes the limits that are given.", footer = "%nExample: bin/roster access quota shop --instances=2000 --items=500")
+    @Command(name = "quota", description = "Shows or changes the quotas of a namespace.", footer = "%nExample: bin/roster access quota shop --instances=2000 --items=500")
     String quota(@Parameters(paramLabel = "NAMESPACE", description = "Where.") String namespace,
-            @Option(names = "--instances", paramLabel = "N", description = "Most instances of all its services together.") @Nullable Integer instances,
-            @Option(names = "--items", paramLabel = "N", description = "Most items of configuration.") @Nullable Integer items,
-            @Option(names = "--streams", paramLabel = "N", description = "Most streams that follow something in it, at each member.") @Nullable Integer streams,
-            @Option(names = "--requests", paramLabel = "N", description = "Most requests that are worked on at the same time, at each member.") @Nullable Integer requests,
-            @Option(names = "--keys", paramLabel = "N", description = "Most keys of all its trees together.") @Nullable Integer keys,
-            @Option(names = "--key-bytes", paramLabel = "N", description = "Most bytes of these keys and their values.") @Nullable Long keyBytes,
-            @Option(names = "--lift", description = "Lifts all other limits.") boolean lift)
+            @Option(names = "--instances", paramLabel = "N", description = "Maximum instances across all services.") @Nullable Integer instances,
+            @Option(names = "--items", paramLabel = "N", description = "Maximum configuration items.") @Nullable Integer items,
+            @Option(names = "--streams", paramLabel = "N", description = "Maximum watch streams per member.") @Nullable Integer streams,
+            @Option(names = "--requests", paramLabel = "N", description = "Maximum concurrent requests per member.") @Nullable Integer requests,
+            @Option(names = "--keys", paramLabel = "N", description = "Maximum keys across all trees.") @Nullable Integer keys,
+            @Option(names = "--key-bytes", paramLabel = "N", description = "Maximum bytes of keys and values.") @Nullable Long keyBytes,
+            @Option(names = "--lift", description = "Removes all other limits.") boolean lift)
             throws IOException, Refused {
         String path = path(namespace) + "/quota";
         Quota before = new Quota(null, null, null, null);

@@ -9,10 +9,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Prints the admin password file, for the image, which has no other program. The caller could read it anyway. */
-@Command(name = "admin-password", description = "Says the password that this member has made up for the first admin.", footer = "%nExample: bin/roster admin-password --roster.data-dir=/var/lib/roster")
+@Command(name = "admin-password", description = "Prints the password that this member generated for the first admin.", footer = "%nExample: bin/roster admin-password --roster.data-dir=/var/lib/roster")
 final class AdminPasswordCommand implements Callable<String> {
 
-    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", defaultValue = "${env:ROSTER_DATADIR:-data}", description = "The data of the member; ROSTER_DATADIR or data if none is given.")
+    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", defaultValue = "${env:ROSTER_DATADIR:-data}", description = "The member's data directory. Default: ROSTER_DATADIR or data.")
     private Path directory = Path.of("data");
 
     @Override
@@ -20,7 +20,7 @@ final class AdminPasswordCommand implements Callable<String> {
         Path file = directory.resolve("admin-password");
         if (!Files.isRegularFile(file)) {
             throw new Refused("There is no file " + file
-                    + ". Another member has made the admin, or the password was given or changed.");
+                    + ". Another member created the admin, or the password was given or changed.");
         }
         return Files.readString(file).strip();
     }

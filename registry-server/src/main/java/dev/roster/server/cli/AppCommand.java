@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.core.type.TypeReference;
 
 /** Registers an application with a running server, and prints what to add to its configuration. */
-@Command(name = "app", description = "Makes a token for an application, and says what to add to its pom.xml and application.yaml.", footer = "%nExample: bin/roster app orders --profiles=production")
+@Command(name = "app", description = "Creates a token for an application, and prints what to add to its pom.xml and application.yaml.", footer = "%nExample: bin/roster app orders --profiles=production")
 final class AppCommand implements Callable<String> {
     private static final String WARNING = "\nWarning: another token of %s %s, and this one %s. If it is to replace that "
             + "one, run the command again with %s.";
@@ -36,32 +36,33 @@ final class AppCommand implements Callable<String> {
     @Parameters(paramLabel = "NAME", description = "The spring.application.name.")
     private String name = "";
 
-    @Option(names = "--namespace", paramLabel = "NAMESPACE", description = "Where its service is; default if none is given.")
+    @Option(names = "--namespace", paramLabel = "NAMESPACE", description = "The application's namespace. Default: default.")
     private String namespace = "default";
 
-    @Option(names = "--profiles", paramLabel = "PROFILES", split = ",", description = "Under which it runs, with commas between them; added to those that it has.")
+    @Option(names = "--profiles", paramLabel = "PROFILES", split = ",", description = "Its Spring profiles, comma-separated; added to the existing ones.")
     private @Nullable List<String> profiles;
 
     @Option(names = "--secrets", description = "Lets the token read the secrets in the configuration of its namespace.")
     private boolean secrets;
 
-    @Option(names = "--ttl", paramLabel = "TIME", description = "How long the token is valid, such as P90D; a year if nothing is given.")
+    @Option(names = "--ttl", paramLabel = "TIME", description = "How long the token is valid, such as P90D. Default: a year.")
     private String ttl = "P365D";
 
-    @Option(names = "--renewable-for", paramLabel = "TIME", description = "How long the application may renew it, such as P730D; never if nothing is given.")
+    @Option(names = "--renewable-for", paramLabel = "TIME", description = "How long the application may renew it, such as P730D. Default: never.")
     private @Nullable String renewableFor;
 
-    @Option(names = "--file", paramLabel = "FILE", description = "Where to write the token; NAME.token if nothing is given.")
+    @Option(names = "--file", paramLabel = "FILE", description = "Where to write the token. Default: NAME.token.")
     private @Nullable String file;
 
     @Override
     public String call() throws IOException, Refused {
         Path target = Path.of(file == null ? name + ".token" : file).toAbsolutePath();
         if (Files.exists(target)) {
-            throw new Refused("There is a file " + target + " already. Remove it, or name another with --file=….");
+            throw new Refused("The file " + target + " already exists. Remove it, or name another with --file=….");
         }
         if (!Files.isDirectory(target.resolveSibling("."))) {
-            throw new Refused("There is no folder " + target.getParent() + ". Make it, or name another with --file=….");
+            throw new Refused(
+                    "There is no folder " + target.getParent() + ". Create it, or name another with --file=….");
         }
         String application = AccessCommand.path(namespace) + "/applications/" + AccessCommand.encode(name);
         Set<String> allProfiles = withPresentProfiles();
@@ -134,7 +135,8 @@ final class AppCommand implements Callable<String> {
         } catch (UnsupportedOperationException e) {
             Files.createFile(file);
         } catch (FileAlreadyExistsException e) {
-            throw new Refused("There is a file " + file + " by now; the token is lost. Ask again.");
+            throw new Refused(
+                    "The file " + file + " was created meanwhile; the token was not saved. Run the command again.");
         }
         Files.writeString(file, secret + "\n");
     }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Verifies the audit log of a running server, or of a backup. */
-@Command(name = "audit", description = "Looks after the audit log.", footer = AuditCommand.EXAMPLE)
+@Command(name = "audit", description = "Verifies the audit log.", footer = AuditCommand.EXAMPLE)
 final class AuditCommand {
     static final String EXAMPLE = "%nExample: bin/roster audit verify monday.backup";
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -23,7 +23,7 @@ final class AuditCommand {
     @Mixin
     private final ServerConnection server = new ServerConnection();
 
-    @Command(name = "verify", description = "Says whether the audit log of a running server, or of a backup, is intact.", footer = EXAMPLE)
+    @Command(name = "verify", description = "Checks whether the audit log of a running server, or of a backup, is intact.", footer = EXAMPLE)
     String verify(
             @Parameters(arity = "0..1", paramLabel = "FILE", description = "A backup, to be read without a server.") @Nullable Path file)
             throws IOException, OperatorCommand.Refused {
@@ -54,7 +54,7 @@ final class AuditCommand {
             @Nullable String problem) throws OperatorCommand.Refused {
         if (bad != null) {
             throw new OperatorCommand.Refused(
-                    "The audit log does not fit from entry %d on: %s. Right are %d entries, from %d.".formatted(bad,
+                    "The audit log fails verification at entry %d: %s. %d entries are valid, from %d.".formatted(bad,
                             problem, verified, first));
         }
         return """

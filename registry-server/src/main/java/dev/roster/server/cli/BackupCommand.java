@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Takes a backup of a running server or a stopped member, verifies it, and only then moves it into place. */
-@Command(name = "backup", description = "Brings the whole state into a file: of a running server, or of a member that does not run.", footer = "%nExample: bin/roster backup monday.backup --url=https://roster.example.org:7400 --ca-file=ca.crt")
+@Command(name = "backup", description = "Writes a full backup of a running server or a stopped member to a file.", footer = "%nExample: bin/roster backup monday.backup --url=https://roster.example.org:7400 --ca-file=ca.crt")
 final class BackupCommand implements Callable<String> {
     @Parameters(paramLabel = "FILE", description = "Is made.")
     @SuppressWarnings("NullAway.Init")
@@ -25,17 +25,17 @@ final class BackupCommand implements Callable<String> {
     @Mixin
     private final ServerConnection server = new ServerConnection();
 
-    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", description = "The data of a member that does not run, in place of a server.")
+    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", description = "The data directory of a stopped member, instead of a server.")
     private @Nullable Path directory;
 
-    @Option(names = "--overwrite", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Replace the file if it is there.")
+    @Option(names = "--overwrite", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Replace the file if it exists.")
     private boolean overwrite;
 
     @Override
     public String call() throws IOException, OperatorCommand.Refused {
         if (Files.exists(file) && !overwrite) {
             throw new OperatorCommand.Refused(
-                    file + " is there already. Give another name, or --overwrite=true to replace it.");
+                    file + " already exists. Give another name, or --overwrite=true to replace it.");
         }
         if (directory != null && server.hasAddress()) {
             throw new OperatorCommand.Refused(

@@ -16,16 +16,16 @@ import picocli.CommandLine.ScopeType;
 final class BackupStorageOptions {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    @Option(names = "--s3-endpoint", paramLabel = "ADDRESS", scope = ScopeType.INHERIT, description = "The service of the bucket; Amazon's if none is given.")
+    @Option(names = "--s3-endpoint", paramLabel = "ADDRESS", scope = ScopeType.INHERIT, description = "The S3 endpoint. Default: Amazon S3.")
     private @Nullable String endpoint;
 
-    @Option(names = "--s3-region", paramLabel = "NAME", scope = ScopeType.INHERIT, description = "Its region; that of AWS_REGION, or us-east-1, if none is given.")
+    @Option(names = "--s3-region", paramLabel = "NAME", scope = ScopeType.INHERIT, description = "The bucket's region. Default: AWS_REGION or us-east-1.")
     private @Nullable String region;
 
     @Option(names = "--s3-path-style", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", scope = ScopeType.INHERIT, description = "Name the bucket in the path, not in the host; true with --s3-endpoint.")
     private @Nullable Boolean pathStyle;
 
-    @Option(names = "--s3-ca-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "Certificates in PEM of the authorities to trust with the service.")
+    @Option(names = "--s3-ca-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "Trusted CA certificates (PEM) for the S3 endpoint.")
     private @Nullable Path caFile;
 
     @Option(names = "--s3-credentials-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "As ~/.aws/credentials, in place of AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
@@ -39,7 +39,7 @@ final class BackupStorageOptions {
     Archive open(String option, @Nullable String place, StagingDirectory bench) throws OperatorCommand.Refused {
         if (place == null || place.isBlank()) {
             throw new OperatorCommand.Refused(
-                    "Say where the backups are: " + option + "=FOLDER or " + option + "=s3://bucket/prefix.");
+                    "Specify the backup location: " + option + "=FOLDER or " + option + "=s3://bucket/prefix.");
         }
         try {
             BackupProperties.S3 s3 = new BackupProperties.S3(endpoint, region, pathStyle, caFile, TIMEOUT,

@@ -39,19 +39,19 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Works on the backups in a folder or a bucket. Only {@code take} needs a server. */
-@Command(name = "backups", description = "Keeps verified backups in a folder or a bucket of S3, and gets them back.", footer = "%nExample: bin/roster backups list --from=s3://backups/roster")
+@Command(name = "backups", description = "Manages verified backups in a folder or an S3 bucket.", footer = "%nExample: bin/roster backups list --from=s3://backups/roster")
 final class BackupsCommand {
     private static final String PLACE = "A folder, or s3://bucket/prefix.";
-    private static final String WORK = "Has room for one backup on its way; the temporary folder if none is given.";
+    private static final String WORK = "A working folder with space for one backup. Default: the temporary folder.";
     private static final String CLUSTER = "Only backups of this cluster, as 'list' shows it.";
 
     @Mixin
     private final BackupStorageOptions storage = new BackupStorageOptions();
 
-    @Command(name = "take", description = "Takes a backup of a running server, verifies it where it was put, and deletes old ones.", footer = "%nExample: bin/roster backups take --to=s3://backups/roster --keep=14 --token-file=token")
+    @Command(name = "take", description = "Takes a backup of a running server, verifies the stored copy, and deletes old ones.", footer = "%nExample: bin/roster backups take --to=s3://backups/roster --keep=14 --token-file=token")
     String take(@Option(names = "--to", paramLabel = "PLACE", description = PLACE) @Nullable String to,
-            @Option(names = "--keep", paramLabel = "NUMBER", defaultValue = "7", description = "How many verified backups of this cluster stay; 7 if not given.") int keep,
-            @Option(names = "--keep-for", paramLabel = "TIME", defaultValue = "0s", description = "Younger ones stay as well, such as 30d.") String keepFor,
+            @Option(names = "--keep", paramLabel = "NUMBER", defaultValue = "7", description = "How many verified backups of this cluster to keep. Default: 7.") int keep,
+            @Option(names = "--keep-for", paramLabel = "TIME", defaultValue = "0s", description = "Also keep backups younger than this, such as 30d.") String keepFor,
             @Option(names = "--work-dir", paramLabel = "FOLDER", description = WORK) @Nullable Path workFolder,
             @Mixin ServerConnection server) throws Refused {
         Retention retention = retention(keep, keepFor);
@@ -81,7 +81,7 @@ final class BackupsCommand {
     private static StagingDirectory bench(@Nullable Path given) throws Refused {
         Path folder = given == null ? Path.of(System.getProperty("java.io.tmpdir")) : given;
         if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
-            throw new Refused(folder + " is no folder that may be written. Name one with --work-dir=….");
+            throw new Refused(folder + " is not a writable folder. Name one with --work-dir=….");
         }
         return new StagingDirectory(folder, Disk.UNGUARDED, ScratchStore::restore);
     }
@@ -100,7 +100,7 @@ final class BackupsCommand {
         try (InputStream answer = server.get("/api/v1/cluster")) {
             return UUID.fromString(JsonMapper.shared().readTree(answer).path("cluster").asString(""));
         } catch (JacksonException | IllegalArgumentException e) {
-            throw new Refused(server.address() + " does not say which cluster it is of. Wait until it is ready.");
+            throw new Refused(server.address() + " does not report its cluster id. Wait until it is ready.");
         }
     }
 
@@ -146,20 +146,20 @@ final class BackupsCommand {
         return String.join("\n", lines);
     }
 
-    @Command(name = "fetch", description = "Brings the newest verified backup into a file for 'restore', and verifies it again.", footer = "%nExample: bin/roster backups fetch newest.backup --from=s3://backups/roster")
+    @Command(name = "fetch", description = "Downloads the newest verified backup to a file for 'restore', and verifies it again.", footer = "%nExample: bin/roster backups fetch newest.backup --from=s3://backups/roster")
     String fetch(@Parameters(paramLabel = "FILE", description = "Is made.") Path file,
             @Option(names = "--from", paramLabel = "PLACE", description = PLACE) @Nullable String from,
             @Option(names = "--cluster", paramLabel = "ID", description = CLUSTER) @Nullable String cluster,
             @Option(names = "--name", paramLabel = "NAME", description = "This backup, and not the newest.") @Nullable String name,
-            @Option(names = "--overwrite", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Replace the file if it is there.") boolean overwrite)
+            @Option(names = "--overwrite", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Replace the file if it exists.") boolean overwrite)
             throws Refused {
         if (Files.exists(file) && !overwrite) {
-            throw new Refused(file + " is there already. Give another name, or --overwrite=true to replace it.");
+            throw new Refused(file + " already exists. Give another name, or --overwrite=true to replace it.");
         }
         Path target = file.toAbsolutePath().normalize();
         Path folder = target.getParent();
         if (folder == null || !Files.isDirectory(folder) || Files.isDirectory(target)) {
-            throw new Refused(file + " is no name of a file in a folder that is there.");
+            throw new Refused(file + " is not a file name in an existing folder.");
         }
         StagingDirectory bench = new StagingDirectory(folder, Disk.UNGUARDED, ScratchStore::restore);
         Archive archive = storage.open("--from", from, bench);
@@ -182,7 +182,7 @@ final class BackupsCommand {
                 .count();
         return "%s is %s: revision %d, taken at %s.%s\nNext: bin/roster restore %s".formatted(file, backup.name(),
                 backup.name().revision(), backup.name().time().truncatedTo(ChronoUnit.SECONDS),
-                newer == 0 ? "" : "\nNewer ones that are damaged or unverified were passed over: " + newer + ".", file);
+                newer == 0 ? "" : "\nNewer ones that are damaged or unverified were skipped: " + newer + ".", file);
     }
 
     /** Never guesses the cluster: the newest backup may be of an empty one that replaced the lost cluster. */
@@ -209,7 +209,7 @@ final class BackupsCommand {
         return all.stream().filter(backup -> backup.name().toString().equals(name)).findFirst()
                 .orElseThrow(() -> new Refused(
                         "There is no backup " + name + " in " + archive.location()
-                                + ". 'backups list' says which there are."));
+                                + ". 'backups list' shows the available ones."));
     }
 
     private static List<KeptBackup> listed(Archive archive, @Nullable String cluster) throws Refused {

@@ -38,14 +38,14 @@ final class ClusterCommand {
 
     /** Options of an upgrade. */
     static final class Steps {
-        @Option(names = "--restart", paramLabel = "COMMAND", description = "Starts one member again with the other program, by sh; {member} and {host} in it say which.")
+        @Option(names = "--restart", paramLabel = "COMMAND", description = "The shell command that restarts one member with the new version; {member} and {host} are substituted.")
         String restart = "";
 
-        @Option(names = "--to", paramLabel = "VERSION", description = "What each member has to run afterwards; those that do already are left alone.")
+        @Option(names = "--to", paramLabel = "VERSION", description = "The target version; members that already run it are skipped.")
         @Nullable
         String version;
 
-        @Option(names = "--members", paramLabel = "NAME=ADDRESS", split = ",", description = "Where members answer, if not on their hosts at the port of --url.")
+        @Option(names = "--members", paramLabel = "NAME=ADDRESS", split = ",", description = "The members' URLs, if not on their hosts at the port of --url.")
         @Nullable
         Map<String, URI> members;
 
@@ -53,28 +53,29 @@ final class ClusterCommand {
         @Nullable
         Integer managementPort;
 
-        @Option(names = "--skip", paramLabel = "NAME", split = ",", description = "Members to leave alone.")
+        @Option(names = "--skip", paramLabel = "NAME", split = ",", description = "Members to skip.")
         @Nullable
         Set<String> skipped;
 
-        @Option(names = "--timeout", paramLabel = "TIME", description = "For the command, and then for the member to catch up; 5m if none is given.")
+        @Option(names = "--timeout", paramLabel = "TIME", description = "Timeout for the command, and then for the member to catch up. Default: 5m.")
         String timeout = "5m";
 
-        @Option(names = "--settle", paramLabel = "TIME", description = "For how long all have to be well before the next one; 10s if none is given.")
+        @Option(names = "--settle", paramLabel = "TIME", description = "How long all members must be healthy before the next restart. Default: 10s.")
         String settle = "10s";
 
-        @Option(names = "--outage", description = "Accept that fewer than three voters take no writes meanwhile.")
+        @Option(names = "--outage", description = "Accept a write outage in a cluster of fewer than three voters.")
         boolean outage;
     }
 
-    @Command(name = "upgrade", description = "Restarts one member after another with a newer or older program, and stops when something is wrong.", footer = EXAMPLE)
+    @Command(name = "upgrade", description = "Runs a rolling upgrade or downgrade, and stops at the first problem.", footer = EXAMPLE)
     String upgrade(@Mixin Steps steps) throws IOException, Refused, InterruptedException {
         if (!steps.restart.contains("{member}") && !steps.restart.contains("{host}")) {
             throw new Refused("--restart='" + steps.restart + "' does not say which member to restart. Give a command"
                     + " with {member} or {host} in it, such as --restart='ssh {host} sudo systemctl restart roster'.");
         }
         if (steps.managementPort != null && (steps.managementPort < 1 || steps.managementPort > 65_535)) {
-            throw new Refused("--management-port=" + steps.managementPort + " is no port. Give one from 1 to 65535.");
+            throw new Refused(
+                    "--management-port=" + steps.managementPort + " is not a valid port. Give one from 1 to 65535.");
         }
         RollingUpgrade.Plan plan = new RollingUpgrade.Plan(steps.version,
                 Objects.requireNonNullElse(steps.skipped, Set.of()),
@@ -85,7 +86,7 @@ final class ClusterCommand {
         // The oldest release has no grants, only global roles.
         if (!caller.path(caller.has("grants") ? "everywhere" : "role").asString("").equals("admin")) {
             throw new Refused("Only an admin can hand leadership over, and " + caller.path("name").asString("")
-                    + " is none. Give --user=… with --password-file=…, or --token-file=….");
+                    + " is not an admin. Give --user=… with --password-file=…, or --token-file=….");
         }
         ClusterStatus cluster = read("/api/v1/cluster", ClusterStatus.class);
         Map<String, URI> addresses = HttpFleet.addresses(cluster, URI.create(server.address()),
@@ -104,7 +105,7 @@ final class ClusterCommand {
             return JsonMapper.shared().readValue(answer, type);
         } catch (JacksonException e) {
             throw new Refused(
-                    server.address() + " does not answer as Roster does. Give a member's address with --url=….");
+                    server.address() + " does not respond like a Roster server. Give a member's address with --url=….");
         }
     }
 
@@ -117,7 +118,7 @@ final class ClusterCommand {
         } catch (IllegalArgumentException e) {
             // Reported below, like a value out of range.
         }
-        throw new Refused(option + "=" + value + " is no time from " + least.toSeconds()
+        throw new Refused(option + "=" + value + " is not a duration from " + least.toSeconds()
                 + " s to a day. Give one such as 30s or 5m.");
     }
 }

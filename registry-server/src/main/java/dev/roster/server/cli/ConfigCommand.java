@@ -8,12 +8,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** The options that {@link ConfigExportCommand} and {@link ConfigImportCommand} share: server and namespace. */
-@Command(name = "config", description = "Brings the configuration of a running server out and in.", footer = ConfigExportCommand.EXAMPLE)
+@Command(name = "config", description = "Imports, exports and promotes the configuration of a running server.", footer = ConfigExportCommand.EXAMPLE)
 final class ConfigCommand {
     @Mixin
     final ServerConnection server = new ServerConnection();
 
-    @Option(names = "--namespace", paramLabel = "NAME", scope = ScopeType.INHERIT, description = "Whose configuration; default if none is given.")
+    @Option(names = "--namespace", paramLabel = "NAME", scope = ScopeType.INHERIT, description = "The namespace. Default: default.")
     private String namespace = "default";
 
     /** Returns the path of the namespace in the API. */

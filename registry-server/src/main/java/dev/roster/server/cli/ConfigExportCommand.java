@@ -24,11 +24,11 @@ final class ConfigExportCommand implements Callable<String> {
 
     private final ConfigCommand config;
 
-    @Parameters(paramLabel = "FOLDER|FILE", description = "Is made; a zip if its name ends with .zip.")
+    @Parameters(paramLabel = "FOLDER|FILE", description = "The folder to create; a zip if its name ends with .zip.")
     @SuppressWarnings("NullAway.Init")
     private Path target;
 
-    @Option(names = "--overwrite", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Write into what is there.")
+    @Option(names = "--overwrite", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Write to the target even if it exists.")
     private boolean overwrite;
 
     /** Accepted and ignored: released versions allow the import options here too. */
@@ -46,7 +46,7 @@ final class ConfigExportCommand implements Callable<String> {
     public String call() throws IOException, OperatorCommand.Refused {
         boolean zip = target.toString().endsWith(".zip");
         if (!overwrite && (zip ? Files.exists(target) : isFilled(target))) {
-            throw new OperatorCommand.Refused(target + (zip ? " is there already" : " is no empty folder")
+            throw new OperatorCommand.Refused(target + (zip ? " already exists" : " is not an empty folder")
                     + ". Give another name, or --overwrite=true to write into it.");
         }
         try (InputStream body = config.server.get(config.path() + "/config-export")) {
@@ -87,7 +87,7 @@ final class ConfigExportCommand implements Callable<String> {
                 try {
                     ArchivePath.check(entry.getName());
                 } catch (ImportException e) {
-                    throw new OperatorCommand.Refused("The server sent a zip that is refused: " + e.getMessage());
+                    throw new OperatorCommand.Refused("The server sent an invalid zip: " + e.getMessage());
                 }
                 try (OutputStream output = Files.newOutputStream(folder.resolve(entry.getName()))) {
                     zip.transferTo(output);

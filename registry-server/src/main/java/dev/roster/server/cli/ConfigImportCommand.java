@@ -33,7 +33,7 @@ import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Imports configuration into a namespace of a running server, from an export of Roster or another product. */
-@Command(name = "import", description = "Brings in what 'config export' wrote, a folder or file of documents, or what others export: all of it or nothing.", footer = "%nExample: bin/roster config import nacos_config_export.zip --namespace=shop --preview")
+@Command(name = "import", description = "Imports a 'config export', a folder, a file or another system's export atomically.", footer = "%nExample: bin/roster config import nacos_config_export.zip --namespace=shop --preview")
 final class ConfigImportCommand implements Callable<String> {
     /** Enumerations are in lower case on the wire. */
     private static final JsonMapper JSON = JsonMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
@@ -51,50 +51,50 @@ final class ConfigImportCommand implements Callable<String> {
     private final ConfigCommand config;
     private final PrintStream progress;
 
-    @Parameters(paramLabel = "FOLDER|FILE", description = "A folder, a zip, a document, or the JSON of Consul.")
+    @Parameters(paramLabel = "FOLDER|FILE", description = "A folder, a zip, a document, or a Consul JSON export.")
     @SuppressWarnings("NullAway.Init")
     private Path source;
 
-    @Option(names = "--preview", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Say what would be done, and change nothing.")
+    @Option(names = "--preview", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Show the changes without making them.")
     private @Nullable Boolean preview;
 
-    @Option(names = "--conflict", paramLabel = "fail|skip|new_version|overwrite", description = "What becomes of items that are there with other content; fail if it is not said.")
+    @Option(names = "--conflict", paramLabel = "fail|skip|new_version|overwrite", description = "How to handle existing items with different content. Default: fail.")
     private @Nullable String conflict;
 
-    @Option(names = "--source", paramLabel = "roster|nacos|apollo|consul|files", description = "What it is an export of, if that is not found out.")
+    @Option(names = "--source", paramLabel = "roster|nacos|apollo|consul|files", description = "The source system, if it is not detected.")
     private @Nullable String origin;
 
-    @Option(names = "--format", paramLabel = "yaml|properties|json|toml|xml|text", description = "Of documents of which no name says it.")
+    @Option(names = "--format", paramLabel = "yaml|properties|json|toml|xml|text", description = "The format of documents without a file extension.")
     private @Nullable String format;
 
-    @Option(names = "--encoding", paramLabel = "NAME", description = "Of texts that are neither marked nor in UTF-8, such as windows-1252.")
+    @Option(names = "--encoding", paramLabel = "NAME", description = "The encoding of non-UTF-8 files without a byte-order mark, such as windows-1252.")
     private @Nullable String encoding;
 
     @Option(names = "--skip-malformed", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Import the rest when documents are malformed.")
     private @Nullable Boolean skipMalformed;
 
-    @Option(names = "--keep-extensions", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Leave the extensions of files in the names of items.")
+    @Option(names = "--keep-extensions", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Keep file extensions in item names.")
     private @Nullable Boolean keepExtensions;
 
-    @Option(names = "--keep-folder", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Let one folder that is around everything belong to the names.")
+    @Option(names = "--keep-folder", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Keep a single top-level folder in item names.")
     private @Nullable Boolean keepFolder;
 
-    @Option(names = "--environment", paramLabel = "NAME", description = "Of an export of Apollo that has several.")
+    @Option(names = "--environment", paramLabel = "NAME", description = "The environment to import from an Apollo export.")
     private @Nullable String environment;
 
-    @Option(names = "--prefix", paramLabel = "KEY", description = "Where keys of Consul begin; config if it is not said.")
+    @Option(names = "--prefix", paramLabel = "KEY", description = "The prefix of Consul keys. Default: config.")
     private @Nullable String prefix;
 
-    @Option(names = "--data-key", paramLabel = "KEY", description = "Where keys of Consul with documents end; data if it is not said.")
+    @Option(names = "--data-key", paramLabel = "KEY", description = "The last segment of Consul keys that hold documents. Default: data.")
     private @Nullable String dataKey;
 
-    @Option(names = "--search-paths", paramLabel = "FOLDERS", description = "As the property of a Spring Cloud Config server says it, such as {application}.")
+    @Option(names = "--search-paths", paramLabel = "FOLDERS", description = "The search paths of a Spring Cloud Config server, such as {application}.")
     private @Nullable String searchPaths;
 
     @Option(names = "--label", paramLabel = "NAME", description = "Which label of a Spring Cloud Config server to take.")
     private @Nullable String label;
 
-    @Option(names = "--comment", paramLabel = "TEXT", description = "Of the versions that are made.")
+    @Option(names = "--comment", paramLabel = "TEXT", description = "The comment for the new versions.")
     private @Nullable String comment;
 
     /** Accepted and ignored: released versions allow the export option here too. */
@@ -185,12 +185,12 @@ final class ConfigImportCommand implements Callable<String> {
         try (InputStream body = config.server.get("/api/v1/config-imports/" + id)) {
             ConfigImportRun run = JSON.readValue(body.readAllBytes(), ConfigImportRun.class);
             return switch (run.phase()) {
-                case READING -> "roster: documents are read and checked";
+                case READING -> "roster: reading and validating documents";
                 case STORING -> "roster: part " + run.done() + " of " + run.total() + " is stored";
-                case DONE, FAILED -> "roster: waiting for the answer";
+                case DONE, FAILED -> "roster: waiting for the response";
             };
         } catch (OperatorCommand.Refused e) {
-            return "roster: the archive is sent";
+            return "roster: uploading the archive";
         }
     }
 
@@ -223,13 +223,13 @@ final class ConfigImportCommand implements Callable<String> {
                 .filter(item -> item.outcome() != ConfigImportItem.Outcome.UNCHANGED).toList();
         told.stream().limit(MAX_LINES).map(ConfigImportCommand::line).forEach(lines::add);
         if (told.size() > MAX_LINES) {
-            lines.add("… and " + (told.size() - MAX_LINES) + " more, which the answer of the API tells");
+            lines.add("… and " + (told.size() - MAX_LINES) + " more, listed in the API response");
         }
         if (report.recognizedBy() != null) {
             lines.add("%s, detected by: %s%s".formatted(report.source().name().toLowerCase(Locale.ROOT),
                     report.recognizedBy(), report.outerFolder() == null
                             ? ""
-                            : "; the folder " + report.outerFolder() + " around everything is left out"));
+                            : "; the top-level folder " + report.outerFolder() + " is left out"));
         }
         lines.add(
                 "%s from %s into %s: %d created, %d changed, %d unchanged, %d skipped, %d conflicting, %d malformed, %d ignored"

@@ -27,7 +27,7 @@ import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Names the properties that change when applications move from the client of Spring Cloud Config to the starter. */
-@Command(name = "order", description = "Names the properties that differ between Config server's order and the starter's.", footer = "%nExample: bin/roster config order orders --profiles=prod,eu")
+@Command(name = "order", description = "Lists the properties that differ between Config server's order and the starter's.", footer = "%nExample: bin/roster config order orders --profiles=prod,eu")
 final class ConfigOrderCommand implements Callable<String> {
 
     private static final JsonMapper JSON = JsonMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
@@ -38,10 +38,10 @@ final class ConfigOrderCommand implements Callable<String> {
 
     private final ConfigCommand config;
 
-    @Parameters(paramLabel = "APPLICATION", arity = "0..*", description = "All that the names of the items suggest, if none is given.")
+    @Parameters(paramLabel = "APPLICATION", arity = "0..*", description = "The applications. Default: all, as derived from item names.")
     private List<String> applications = new ArrayList<>();
 
-    @Option(names = "--profiles", paramLabel = "A,B", description = "Active together; if not said, each that has an item application-PROFILE, in turn.")
+    @Option(names = "--profiles", paramLabel = "A,B", description = "The active profiles. Default: each that has an item application-PROFILE, in turn.")
     private @Nullable String profiles;
 
     ConfigOrderCommand(ConfigCommand config) {

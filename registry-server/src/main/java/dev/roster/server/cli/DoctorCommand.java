@@ -33,29 +33,29 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Checks whether this machine and its settings can run a member. Its exit codes follow the common ones. */
 @Command(name = "doctor", preprocessor = DoctorCommand.Settings.class, description = {
-        "Looks at settings, versions, memory, disk, clock, ports and certificates, and says what to do.",
+        "Checks settings, versions, memory, disk, clock, ports and certificates, and suggests fixes.",
         "Reads roster.yaml, the environment and --name=value as the server does. With credentials it also asks members.",
-        "Exit code 0: all is good, 3: a warning, 4: something is bad."}, footer = "%nExample: bin/roster doctor --roster.data-dir=/var/lib/roster --token-file=reader.token")
+        "Exit code 0: all checks passed, 3: a warning, 4: a check failed."}, footer = "%nExample: bin/roster doctor --roster.data-dir=/var/lib/roster --token-file=reader.token")
 final class DoctorCommand implements Callable<String>, IExitCodeGenerator {
     private static final int WARNING = 3;
     private static final int BAD = 4;
 
-    @Option(names = "--format", paramLabel = "text|json", converter = Form.class, description = "For people or for programs; text if none is given.")
+    @Option(names = "--format", paramLabel = "text|json", converter = Form.class, description = "The output format. Default: text.")
     private String format = "text";
 
-    @Option(names = "--url", paramLabel = "ADDRESS", split = ",", description = "Members to ask; that of the settings if none is given.")
+    @Option(names = "--url", paramLabel = "ADDRESS", split = ",", description = "Members to query. Default: the one in the settings.")
     private List<String> urls = new ArrayList<>();
 
-    @Option(names = "--user", paramLabel = "NAME", description = "Who asks; admin if nobody is given.")
+    @Option(names = "--user", paramLabel = "NAME", description = "The user name. Default: admin.")
     private String user = "admin";
 
-    @Option(names = "--password-file", paramLabel = "FILE", description = "Has the user's password in its first line.")
+    @Option(names = "--password-file", paramLabel = "FILE", description = "A file with the user's password in its first line.")
     private @Nullable Path passwordFile;
 
-    @Option(names = "--token-file", paramLabel = "FILE", description = "Has a token in its first line, in place of user and password.")
+    @Option(names = "--token-file", paramLabel = "FILE", description = "A file with a token in its first line, in place of user and password.")
     private @Nullable Path tokenFile;
 
-    @Option(names = "--ca-file", paramLabel = "FILE", description = "Certificates in PEM of the authorities to trust with a server that has TLS.")
+    @Option(names = "--ca-file", paramLabel = "FILE", description = "Trusted CA certificates (PEM) for a server with TLS.")
     private @Nullable String caFile;
 
     private final List<String> settings = new ArrayList<>();
@@ -125,7 +125,7 @@ final class DoctorCommand implements Callable<String>, IExitCodeGenerator {
         if (tokenFile != null) {
             String token = secret(tokenFile);
             if (!token.matches("[!-~]+")) {
-                throw new OperatorCommand.Refused("The first line of " + tokenFile + " is no token.");
+                throw new OperatorCommand.Refused("The first line of " + tokenFile + " is not a token.");
             }
             return new MemberAccess(ServerConnection.client(caFile), members, "Bearer " + token);
         }

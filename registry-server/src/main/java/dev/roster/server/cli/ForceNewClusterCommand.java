@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
  * Disaster recovery after quorum loss: makes a stopped member the only member of a new cluster that starts with all of
  * its data. The new state is built beside the old one and swapped in at the end; the old state is kept.
  */
-@Command(name = "force-new-cluster", description = "When most members are lost for good: says what a stopped one has, and begins a new cluster with it.", footer = "%nExample: bin/roster force-new-cluster --roster.data-dir=data")
+@Command(name = "force-new-cluster", description = "Recovers from quorum loss: shows a stopped member's data, and creates a new cluster from it.", footer = "%nExample: bin/roster force-new-cluster --roster.data-dir=data")
 public final class ForceNewClusterCommand implements Callable<String> {
 
     /** The required confirmation, to prevent accidental use. */
@@ -43,18 +43,18 @@ public final class ForceNewClusterCommand implements Callable<String> {
      */
     private static final long REVISIONS_AHEAD = 1_000_000;
 
-    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", description = "That of the member; data if none is given.")
+    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", description = "The member's data directory. Default: data.")
     private Path configured = Path.of("data");
 
-    @Option(names = "--confirm", paramLabel = CONFIRMATION, description = "Begin the new cluster; without it nothing is changed.")
+    @Option(names = "--confirm", paramLabel = CONFIRMATION, description = "Create the new cluster; without it nothing is changed.")
     private @Nullable String confirmation;
 
     /** Rejects a directory in which the command was interrupted in its last step: a server would assume data loss. */
     public static void refuseUnfinished(DataDirectory data) {
         if (isUnfinished(data.path())) {
             throw new StartRefusedException(
-                    "In the data directory " + data.path() + " 'force-new-cluster' was ended before it was done.",
-                    "Give the command again: it does the rest.");
+                    "In the data directory " + data.path() + " 'force-new-cluster' was interrupted.",
+                    "Run the command again to finish.");
         }
     }
 
@@ -69,7 +69,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
             Path built = data.path().resolve(BUILT);
             if (isUnfinished(data.path())) {
                 putInPlace(data.path(), built);
-                return "The rest is done. " + next("this member");
+                return "The interrupted run is complete. " + next("this member");
             }
             if (Files.exists(data.path().resolve(KEPT))) {
                 throw new OperatorCommand.Refused("There is " + data.path().resolve(KEPT)
@@ -81,14 +81,14 @@ public final class ForceNewClusterCommand implements Callable<String> {
             String found = describe(data.path(), origin, backup);
             if (!CONFIRMATION.equals(confirmation)) {
                 throw new OperatorCommand.Refused(found + "\nNothing was changed. If " + origin.member()
-                        + " is the best that is left, say so: --confirm=" + CONFIRMATION);
+                        + " has the newest surviving data, run again with --confirm=" + CONFIRMATION);
             }
             FileSystemUtils.deleteRecursively(built);
             build(built, origin, backup, data.scratch("survivor"));
             AtomicFile.rename(data.path().resolve(DataDirectory.LOG_FOLDER), data.path().resolve(KEPT));
             putInPlace(data.path(), built);
             return found + "\n" + next(origin.member()) + "\nThe old state is in " + data.path().resolve(KEPT)
-                    + "; delete it when all is well.";
+                    + "; delete it once the cluster is healthy.";
         }
     }
 
@@ -102,7 +102,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
                                 .orElse(""),
                         origin.member(),
                         origin.abstained()
-                                ? "\nIt had lost its data once before and was still taking that of the others: much may be missing."
+                                ? "\nIt had lost its data once before and was still resyncing: much may be missing."
                                 : "");
     }
 
@@ -121,8 +121,8 @@ public final class ForceNewClusterCommand implements Callable<String> {
             founder.takeSnapshot();
         } catch (MemberStartException | StoreException | UncheckedIOException e) {
             FileSystemUtils.deleteRecursively(built);
-            throw new OperatorCommand.Refused("The new cluster could not be made: " + e.getMessage()
-                    + ". The old state is in its place. Look whether the disk has room for three times the state.");
+            throw new OperatorCommand.Refused("The new cluster could not be created: " + e.getMessage()
+                    + ". The old state is in its place. Check that the disk has room for three times the state.");
         }
     }
 

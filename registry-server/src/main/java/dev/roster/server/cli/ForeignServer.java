@@ -49,7 +49,7 @@ final class ForeignServer {
             throws IOException, Refused {
         if (url.getHost() == null || !url.toString().matches("https?://[^?#@]+")) {
             throw new Refused(option
-                    + " wants an address that begins with http:// or https://. A password belongs in the file of "
+                    + " needs an address that begins with http:// or https://. A password belongs in the file of "
                     + option + "-credentials=….");
         }
         this.client = client;
@@ -88,7 +88,7 @@ final class ForeignServer {
     /** Returns the error for a response that does not match the protocol. */
     Refused misunderstood() {
         return new Refused(
-                address + " does not answer in this protocol. Give " + option + " the address that its clients have.");
+                address + " does not respond in this protocol. Give " + option + " the address that its clients have.");
     }
 
     @Override
@@ -100,7 +100,7 @@ final class ForeignServer {
         // Fail fast: if every write of a round timed out, the copies at the other server would expire. The next round
         // begins with a read.
         if (timedOut && !method.equals("GET")) {
-            throw new Refused("not sent, since " + address + " has stopped answering");
+            throw new Refused("not sent, since " + address + " has stopped responding");
         }
         timedOut = false;
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + path))
@@ -117,8 +117,9 @@ final class ForeignServer {
         } catch (ExecutionException | TimeoutException e) {
             response.cancel(true);
             timedOut = e instanceof TimeoutException || e.getCause() instanceof HttpTimeoutException;
-            throw new Refused(address + " does not answer (" + Objects.requireNonNullElse(e.getCause(), e) + "). Check "
-                    + option + ", and --ca-file if it has TLS.");
+            throw new Refused(
+                    address + " does not respond (" + Objects.requireNonNullElse(e.getCause(), e) + "). Check "
+                            + option + ", and --ca-file if it has TLS.");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new Refused("Interrupted.");

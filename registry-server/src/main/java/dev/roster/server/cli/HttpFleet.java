@@ -71,14 +71,14 @@ final class HttpFleet implements RollingUpgrade.Fleet {
             if (!PLAIN.matcher(member.id()).matches() || address.getHost() == null
                     || !PLAIN.matcher(host(address)).matches()
                     || !String.valueOf(address.getScheme()).matches("https?")) {
-                throw new Refused("'" + address + "' is no address of the member '" + member.id()
+                throw new Refused("'" + address + "' is not a valid address for the member '" + member.id()
                         + "'. Give one such as --members=" + member.id() + "=https://roster-a.example.org:7400.");
             }
             addresses.put(member.id(), address);
         }
         for (String name : given.keySet()) {
             if (!addresses.containsKey(name)) {
-                throw new Refused("--members names '" + name + "', which is no member: there are "
+                throw new Refused("--members names '" + name + "', which is not a member: the members are "
                         + addresses.keySet().stream().sorted().toList() + ".");
             }
         }
@@ -118,7 +118,7 @@ final class HttpFleet implements RollingUpgrade.Fleet {
             return new Seen(status, send(member, actuator(member, "health/readiness")).statusCode() == 200,
                     started);
         } catch (JacksonException e) {
-            throw new Refused(member + " does not answer at " + address(member) + " as Roster does.");
+            throw new Refused(member + " does not respond at " + address(member) + " like a Roster server.");
         }
     }
 
@@ -135,16 +135,16 @@ final class HttpFleet implements RollingUpgrade.Fleet {
         try {
             process = new ProcessBuilder("sh", "-c", command).inheritIO().start();
         } catch (IOException e) {
-            throw new Refused("the command of --restart can't be run: " + e.getMessage());
+            throw new Refused("the --restart command can't be run: " + e.getMessage());
         }
         if (!process.waitFor(timeout)) {
             process.descendants().forEach(ProcessHandle::destroy);
             process.destroy();
-            throw new Refused("the command of --restart was ended after " + timeout.toSeconds()
+            throw new Refused("the --restart command was killed after " + timeout.toSeconds()
                     + " s. It has to return when the member is started, and leave it running.");
         }
         if (process.exitValue() != 0) {
-            throw new Refused("the command of --restart ended with exit code " + process.exitValue() + ".");
+            throw new Refused("the --restart command ended with exit code " + process.exitValue() + ".");
         }
     }
 
@@ -189,7 +189,7 @@ final class HttpFleet implements RollingUpgrade.Fleet {
         try {
             return http.send(request.build(), BodyHandlers.limiting(BodyHandlers.ofString(), LONGEST_ANSWER));
         } catch (IOException e) {
-            throw new Refused(member + " does not answer at " + address(member)
+            throw new Refused(member + " does not respond at " + address(member)
                     + (e.getMessage() == null ? "" : " (" + e.getMessage() + ")") + "; its log says why.");
         }
     }

@@ -12,10 +12,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Makes the join token of a cluster. */
-@Command(name = "join-token", description = "Makes the token by which the members of a cluster know each other.", footer = "%nExample: bin/roster join-token /etc/roster/join-token")
+@Command(name = "join-token", description = "Creates the join token that cluster members authenticate each other with.", footer = "%nExample: bin/roster join-token /etc/roster/join-token")
 final class JoinTokenCommand implements Callable<String> {
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "Is made; join-token if none is given.")
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The file to create. Default: join-token.")
     private Path file = Path.of("join-token");
 
     private final SecureRandom random;
@@ -32,7 +32,7 @@ final class JoinTokenCommand implements Callable<String> {
             JoinTokenFile.write(file, token);
         } catch (FileAlreadyExistsException e) {
             throw new OperatorCommand.Refused(
-                    file + " is there already, and was not changed: members that use it would no longer know one that"
+                    file + " already exists, and was not changed: members that use it would reject a member that"
                             + " has another token. Give another name, or remove it first.");
         }
         return """

@@ -62,7 +62,7 @@ record KeyMirror(ForeignServer source, ForeignServer target, String prefix, bool
 
     private void write(String method, String path, byte[] value) throws Refused {
         if (!target.send(method, path, value).asBoolean(false)) {
-            throw new Refused("somebody has changed it meanwhile");
+            throw new Refused("it was changed concurrently");
         }
     }
 

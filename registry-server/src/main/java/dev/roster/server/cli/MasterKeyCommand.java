@@ -15,10 +15,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Makes a master key for the members of a cluster. */
-@Command(name = "master-key", description = "Makes the master key that protects secrets of configuration.", footer = "%nExample: bin/roster master-key /etc/roster/master-key")
+@Command(name = "master-key", description = "Creates the master key that protects configuration secrets.", footer = "%nExample: bin/roster master-key /etc/roster/master-key")
 final class MasterKeyCommand implements Callable<String> {
 
-    @Parameters(arity = "0..1", paramLabel = "FILE", description = "Is made; master-key if none is given.")
+    @Parameters(arity = "0..1", paramLabel = "FILE", description = "The file to create. Default: master-key.")
     private Path file = Path.of("master-key");
 
     private final SecureRandom random;
@@ -35,7 +35,7 @@ final class MasterKeyCommand implements Callable<String> {
             Files.createFile(file, OwnerOnly.file());
         } catch (FileAlreadyExistsException e) {
             throw new OperatorCommand.Refused(
-                    file + " is there already, and was not changed: without the key in it nobody"
+                    file + " already exists, and was not changed: without the key in it nobody"
                             + " can read the secrets that it protects. Give another name.");
         }
         try (OutputStream out = Files.newOutputStream(file, StandardOpenOption.WRITE, StandardOpenOption.SYNC)) {

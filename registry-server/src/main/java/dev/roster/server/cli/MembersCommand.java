@@ -12,7 +12,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Shows and changes the members of a running cluster. */
-@Command(name = "members", description = "Says who takes part in the cluster of a running server, and changes it.", footer = MembersCommand.EXAMPLE)
+@Command(name = "members", description = "Lists or changes the members of a running cluster.", footer = MembersCommand.EXAMPLE)
 final class MembersCommand implements Callable<String> {
     static final String EXAMPLE = "%nExample: bin/roster members --url=http://10.0.0.1:7400 --user=ann --password-file=ann.txt";
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -26,19 +26,19 @@ final class MembersCommand implements Callable<String> {
         return table(server.get("/api/v1/cluster"));
     }
 
-    @Command(name = "add", description = "Makes a member known: it learns, and has no vote yet.", footer = "%nExample: bin/roster members add d")
+    @Command(name = "add", description = "Adds a member as a non-voting learner.", footer = "%nExample: bin/roster members add d")
     String add(@Parameters(paramLabel = "NAME", description = "Its roster.cluster.member.") String member)
             throws IOException, OperatorCommand.Refused {
         return table(server.call("POST", MEMBERS, JSON.writeValueAsString(new MemberRequest(member))));
     }
 
-    @Command(name = "promote", description = "Gives a member a vote.", footer = "%nExample: bin/roster members promote d")
+    @Command(name = "promote", description = "Promotes a learner to a voter.", footer = "%nExample: bin/roster members promote d")
     String promote(@Parameters(paramLabel = "NAME", description = "Its roster.cluster.member.") String member)
             throws IOException, OperatorCommand.Refused {
         return table(server.call("POST", MEMBERS + "/" + AccessCommand.encode(member) + "/promote", ""));
     }
 
-    @Command(name = "remove", description = "Takes a member out.", footer = "%nExample: bin/roster members remove a")
+    @Command(name = "remove", description = "Removes a member.", footer = "%nExample: bin/roster members remove a")
     String remove(@Parameters(paramLabel = "NAME", description = "Its roster.cluster.member.") String member)
             throws IOException, OperatorCommand.Refused {
         return table(server.call("DELETE", MEMBERS + "/" + AccessCommand.encode(member), ""));

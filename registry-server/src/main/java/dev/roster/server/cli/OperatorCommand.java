@@ -190,7 +190,7 @@ public final class OperatorCommand {
         }
         if (e instanceof MissingParameterException missing && !missing.getMissing().isEmpty()
                 && missing.getMissing().getFirst() instanceof OptionSpec option) {
-            return "wants a value for " + option.longestName();
+            return "needs a value for " + option.longestName();
         }
         if (e.getArgSpec() instanceof OptionSpec) {
             return "has an " + StringUtils.uncapitalize(String.valueOf(e.getMessage()));

@@ -18,19 +18,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** A readiness probe for where there is no curl: in the image, and so in the chart's test. */
-@Command(name = "ready", description = "Ends with 0 if servers know a leader, have caught up and take new data. Needs no credentials.", footer = "%nExample: bin/roster ready --url=http://10.0.0.1:7400,http://10.0.0.2:7400 --wait=60")
+@Command(name = "ready", description = "Exits with 0 if the servers have a leader, have caught up and accept new data. Needs no credentials.", footer = "%nExample: bin/roster ready --url=http://10.0.0.1:7400,http://10.0.0.2:7400 --wait=60")
 final class ReadyCommand implements Callable<String> {
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String READY = "is ready";
 
-    @Option(names = "--url", paramLabel = "ADDRESSES", split = ",", description = "The servers, with commas between them; http://127.0.0.1:7400 if none is given.")
+    @Option(names = "--url", paramLabel = "ADDRESSES", split = ",", description = "The servers, separated by commas. Default: http://127.0.0.1:7400.")
     private @Nullable List<String> urls;
 
-    @Option(names = "--ca-file", paramLabel = "FILE", description = "Certificates in PEM of the authorities to trust with a server that has TLS.")
+    @Option(names = "--ca-file", paramLabel = "FILE", description = "Trusted CA certificates (PEM) for a server with TLS.")
     private @Nullable String caFile;
 
-    @Option(names = "--wait", paramLabel = "SECONDS", description = "How long to ask again while one is not ready; not at all if nothing is given.")
+    @Option(names = "--wait", paramLabel = "SECONDS", description = "How long to retry while a server is not ready. Default: no retries.")
     private int wait;
 
     private record Answer(String url, String says) {}
@@ -50,7 +50,7 @@ final class ReadyCommand implements Callable<String> {
                     return report;
                 }
                 if (System.nanoTime() - began >= Duration.ofSeconds(wait).toNanos()) {
-                    throw new Refused("Not all are ready.\n" + report);
+                    throw new Refused("Not all servers are ready.\n" + report);
                 }
                 Thread.sleep(PAUSE);
             }
@@ -69,13 +69,14 @@ final class ReadyCommand implements Callable<String> {
                 default -> "answers " + status + ", which Roster does not. Check the address.";
             };
         } catch (IllegalArgumentException e) {
-            throw new Refused("--url=" + url + " is no address of a server: " + e.getMessage());
+            throw new Refused("--url=" + url + " is not a server URL: " + e.getMessage());
         } catch (SSLException e) {
             return "has no certificate that is trusted for this name: "
                     + NestedExceptionUtils.getMostSpecificCause(e).getMessage()
                     + ". Name its authority with --ca-file=….";
         } catch (IOException e) {
-            return "does not answer (" + NestedExceptionUtils.getMostSpecificCause(e).getClass().getSimpleName() + ").";
+            return "does not respond (" + NestedExceptionUtils.getMostSpecificCause(e).getClass().getSimpleName()
+                    + ").";
         }
     }
 }

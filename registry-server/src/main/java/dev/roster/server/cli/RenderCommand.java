@@ -33,34 +33,34 @@ final class RenderCommand implements Callable<String> {
 
     private final PrintStream out;
 
-    @Parameters(paramLabel = "FOLDER", description = "Has the definitions (*.yaml) and their templates.")
+    @Parameters(paramLabel = "FOLDER", description = "The folder with the definitions (*.yaml) and their templates.")
     private Path folder = Path.of("");
 
-    @Option(names = "--once", description = "Bring the files up to date, and end.")
+    @Option(names = "--once", description = "Update the files once, then exit.")
     private boolean once;
 
     @Option(names = "--preview", description = "Print what would be written, secrets too; write and run nothing.")
     private boolean preview;
 
-    @Option(names = "--wait", paramLabel = "SECONDS", description = "How long --once and --preview wait for a server; 30 if nothing is given.")
+    @Option(names = "--wait", paramLabel = "SECONDS", description = "How long --once and --preview wait for a server. Default: 30.")
     private int waitSeconds = 30;
 
-    @Option(names = "--namespace", paramLabel = "NAME", description = "Where templates read unless they name another; default if none is given.")
+    @Option(names = "--namespace", paramLabel = "NAME", description = "The namespace of templates that name none. Default: default.")
     private String namespace = "default";
 
-    @Option(names = "--url", paramLabel = "ADDRESS", split = ",", description = "The members; http://127.0.0.1:7400 if none is given.")
+    @Option(names = "--url", paramLabel = "ADDRESS", split = ",", description = "The members. Default: http://127.0.0.1:7400.")
     private @Nullable List<URI> urls;
 
-    @Option(names = "--user", paramLabel = "NAME", description = "Who asks; admin if nobody is given.")
+    @Option(names = "--user", paramLabel = "NAME", description = "The user name. Default: admin.")
     private String user = "admin";
 
-    @Option(names = "--password-file", paramLabel = "FILE", description = "Has the user's password in its first line; data/admin-password if none is given.")
+    @Option(names = "--password-file", paramLabel = "FILE", description = "A file with the user's password in its first line. Default: data/admin-password.")
     private Path passwordFile = Path.of("data/admin-password");
 
-    @Option(names = "--token-file", paramLabel = "FILE", description = "Has a token, in place of user and password. It is read again when it changes.")
+    @Option(names = "--token-file", paramLabel = "FILE", description = "A file with a token, in place of user and password. It is read again when it changes.")
     private @Nullable Path tokenFile;
 
-    @Option(names = "--ca-file", paramLabel = "FILE", description = "Certificates in PEM of the authorities to trust with a server that has TLS.")
+    @Option(names = "--ca-file", paramLabel = "FILE", description = "Trusted CA certificates (PEM) for a server with TLS.")
     private @Nullable String caFile;
 
     RenderCommand(PrintStream out) {
@@ -139,7 +139,7 @@ final class RenderCommand implements Callable<String> {
             WatchStatus status = client.watch().status();
             RosterException failure = status.failure();
             if (failure != null && !away) {
-                out.println("No server tells changes, so the files stay as they are: " + failure.getMessage());
+                out.println("The watch stream is disconnected, so the files stay as they are: " + failure.getMessage());
                 away = true;
             } else if (status.connected() && away) {
                 out.println(status.address() + " tells changes again.");

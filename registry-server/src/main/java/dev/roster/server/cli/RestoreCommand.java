@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Seeds an empty data directory with a backup. Changes nothing unless the file is intact and the directory empty. */
-@Command(name = "restore", description = "Gives an empty data directory a backup to begin with.", footer = "%nExample: bin/roster restore monday.backup --roster.data-dir=data")
+@Command(name = "restore", description = "Restores a backup into an empty data directory.", footer = "%nExample: bin/roster restore monday.backup --roster.data-dir=data")
 final class RestoreCommand implements Callable<String> {
 
     /** What an empty data directory may hold: a lock file, an earlier try, and the master key of what is restored. */
@@ -31,7 +31,7 @@ final class RestoreCommand implements Callable<String> {
     @SuppressWarnings("NullAway.Init")
     private Path file;
 
-    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", description = "That of the member; data if none is given.")
+    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", description = "The member's data directory. Default: data.")
     private Path configured = Path.of("data");
 
     @Override
@@ -65,7 +65,7 @@ final class RestoreCommand implements Callable<String> {
                     .filter(name -> !IGNORED.contains(name)).sorted().toList();
             if (!found.isEmpty()) {
                 throw new OperatorCommand.Refused("The data directory " + directory + " is not empty: it has " + found
-                        + ". Nothing was changed. To begin anew with the backup, stop the server, move the directory away"
+                        + ". Nothing was changed. To start over from the backup, stop the server, move the directory away"
                         + " and try again; to replace the state of a running server, see docs/operating/backup.md.");
             }
         }

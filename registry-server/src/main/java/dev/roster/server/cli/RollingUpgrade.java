@@ -100,14 +100,14 @@ final class RollingUpgrade {
             done.add(next.get());
             restarted++;
         }
-        return "Restarted " + restarted + " of " + members.size() + " members. All are well, and " + leader()
+        return "Restarted " + restarted + " of " + members.size() + " members. All are healthy, and " + leader()
                 + " leads.";
     }
 
     private void begin() throws Refused, InterruptedException {
         for (String skipped : done) {
             if (!members.contains(skipped)) {
-                throw new Refused("--skip=" + skipped + " is no member: there are " + members + ".");
+                throw new Refused("--skip=" + skipped + " is not a member: the members are " + members + ".");
             }
         }
         try {
@@ -116,14 +116,14 @@ final class RollingUpgrade {
             awaitWell(Map.of(), AT_FIRST.plus(watched), watched);
         } catch (Refused e) {
             throw new Refused("Nothing was restarted: " + e.getMessage()
-                    + " All members have to be well first; repair or remove those that are not.");
+                    + " All members must be healthy first; repair or remove those that are not.");
         }
         long voters = members.stream().filter(this::votes).count();
         if (voters < 3 && !plan.outage()) {
             throw new Refused("Nothing was restarted: with " + voters + (voters == 1 ? " voter" : " voters")
                     + ", nothing can be written while one restarts. Add members, or accept it with --outage.");
         }
-        say.accept("All " + members.size() + " members are well, and " + leader() + " leads. Data version "
+        say.accept("All " + members.size() + " members are healthy, and " + leader() + " leads. Data version "
                 + Objects.requireNonNullElse(of(leader()).status().dataVersion(), 1)
                 + " is in use; a program that does not know it refuses to start.");
         for (String member : members) {
@@ -147,10 +147,10 @@ final class RollingUpgrade {
         fleet.restart(member);
         awaitWell(replaced, plan.timeout().plus(plan.settle()), plan.settle());
         String version = of(member).self().version();
-        String runs = version == null ? "a version that it does not tell" : version;
+        String runs = version == null ? "an unknown version" : version;
         if (plan.version() != null && !plan.version().equals(version)) {
             throw new Refused("it runs " + runs + ", not " + plan.version()
-                    + ". See that the command of --restart installs the new program.");
+                    + ". Check that the --restart command installs the new program.");
         }
         say.accept(member + " runs " + runs + " and has caught up (" + since(began).toSeconds() + " s)");
     }
@@ -186,7 +186,7 @@ final class RollingUpgrade {
         long began = fleet.nanoTime();
         long wellSince = began;
         boolean well = false;
-        String fault = "they did not stay well for " + settle.toSeconds() + " s.";
+        String fault = "they did not stay healthy for " + settle.toSeconds() + " s.";
         while (true) {
             try {
                 lookAtAll(replaced);
@@ -224,7 +224,7 @@ final class RollingUpgrade {
         for (String member : members) {
             if (of(member).process().equals(replaced.get(member))) {
                 throw new Refused(
-                        member + " is still the same process. See that the command of --restart restarts it.");
+                        member + " is still the same process. Check that the --restart command restarts it.");
             }
             if (!of(member).ready()) {
                 throw new Refused(member + " is not ready; its log says why.");
@@ -261,7 +261,7 @@ final class RollingUpgrade {
                 .collect(Collectors.joining(", "));
         return "Done: " + (done.isEmpty() ? "none" : String.join(", ", done)) + ". Not touched: "
                 + (left.isEmpty() ? "none" : left) + ". Members of two versions work together. Repair " + failed
-                + ", or start its former program; then run this again"
+                + ", or start its previous version; then run this again"
                 + (done.isEmpty() ? "." : " with --skip=" + String.join(",", done) + ".");
     }
 

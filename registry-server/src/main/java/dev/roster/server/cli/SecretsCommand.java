@@ -14,7 +14,7 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Shows and replaces the keys that protect secrets of a running server. */
-@Command(name = "secrets", description = "Shows and replaces the keys that protect secrets of configuration.", footer = SecretsCommand.EXAMPLE)
+@Command(name = "secrets", description = "Shows and rotates the keys that protect configuration secrets.", footer = SecretsCommand.EXAMPLE)
 final class SecretsCommand {
     static final String EXAMPLE = "%nExample: bin/roster secrets rotate shop";
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -28,7 +28,7 @@ final class SecretsCommand {
         return describe(server.get(path(namespace)));
     }
 
-    @Command(name = "rotate", description = "Has another key encrypt a namespace's secrets.", footer = EXAMPLE)
+    @Command(name = "rotate", description = "Rotates the key that encrypts a namespace's secrets.", footer = EXAMPLE)
     String rotate(@Parameters(paramLabel = "NAMESPACE", description = "Whose secrets.") String namespace)
             throws IOException, OperatorCommand.Refused {
         return describe(server.call("POST", path(namespace) + "/rotation", ""));
@@ -38,7 +38,7 @@ final class SecretsCommand {
         return "/api/v1/namespaces/" + URLEncoder.encode(namespace, StandardCharsets.UTF_8) + "/secret-keys";
     }
 
-    @Command(name = "rotate-master", description = "Protects those keys by the present master key.", footer = "%nExample: bin/roster secrets rotate-master")
+    @Command(name = "rotate-master", description = "Rewraps all data keys with the current master key.", footer = "%nExample: bin/roster secrets rotate-master")
     String rotateMaster() throws IOException, OperatorCommand.Refused {
         int rewrapped = 0;
         MasterKeyRotation last;
@@ -52,7 +52,7 @@ final class SecretsCommand {
             throw new OperatorCommand.Refused(last.remaining()
                     + " data keys are still wrapped by another master key: others change them at the same time. Try again.");
         }
-        return "Master key %s wraps all data keys; %d were wrapped anew.".formatted(last.masterKey(), rewrapped);
+        return "Master key %s wraps all data keys; %d were rewrapped.".formatted(last.masterKey(), rewrapped);
     }
 
     private static String describe(InputStream answer) throws IOException {
@@ -73,9 +73,8 @@ final class SecretsCommand {
         if (rotation == null) {
             return table;
         }
-        return table + "\n"
-                + "Re-encryption by %s: %d documents checked, %d encrypted anew, %d unreadable; %s".formatted(
-                        rotation.key(), rotation.checked(), rotation.reencrypted(), rotation.unreadable(),
-                        rotation.finishedAt() == null ? "goes on" : "finished at " + rotation.finishedAt());
+        return table + "\nRe-encryption by %s: %d documents checked, %d re-encrypted, %d unreadable; %s".formatted(
+                rotation.key(), rotation.checked(), rotation.reencrypted(), rotation.unreadable(),
+                rotation.finishedAt() == null ? "goes on" : "finished at " + rotation.finishedAt());
     }
 }

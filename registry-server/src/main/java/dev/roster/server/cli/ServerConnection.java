@@ -28,19 +28,19 @@ final class ServerConnection {
     private static final int MAX_PROBLEM_BYTES = 256 * 1024;
     private static final int SUCCESS = 2;
 
-    @Option(names = "--url", paramLabel = "ADDRESS", scope = ScopeType.INHERIT, description = "The server; http://127.0.0.1:7400 if none is given.")
+    @Option(names = "--url", paramLabel = "ADDRESS", scope = ScopeType.INHERIT, description = "The server. Default: http://127.0.0.1:7400.")
     private @Nullable String url;
 
-    @Option(names = "--user", paramLabel = "NAME", scope = ScopeType.INHERIT, description = "Who asks; admin if nobody is given.")
+    @Option(names = "--user", paramLabel = "NAME", scope = ScopeType.INHERIT, description = "The user name. Default: admin.")
     private String user = "admin";
 
-    @Option(names = "--password-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "Has the user's password in its first line; data/admin-password if none is given.")
+    @Option(names = "--password-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "A file with the user's password in its first line. Default: data/admin-password.")
     private String passwordFile = "data/admin-password";
 
-    @Option(names = "--token-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "Has a token in its first line, in place of user and password.")
+    @Option(names = "--token-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "A file with a token in its first line, in place of user and password.")
     private @Nullable String tokenFile;
 
-    @Option(names = "--ca-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "Certificates in PEM of the authorities to trust with a server that has TLS.")
+    @Option(names = "--ca-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "Trusted CA certificates (PEM) for a server with TLS.")
     private @Nullable String caFile;
 
     /** Tells whether an address was given. */
@@ -89,7 +89,7 @@ final class ServerConnection {
             }
             return response.body();
         } catch (IllegalArgumentException e) {
-            throw new OperatorCommand.Refused("--url=" + server + " is no address of a server: " + e.getMessage());
+            throw new OperatorCommand.Refused("--url=" + server + " is not a server URL: " + e.getMessage());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
@@ -103,14 +103,14 @@ final class ServerConnection {
             return client.send(request, BodyHandlers.ofInputStream());
         } catch (ConnectException e) {
             throw new OperatorCommand.Refused(
-                    "No server answers at " + server + ". Start it, or give the address of another with --url=….");
+                    "No server responds at " + server + ". Start it, or give the address of another with --url=….");
         } catch (SSLHandshakeException e) {
             throw new OperatorCommand.Refused(server + " has no certificate that is trusted for this name: "
                     + NestedExceptionUtils.getMostSpecificCause(e).getMessage()
-                    + ". Call it by a name in its certificate with --url=…, and name the file with the certificate of its"
-                    + " authority, or with its own if it has signed that itself: --ca-file=….");
+                    + ". Call it by a name in its certificate with --url=…, and name the file with its"
+                    + " CA certificate, or its own if it is self-signed: --ca-file=….");
         } catch (IOException e) {
-            throw new OperatorCommand.Refused(server + " did not answer as Roster does: " + e.getMessage()
+            throw new OperatorCommand.Refused(server + " did not respond like a Roster server: " + e.getMessage()
                     + ". With TLS the address in --url=… begins with https, without with http.");
         }
     }
@@ -128,7 +128,7 @@ final class ServerConnection {
                 client.sslContext(CaFile.trust(Path.of(caFile)));
             } catch (IOException | RuntimeException e) {
                 throw new OperatorCommand.Refused("--ca-file=" + caFile
-                        + " is no file with certificates in PEM (-----BEGIN CERTIFICATE-----): "
+                        + " is not a PEM certificate file (-----BEGIN CERTIFICATE-----): "
                         + NestedExceptionUtils.getMostSpecificCause(e).getMessage());
             }
         }

@@ -23,26 +23,26 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Removes members, authenticated by their certificate, not an admin's password. The chart uses it to scale down. */
-@Command(name = "shrink", description = "Takes members out one at a time, by the members' port and certificate; the chart does so.", footer = "%nExample: bin/roster shrink --keep=a=10.0.0.1:7401 --remove=b=10.0.0.2:7401,c=10.0.0.3:7401 --certificates=tls")
+@Command(name = "shrink", description = "Removes members one at a time through the member port; used by the Helm chart.", footer = "%nExample: bin/roster shrink --keep=a=10.0.0.1:7401 --remove=b=10.0.0.2:7401,c=10.0.0.3:7401 --certificates=tls")
 final class ShrinkCommand implements Callable<String> {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     /** On a busy node, the first TLS handshake of a new JVM can take longer than a question may. */
     private static final int SILENT_ROUNDS = 3;
 
-    @Option(names = "--keep", paramLabel = "MEMBERS", split = ",", description = "Who stays, as in roster.cluster.members. All of them have to answer.")
+    @Option(names = "--keep", paramLabel = "MEMBERS", split = ",", description = "Members to keep, as in roster.cluster.members. All must be reachable.")
     private @Nullable List<String> keep;
 
-    @Option(names = "--remove", paramLabel = "MEMBERS", split = ",", description = "Who goes, the last first. Those that are no members are passed over.")
+    @Option(names = "--remove", paramLabel = "MEMBERS", split = ",", description = "Members to remove, last first. Non-members are skipped.")
     private @Nullable List<String> remove;
 
-    @Option(names = "--certificates", paramLabel = "FOLDER", description = "Has tls.crt, tls.key and ca.crt of the members; none for members without TLS.")
+    @Option(names = "--certificates", paramLabel = "FOLDER", description = "A folder with tls.crt, tls.key and ca.crt of the members; none for members without TLS.")
     private @Nullable Path certificates;
 
-    @Option(names = "--wait", paramLabel = "SECONDS", description = "How long to try while nobody can be removed; 60 if nothing is given.")
+    @Option(names = "--wait", paramLabel = "SECONDS", description = "How long to retry while no member can be removed. Default: 60.")
     private int wait = 60;
 
-    @Option(names = "--if-running", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Succeed where no member answers and the hosts of those who go are unknown.")
+    @Option(names = "--if-running", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Succeed if no member responds and the hosts to remove do not resolve.")
     private boolean ifRunning;
 
     private final PrintStream out;
@@ -74,17 +74,17 @@ final class ShrinkCommand implements Callable<String> {
             Step step = shrinking.step();
             silent = step instanceof Step.NoCluster ? silent + 1 : 0;
             if (step instanceof Step.Done) {
-                return "None of those who go is a member any more. " + staying.stream().map(MemberAddress::id).toList()
+                return "All members in --remove have been removed. " + staying.stream().map(MemberAddress::id).toList()
                         + " stay.";
             } else if (step instanceof Step.NoCluster && ifRunning) {
                 if (silent == SILENT_ROUNDS) {
-                    return "No cluster runs, so nobody is removed.";
+                    return "No cluster is running, so no member is removed.";
                 }
             } else if (step instanceof Step.Removed) {
                 since = System.nanoTime();
             } else if (System.nanoTime() - since >= Duration.ofSeconds(wait).toNanos()) {
-                throw new Refused((step instanceof Step.Waits(String why) ? why : "none of " + staying + " answers")
-                        + ". Those who were not removed are members still, so do not stop them.");
+                throw new Refused((step instanceof Step.Waits(String why) ? why : "none of " + staying + " responds")
+                        + ". Members that were not removed are still in the cluster, so do not stop them.");
             }
             // Also after a removal, so that the other members learn of it.
             Thread.sleep(PAUSE);
@@ -103,14 +103,14 @@ final class ShrinkCommand implements Callable<String> {
                             certificates.resolve("tls.key"), certificates.resolve("ca.crt")));
         } catch (StartRefusedException e) {
             throw new Refused(
-                    "--certificates=" + certificates + " is no folder with tls.crt, tls.key and ca.crt in PEM."
+                    "--certificates=" + certificates + " is not a folder with tls.crt, tls.key and ca.crt in PEM."
                             + " Give the files that the members have in roster.cluster.tls.");
         }
     }
 
     private static List<MemberAddress> members(String option, @Nullable List<String> given) throws Refused {
         if (given == null || given.isEmpty()) {
-            throw new Refused(option + " is missing. Name members as name=host:port, with commas between them.");
+            throw new Refused(option + " is missing. Name members as name=host:port, separated by commas.");
         }
         try {
             return given.stream().map(MemberAddress::valueOf).toList();

@@ -66,7 +66,7 @@ final class StoppedMember {
                     + " Nothing was changed. Try another member, or restore a backup.");
         } catch (StoreException | UncheckedIOException e) {
             throw new OperatorCommand.Refused("The data of this member could not be read: " + e.getMessage()
-                    + ". Nothing was changed. Look whether the disk has room for a copy.");
+                    + ". Nothing was changed. Check that the disk has room for a copy.");
         } finally {
             FileSystemUtils.deleteRecursively(copy);
         }

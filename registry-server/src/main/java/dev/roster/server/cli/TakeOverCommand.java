@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /** Copies the instances or keys of a running Eureka or Consul to Roster, as a client of both. */
-@Command(name = "take-over", description = "Copies what a running Eureka or Consul has, while its applications move.", footer = TakeOverCommand.EXAMPLE)
+@Command(name = "take-over", description = "Copies data from a running Eureka or Consul during a migration.", footer = TakeOverCommand.EXAMPLE)
 final class TakeOverCommand {
     static final String EXAMPLE = "%nExample: bin/roster take-over eureka --from=http://eureka:8761/eureka --to=http://roster:8761/eureka --preview";
     private static final String CONSULS = " --from=http://consul:8500 --to=http://roster:8500";
@@ -26,25 +26,25 @@ final class TakeOverCommand {
 
     private final PrintStream out;
 
-    @Option(names = "--from", paramLabel = "ADDRESS", scope = ScopeType.INHERIT, description = "The old server, as its clients have it.")
+    @Option(names = "--from", paramLabel = "ADDRESS", scope = ScopeType.INHERIT, description = "The URL that clients use for the old server.")
     private @Nullable URI from;
 
     @Option(names = "--to", paramLabel = "ADDRESS", scope = ScopeType.INHERIT, description = "Roster, at the port of the same protocol.")
     private @Nullable URI to;
 
-    @Option(names = "--from-credentials", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "Has a token or USER:PASSWORD for the old server in its first line.")
+    @Option(names = "--from-credentials", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "A file with a token or USER:PASSWORD for the old server in its first line.")
     private @Nullable Path fromCredentials;
 
-    @Option(names = "--to-credentials", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "Has a token or USER:PASSWORD for Roster in its first line.")
+    @Option(names = "--to-credentials", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "A file with a token or USER:PASSWORD for Roster in its first line.")
     private @Nullable Path toCredentials;
 
-    @Option(names = "--ca-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "Certificates in PEM of the authorities to trust with both servers.")
+    @Option(names = "--ca-file", paramLabel = "FILE", scope = ScopeType.INHERIT, description = "Trusted CA certificates (PEM) for both servers.")
     private @Nullable String caFile;
 
-    @Option(names = "--preview", scope = ScopeType.INHERIT, description = "Say what would be done, and change nothing.")
+    @Option(names = "--preview", scope = ScopeType.INHERIT, description = "Show the changes without making them.")
     private boolean preview;
 
-    @Option(names = "--follow", scope = ScopeType.INHERIT, description = "Do it again every 5 seconds, until stopped.")
+    @Option(names = "--follow", scope = ScopeType.INHERIT, description = "Repeat every 5 seconds, until stopped.")
     private boolean follow;
 
     /** Options for instances. */
@@ -72,7 +72,7 @@ final class TakeOverCommand {
         this.out = out;
     }
 
-    @Command(name = "eureka", description = "Copies the instances that are up. Copies expire unless it follows.", footer = EXAMPLE)
+    @Command(name = "eureka", description = "Copies the instances that are up. Copies expire without --follow.", footer = EXAMPLE)
     String eureka(@Mixin Copies copies) throws IOException, Refused {
         return run((old, roster) -> copies.between(old, roster, EurekaRegistry::new));
     }
@@ -86,7 +86,7 @@ final class TakeOverCommand {
     @Command(name = "consul-kv", description = "Copies keys with their values and flags.", footer = "%nExample: bin/roster take-over consul-kv"
             + CONSULS + " --prefix=config/")
     String consulKeys(
-            @Option(names = "--prefix", paramLabel = "KEY", defaultValue = "", description = "How the keys begin; all if nothing is given.") String prefix,
+            @Option(names = "--prefix", paramLabel = "KEY", defaultValue = "", description = "The key prefix. Default: all keys.") String prefix,
             @Option(names = "--overwrite", description = "Replace keys that have other content in Roster.") boolean overwrite,
             @Option(names = "--delete", description = "Delete keys with the prefix that only Roster has.") boolean delete)
             throws IOException, Refused {
@@ -113,7 +113,7 @@ final class TakeOverCommand {
                 return follow(rounds);
             }
             if (tally.failed() > 0) {
-                throw new Refused(summary + " Another run tries again what has failed.");
+                throw new Refused(summary + " Run the command again to retry the failures.");
             }
             return summary;
         }

@@ -77,7 +77,7 @@ final class CertificateCheck {
             new ServerCertificate(name, "clients").read(ssl, bundles);
             SslBundle bundle = WebServerSslBundle.get(ssl, bundles);
             return validity(name + " has", chains(bundle.getStores().getKeyStore(), bundle.getKey().getAlias()), now,
-                    "Renew it: a member that runs takes up the new files by itself.");
+                    "Renew it: a running member reloads the files automatically.");
         } catch (StartRefusedException e) {
             return Finding.bad(CHECK, String.valueOf(e.getMessage()), USABLE, e.action());
         } catch (KeyStoreException | RuntimeException e) {
@@ -130,7 +130,8 @@ final class CertificateCheck {
             CertPathValidator.getInstance("PKIX")
                     .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), parameters);
         } catch (CertPathValidatorException e) {
-            return Finding.bad(CHECK, "roster.cluster.tls.ca does not vouch for this member: " + ReportText.reason(e),
+            return Finding.bad(CHECK,
+                    "roster.cluster.tls.ca does not validate this member's certificate: " + ReportText.reason(e),
                     "the authority " + path.getLast().getIssuerX500Principal(), "Add its certificate to that file.");
         }
         return validity("roster.cluster.tls.ca has", authorities.stream()
@@ -191,7 +192,7 @@ final class CertificateCheck {
         if (left.isNegative()) {
             return Finding.bad(CHECK, named + ", which expired " + ReportText.time(left.abs()) + " ago, at " + end,
                     expected,
-                    "Nobody who verifies it can connect. " + renew);
+                    "Clients that verify it cannot connect. " + renew);
         }
         return new Finding(left.compareTo(NOTICE) < 0 ? Level.WARNING : Level.GOOD, CHECK,
                 named + ", which is valid for " + ReportText.time(left) + ", until " + end, expected, renew);

@@ -37,6 +37,6 @@ record ClockDifference(Duration least, Duration most) {
         return new Finding(level, "clock", "that of %s is %s %s this one, give or take %s".formatted(member,
                 ReportText.time(middle.abs()), middle.isNegative() ? "behind" : "ahead of",
                 ReportText.time(most.minus(least).dividedBy(2))), ReportText.time(GOOD) + " at most",
-                "Have NTP keep the clocks of both machines: certificates, tokens and schedules go by them.");
+                "Synchronize both clocks with NTP: certificates, tokens and schedules depend on them.");
     }
 }

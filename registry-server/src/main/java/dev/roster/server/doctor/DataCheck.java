@@ -80,13 +80,16 @@ final class DataCheck {
                     room, room < DiskWatch.LOW_BYTES));
             if (!writable || room < DiskWatch.LOW_BYTES) {
                 findings.add(Finding.skipped("disk-speed", "nothing was written to this disk",
-                        writable ? "Ask again when it has room." : "Ask again as a user who may write there."));
+                        writable
+                                ? "Run doctor again when it has free space."
+                                : "Run doctor as a user who may write there."));
             } else {
                 findings.add(speed.measure(nearest, electionTimeout));
             }
         } catch (IOException e) {
-            findings.add(Finding.bad("data", directory + " cannot be looked at: " + ReportText.reason(e),
-                    "a directory that can be read", "Ask as the user that runs the server, and look at the disk."));
+            findings.add(Finding.bad("data", directory + " cannot be inspected: " + ReportText.reason(e),
+                    "a directory that can be read",
+                    "Run doctor as the user that runs the server, and look at the disk."));
         }
         return findings;
     }
@@ -95,7 +98,7 @@ final class DataCheck {
         return Finding.bad("data", Files.isDirectory(nearest)
                 ? "%s belongs to %s, and %s cannot write it".formatted(nearest, Files.getOwner(nearest).getName(), user)
                 : nearest + " is no directory", "a directory that the server's user can write",
-                "Ask as that user. If it is this one: give it the directory, on a disk that is not read-only, or set"
+                "Run doctor as that user. If it is this one: give it the directory, on a disk that is not read-only, or set"
                         + " roster.data-dir.");
     }
 
@@ -115,7 +118,7 @@ final class DataCheck {
         String expected = "that of " + member + " in version " + DataVersion.NEWEST + " at most";
         if (!format.matches("[1-9][0-9]{0,8}") || Integer.parseInt(format) > DataVersion.NEWEST.number()) {
             return Finding.bad("data", found, expected,
-                    "Start the version that wrote it, or go back by a backup (docs/operating/upgrade.md).");
+                    "Start the version that wrote it, or downgrade by restoring a backup (docs/operating/upgrade.md).");
         }
         return new Finding(owner.equals(member) ? Level.GOOD : Level.BAD, "data", found, expected,
                 "Set roster.cluster.member to " + owner + ", or roster.data-dir to another directory.");
@@ -125,7 +128,7 @@ final class DataCheck {
         boolean inMemory = IN_MEMORY.matcher(type).matches();
         return new Finding(inMemory || REMOTE.matcher(type).matches() ? Level.WARNING : Level.GOOD, "disk-kind",
                 "the file system is " + type, "one on a local disk",
-                (inMemory ? "It forgets all at a reboot" : "Its syncs and locks cannot be relied on")
+                (inMemory ? "It loses all data on reboot" : "Its syncs and locks cannot be relied on")
                         + ": set roster.data-dir to a directory on a local disk.");
     }
 

@@ -92,7 +92,7 @@ final class DiskSpeed {
         return sorted.getLast().compareTo(electionTimeout) > 0
                 ? Finding.warning(CHECK, found,
                         "none above the election timeout of " + ReportText.time(electionTimeout),
-                        "Such a pause costs a leader its place: " + MOVE)
+                        "Such a pause triggers a leader election: " + MOVE)
                 : new Finding(Level.GOOD, CHECK, found, expected, "");
     }
 }

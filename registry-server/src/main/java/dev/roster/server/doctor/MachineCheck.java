@@ -44,7 +44,7 @@ final class MachineCheck {
                         Objects.requireNonNullElse(machine.roster(), "of no release"), DataVersion.NEWEST,
                         machine.java(), machine.javaReleased()),
                 "a Java of the last 12 months",
-                "It lacks fixes of security: install a newer package of Roster, or a newer Java.");
+                "It lacks security fixes: install a newer package of Roster, or a newer Java.");
     }
 
     Finding memory() {
@@ -78,7 +78,7 @@ final class MachineCheck {
     /** @param lastWritten when the data was last changed, if there is any */
     Finding clock(Instant now, Optional<Instant> lastWritten) {
         String found = "it is " + now.truncatedTo(ChronoUnit.SECONDS);
-        String cure = "Set the clock, and have NTP keep it: certificates, tokens and schedules go by it.";
+        String cure = "Set the clock, and synchronize it with NTP: certificates, tokens and schedules depend on it.";
         if (LocalDate.ofInstant(now, ZoneOffset.UTC).isBefore(machine.javaReleased().minusMonths(EARLY_MONTHS))) {
             return Finding.bad("clock", found, "a time after " + machine.javaReleased() + ", when this Java came out",
                     cure);

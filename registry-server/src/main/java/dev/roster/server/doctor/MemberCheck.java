@@ -111,19 +111,19 @@ final class MemberCheck {
                 .filter(id -> answers.stream().noneMatch(answer -> answer.member().equals(id)))
                 .collect(Collectors.joining(", "))).filter(rest -> !rest.isEmpty())
                 .ifPresent(rest -> findings.add(Finding.skipped("clock", "that of " + rest + " was not compared",
-                        "Name the addresses of all members in --url, parted by commas.")));
+                        "Name the addresses of all members in --url, separated by commas.")));
         return findings;
     }
 
     private static Finding failure(URI url, IOException failure) {
         String expected = "an answer";
         if (NestedExceptionUtils.getMostSpecificCause(failure) instanceof CertificateExpiredException) {
-            return Finding.bad("certificate", url + " shows one that has expired", "one that is valid now",
+            return Finding.bad("certificate", url + " presents an expired certificate", "one that is valid now",
                     "Renew it in the files of server.ssl of that member.");
         }
         return switch (failure) {
             case RefusedException refused when refused.isAboutCredentials() -> Finding.bad(CHECK,
-                    url + " refuses the credentials with " + refused.getMessage(), expected,
+                    url + " rejects the credentials with " + refused.getMessage(), expected,
                     "Give those of a reader of the whole cluster: --user with --password-file, or --token-file.");
             case SSLHandshakeException _ -> Finding.bad(CHECK, url + " is not trusted: " + ReportText.reason(failure),
                     expected,
@@ -131,7 +131,7 @@ final class MemberCheck {
             case ConnectException _ -> Finding.bad(CHECK, "nobody answers at " + url, expected,
                     "Start that member, or correct --url.");
             default ->
-                Finding.bad(CHECK, url + " does not answer as a member does: " + ReportText.reason(failure), expected,
+                Finding.bad(CHECK, url + " does not respond like a member: " + ReportText.reason(failure), expected,
                         failure instanceof SSLException
                                 ? "Without TLS the address in --url begins with http."
                                 : "Look at its log. With TLS the address in --url begins with https.");
@@ -162,7 +162,7 @@ final class MemberCheck {
                     "They survive no more losses than " + (voters - 1) + " do: add a member, or remove one.");
         }
         return new Finding(away.isEmpty() ? Level.GOOD : Level.WARNING, CHECK, found, "all, and a leader",
-                "Start those that are away, or remove them (docs/operating/cluster.md).");
+                "Start the unreachable members, or remove them (docs/operating/cluster.md).");
     }
 
     static Finding versions(ClusterStatus status) {
@@ -189,7 +189,7 @@ final class MemberCheck {
             read(get(url, STATUS + "/usage"), ClusterUsage.class).members()
                     .forEach(member -> findings.addAll(room(member)));
         } catch (RefusedException e) {
-            findings.add(Finding.skipped("store-room", url + " does not tell it, with " + e.getMessage(),
+            findings.add(Finding.skipped("store-room", url + " does not report it, with " + e.getMessage(),
                     "The first servers of 0.1.0 cannot."));
         }
     }
@@ -210,7 +210,7 @@ final class MemberCheck {
     }
 
     private Finding compareClock(URI url, String member) throws IOException {
-        Finding unknown = Finding.skipped("clock", member + " does not tell its time", "Ask it without a proxy.");
+        Finding unknown = Finding.skipped("clock", member + " does not report its time", "Ask it without a proxy.");
         List<ClockDifference> told = new ArrayList<>();
         for (int i = 0; i < CLOCK_QUESTIONS; i++) {
             pause.accept(CLOCK_PAUSE);
@@ -230,10 +230,10 @@ final class MemberCheck {
     private static <T> T read(HttpResponse<byte[]> answer, Class<T> type) throws IOException {
         try {
             return Optional.ofNullable(JsonMapper.shared().readValue(answer.body(), type))
-                    .orElseThrow(() -> new IOException("its answer is empty"));
+                    .orElseThrow(() -> new IOException("its response is empty"));
         } catch (JacksonException e) {
             // Omit the cause, which would quote the response.
-            throw new IOException("its answer is of another form");
+            throw new IOException("its response has an unexpected format");
         }
     }
 

@@ -114,7 +114,7 @@ final class PortCheck {
             port.open(port.number());
         } catch (IOException e) {
             return memberRuns
-                    ? Finding.good(CHECK, port + " is taken", "that, as the member runs")
+                    ? Finding.good(CHECK, port + " is taken", "in use, since the member is running")
                     : Finding.bad(CHECK, port + " cannot be opened: " + ReportText.reason(e),
                             "a free port, as no member runs with this data directory",
                             (port.number() < 1024 ? "A port below 1024 takes CAP_NET_BIND_SERVICE. " : "")
@@ -122,7 +122,7 @@ final class PortCheck {
                                     + ".");
         }
         return memberRuns
-                ? Finding.warning(CHECK, port + " is free", "that the member which runs has it",
+                ? Finding.warning(CHECK, port + " is free", "in use by the running member",
                         "Wait if it is starting; else restart it, or ask with the settings that it was started with.")
                 : Finding.good(CHECK, port + " is free", "that, as no member runs");
     }
@@ -141,7 +141,7 @@ final class PortCheck {
                     (int) CONNECT_TIMEOUT.toMillis());
             return Finding.good("peer", member + " is reached", expected);
         } catch (UnknownHostException e) {
-            return Finding.warning("peer", member + " has a name that is not known here", expected,
+            return Finding.warning("peer", member + " has a host name that does not resolve", expected,
                     "Correct it in roster.cluster.members, or in DNS.");
         } catch (IOException e) {
             return Finding.warning("peer", member + " is not reached: " + ReportText.reason(e), expected,

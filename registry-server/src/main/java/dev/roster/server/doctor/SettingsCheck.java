@@ -41,7 +41,7 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 final class SettingsCheck {
     private static final String CHECK = "settings";
     private static final String EXPECTED = "settings with which the server starts";
-    private static final String CORRECT = "Correct that (docs/reference/properties.md), and ask again.";
+    private static final String CORRECT = "Correct that (docs/reference/properties.md), and run doctor again.";
 
     /** How Spring Boot names a source that is a file. */
     private static final Pattern FILE = Pattern.compile("^Config resource 'file \\[(.+?)]'");
@@ -124,7 +124,7 @@ final class SettingsCheck {
         }
         if (cause instanceof MarkedYAMLException yaml && yaml.getProblemMark() != null) {
             // Its message quotes the line, which may be that of a secret.
-            return Finding.bad(CHECK, "a file of settings is no YAML at line %d, column %d".formatted(
+            return Finding.bad(CHECK, "a file of settings is not valid YAML at line %d, column %d".formatted(
                     yaml.getProblemMark().getLine() + 1, yaml.getProblemMark().getColumn() + 1), EXPECTED, CORRECT);
         }
         if (cause instanceof BindValidationException invalid) {
@@ -144,7 +144,7 @@ final class SettingsCheck {
                     : unbound.getName() + ": " + ReportText.reason(cause), EXPECTED, CORRECT);
         }
         return Finding.bad(CHECK, "they cannot be read: " + cause.getMessage(), EXPECTED,
-                "Ask as the user that runs the server, and name only files that are there.");
+                "Run doctor as the user that runs the server, and name only files that are there.");
     }
 
     private static String said(String name, String value, String why) {

@@ -35,7 +35,7 @@ public final class FirstAdminTask {
             report.settled(firstAdmin.ensure());
             settled = true;
         } catch (IOException | AccessException | InvalidArgumentException e) {
-            log.error("The first admin cannot be made: {}", e.toString());
+            log.error("The first admin cannot be created: {}", e.toString());
             Thread.sleep(LONG_PAUSE);
         }
     }

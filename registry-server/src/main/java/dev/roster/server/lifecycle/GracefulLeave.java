@@ -83,11 +83,11 @@ public final class GracefulLeave {
             log.error("This member could not leave the cluster", e);
         }
         if (refusal.isEmpty()) {
-            log.info("This member was removed from the cluster and ends");
+            log.info("This member was removed from the cluster and is shutting down");
             service.end();
         } else {
             underWay.set(false);
-            log.warn("This member was to leave the cluster and stays: {}", refusal);
+            log.warn("This member was asked to leave the cluster, but cannot: {}", refusal);
             service.resume();
         }
         return refusal;

@@ -66,7 +66,7 @@ public final class MemberRejoin {
     private void beginAnew() throws IOException {
         if (Files.exists(data.resolve(POD)) && Files.readString(data.resolve(POD)).equals(pod)) {
             throw new StartRefusedException("This member was removed from the cluster.",
-                    "If it is to take part again, delete its pod: in another one it joins anew.");
+                    "To rejoin, delete its pod: the new pod joins automatically.");
         }
         Path state = data.resolve(DataDirectory.LOG_FOLDER);
         if (Files.exists(state)) {
@@ -74,7 +74,7 @@ public final class MemberRejoin {
             Files.move(state, data.resolve(SET_ASIDE), StandardCopyOption.ATOMIC_MOVE);
         }
         Files.delete(data.resolve(REMOVED));
-        log.info("This member was removed earlier, and joins anew. What it had is in {}, which may be deleted",
+        log.info("This member was removed earlier, and is rejoining. Its old data is in {}, which may be deleted",
                 data.resolve(SET_ASIDE));
     }
 

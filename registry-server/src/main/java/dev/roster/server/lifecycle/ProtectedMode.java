@@ -86,7 +86,7 @@ public final class ProtectedMode {
                     "roster.protocol.anonymous-role lets clients without credentials in as "
                             + protocols.anonymousRole().label()
                             + ", and the server would listen beyond this machine (server.address).",
-                    "Say where such clients are: set roster.protocol.anonymous-networks, for example to 10.0.0.0/8."
+                    "Restrict their networks: set roster.protocol.anonymous-networks, for example to 10.0.0.0/8."
                             + " Or remove roster.protocol.anonymous-role.");
         }
     }
@@ -118,7 +118,7 @@ public final class ProtectedMode {
         }
         if (cluster.membersFrom() != null) {
             throw new StartRefusedException(
-                    "Both roster.cluster.members and roster.cluster.members-from say who the members are.",
+                    "Both roster.cluster.members and roster.cluster.members-from are set.",
                     "Keep one of them, the same on all members.");
         }
         Set<String> ids = new HashSet<>();
@@ -150,7 +150,7 @@ public final class ProtectedMode {
         }
         if (given.size() > 1) {
             throw new StartRefusedException(
-                    "Members can know each other in one way only, and there are " + given.size() + ": "
+                    "Members can use only one authentication method, and there are " + given.size() + ": "
                             + String.join(", ", given) + ".",
                     "Keep one of them, the same on all members.");
         }
@@ -159,7 +159,7 @@ public final class ProtectedMode {
                     "This member would listen for the others on " + cluster.bindAddress().getHostAddress()
                             + " without TLS: everybody who reaches it could join the cluster, and read and change"
                             + " everything.",
-                    "Make a join token with 'bin/roster join-token', copy it to all members and name it in"
+                    "Create a join token with 'bin/roster join-token', copy it to all members and name it in"
                             + " roster.cluster.join-token-file; or give certificates of your own in"
                             + " roster.cluster.tls.certificate, private-key and ca (docs/operating/tls.md). Or run"
                             + " all members on this machine: set roster.cluster.bind-address=127.0.0.1.");

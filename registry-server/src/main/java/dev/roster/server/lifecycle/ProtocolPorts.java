@@ -114,7 +114,7 @@ public final class ProtocolPorts implements SmartLifecycle {
             return url;
         } catch (URISyntaxException e) {
             throw new StartRefusedException(
-                    "Clients would be told to reach this member at '" + host + "', which is no host of a URL.",
+                    "Clients would be told to reach this member at '" + host + "', which is not a valid URL host.",
                     "Set roster.protocol.advertised-host to a name or an IP address, without scheme and port.");
         }
     }

@@ -63,7 +63,7 @@ final class ProviderSettings {
         if (ldap.urls().isEmpty()) {
             if (ldap.domain() != null || ldap.base() != null) {
                 throw new StartRefusedException(LDAP + " is set without " + LDAP + ".urls.",
-                        "Say where the directory is, such as ldaps://ldap.example.org.");
+                        "Set the directory's URL, such as ldaps://ldap.example.org.");
             }
             return;
         }
@@ -72,7 +72,7 @@ final class ProviderSettings {
         for (String url : ldap.urls()) {
             if (!isSafeDirectory(url)) {
                 throw new StartRefusedException(LDAP + ".urls has " + url
-                        + ": passwords would travel there in clear text, or it is no address of a directory.",
+                        + ": passwords would travel there in clear text, or it is not an LDAP URL.",
                         "Use an address such as ldaps://ldap.example.org (ldap:// for this machine alone).");
             }
         }
@@ -127,11 +127,11 @@ final class ProviderSettings {
     private void checkName(String prefix, String name) {
         if (!NAME.matcher(name).matches()) {
             throw new StartRefusedException(prefix + ".name is '" + name + "'.",
-                    "Take 1 to 63 lower-case letters, digits, dots and hyphens, beginning with a letter or a digit.");
+                    "Use 1 to 63 lower-case letters, digits, dots and hyphens, beginning with a letter or a digit.");
         }
         if (!names.add(name)) {
             throw new StartRefusedException("Two providers are called " + name + ".",
-                    "Set " + prefix + ".name to another name, so that nobody is taken for somebody else.");
+                    "Set " + prefix + ".name to another name, so that their users cannot be confused.");
         }
     }
 
@@ -150,7 +150,7 @@ final class ProviderSettings {
     private static void checkAddress(String property, URI address) {
         if (!Issuer.isSafe(address)) {
             throw new StartRefusedException(property + " is " + address
-                    + ": whoever is on the way there could let anybody in, or it is no address at all.",
+                    + ": it is not a valid URL, or lacks TLS, so an attacker on the network could forge tokens.",
                     "Use an address that begins with https:// (http:// for this machine alone).");
         }
     }
@@ -163,7 +163,7 @@ final class ProviderSettings {
         String asked = environment.getProperty("server.ssl.client-auth", "none");
         if (!ProtectedMode.hasTls(environment) || asked.equalsIgnoreCase("none")) {
             throw new StartRefusedException(
-                    CERTIFICATE + ".applications is set, and the server asks nobody for a certificate.",
+                    CERTIFICATE + ".applications is set, but the server does not request client certificates.",
                     "Set server.ssl.client-auth to want, or need, beside the certificate of the server, and"
                             + " server.ssl.trust-certificate to that of the authority of your applications.");
         }
@@ -174,7 +174,7 @@ final class ProviderSettings {
         if (kubernetes.applications().isEmpty()) {
             throw new StartRefusedException(
                     KUBERNETES + ".applications is not set: no service account is an application.",
-                    "Say which ones are, such as shop/orders=prod:orders, or shop/*=prod:* for all of a namespace.");
+                    "Map them to applications, such as shop/orders=prod:orders, or shop/*=prod:* for all of a namespace.");
         }
         checkNamespaces(KUBERNETES, kubernetes.secretNamespaces());
     }

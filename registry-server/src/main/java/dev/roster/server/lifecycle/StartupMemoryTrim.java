@@ -40,7 +40,7 @@ public final class StartupMemoryTrim {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (JMException | RuntimeException e) {
-                log.debug("This JVM keeps the memory of the start", e);
+                log.debug("This JVM cannot release the memory used at startup", e);
             }
         });
     }

@@ -53,8 +53,8 @@ public final class WriteReadiness {
         boolean left = !hasRoom() && othersSuffice();
         if (left != leftToOthers) {
             log.info(left
-                    ? "This member is not ready while its disk is nearly full: a majority takes new data without it"
-                    : "This member no longer leaves requests to others");
+                    ? "This member is not ready while its disk is nearly full: a quorum accepts writes without it"
+                    : "This member no longer reports not ready because of its disk");
             leftToOthers = left;
         }
     }

@@ -21,7 +21,7 @@ public sealed interface MemberSource {
         if (url.matches()) {
             return new Url(URI.create(url.group(1) + url.group(3)), url.group(2) != null);
         }
-        throw new IllegalArgumentException("'" + text + "' names no place where members are looked up, expected"
+        throw new IllegalArgumentException("'" + text + "' is not a member discovery source, expected"
                 + " dns-srv: and the full name of SRV records, such as dns-srv:_roster._tcp.example.org, or a discovery"
                 + " URL with a path and no query, such as https://etcd.example.org:2379/v2/keys/discovery/shop");
     }

@@ -131,7 +131,7 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
     private static Protocol named(String name) {
         return Stream.of(Protocol.values()).filter(protocol -> protocol.label().equalsIgnoreCase(name)).findFirst()
                 .orElseThrow(() -> new StartRefusedException(
-                        "roster.protocol.enabled names " + name + ", which is no protocol that Roster knows.",
+                        "roster.protocol.enabled names " + name + ", which is not a supported protocol.",
                         "Name only these: "
                                 + Stream.of(Protocol.values()).map(Protocol::label).collect(Collectors.joining(", "))
                                 + "."));

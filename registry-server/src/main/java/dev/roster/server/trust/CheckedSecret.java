@@ -53,7 +53,7 @@ final class CheckedSecret {
         byte[] bytes = Base64.getUrlDecoder().decode(characters);
         byte[] secret = Arrays.copyOf(bytes, SECRET_BYTES);
         if (!MessageDigest.isEqual(check(prefix, secret), Arrays.copyOfRange(bytes, SECRET_BYTES, bytes.length))) {
-            throw new IllegalArgumentException("does not fit its checksum: a character of it is wrong");
+            throw new IllegalArgumentException("does not match its checksum: a character of it is wrong");
         }
         return secret;
     }

@@ -24,7 +24,7 @@ public final class JoinTokenFile {
     private static final Set<PosixFilePermission> TOO_OPEN = Set.of(PosixFilePermission.OTHERS_READ,
             PosixFilePermission.OTHERS_WRITE, PosixFilePermission.GROUP_WRITE);
 
-    private static final String ANEW = "Copy the file anew from another member, or make one for all of them: bin/roster"
+    private static final String ANEW = "Copy the file again from another member, or make one for all of them: bin/roster"
             + " join-token (docs/operating/cluster.md).";
 
     private JoinTokenFile() {}

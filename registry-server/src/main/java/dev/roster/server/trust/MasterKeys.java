@@ -50,7 +50,7 @@ public final class MasterKeys {
         Secret given = secrets.masterKey();
         if (file != null && given != null) {
             throw new StartRefusedException(
-                    "Both roster.secrets.master-key-file and roster.secrets.master-key say what the master key is.",
+                    "Both roster.secrets.master-key-file and roster.secrets.master-key are set.",
                     "Keep one of them, the same on all members.");
         }
         List<MasterKey> own = madeAlone(properties, dataDirectory);

@@ -73,11 +73,11 @@ public final class MemberTrust {
         Instant now = clock.instant();
         MemberTls tls = authorities.getFirst().issue(self.id(), self.host(), now, random, authorities);
         log.info(
-                "Believes members of the authority '{}', which follows from the join token. This member's certificate is"
+                "Trusts members of the authority '{}', derived from the join token. This member's certificate is"
                         + " valid until {}; every start makes a new one",
                 authorities.getFirst(), now.plus(ClusterAuthority.VALIDITY).truncatedTo(ChronoUnit.SECONDS));
         authorities.stream().skip(1).forEach(
-                other -> log.info("Believes members of the authority '{}' as well, until its join token is removed",
+                other -> log.info("Trusts members of the authority '{}' as well, until its join token is removed",
                         other));
         return tls;
     }

@@ -139,7 +139,7 @@ public final class ServerCertificate {
             // The files may be in the middle of being replaced; the certificate in use still works.
             String reason = reason(e);
             if (!reason.equals(told)) {
-                log.warn("The certificate in {} cannot be taken up, the present one stays in use: {}", settings,
+                log.warn("The certificate in {} cannot be loaded; the current one stays in use: {}", settings,
                         reason);
                 told = reason;
             }

@@ -305,7 +305,7 @@ class AgentProgramTest extends ServerTest {
         Map.of("port=" + link.port(), "cannot listen on 127.0.0.1", "servers=", "does not know where the servers are",
                 "servers=https://ann:hunter2@roster", "https://***@roster, expected a URL", "address=0.0.0.0",
                 "which is on loopback",
-                "services=" + directory.resolve("none"), "which is no folder",
+                "services=" + directory.resolve("none"), "which is not a folder",
                 "token-file=" + directory.resolve("none"), "does not exist",
                 "ca-file=" + directory.resolve("token"), "has no certificates", "cache.max-size=1KB",
                 "expected 1MB to 1GB").forEach((setting, said) -> {

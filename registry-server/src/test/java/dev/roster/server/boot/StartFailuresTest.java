@@ -77,7 +77,7 @@ class StartFailuresTest extends ServerTest {
                 "--roster.cluster.members=a=127.0.0.1:1,b=127.0.0.1:2",
                 "--roster.cluster.join-token=roster-join-1.AAECAwQFBgcICQoLDA0ODxAREhMUFRYXGBkaGxwdHh8f3110");
 
-        assertThat(output).contains("The join token in roster.cluster.join-token does not fit its checksum",
+        assertThat(output).contains("The join token in roster.cluster.join-token does not match its checksum",
                 "bin/roster join-token").doesNotContain("AAECAwQFBgcI", "\tat ");
     }
 

@@ -45,7 +45,7 @@ class AccessCommandTest extends ServerTest {
                 "{\"role\":\"none\",\"password\":\"correct horse battery\"}"));
 
         assertThat(run("access", "list", "cli")).isZero();
-        assertThat(said()).startsWith("Nobody was granted anything in cli");
+        assertThat(said()).startsWith("There are no grants in cli");
         assertThat(run("access", "grant", "cli", "--to=user:cli-eve", "--role=reader")).isZero();
         assertThat(run("access", "grant", "cli", "--to=user:cli-eve", "--role=editor", "--on=items/orders-*")).isZero();
         assertThat(said()).matches("user:cli-eve +reader, editor items/orders-\\*");
@@ -53,7 +53,7 @@ class AccessCommandTest extends ServerTest {
         assertThat(said()).contains("user:cli-eve", "admin everywhere");
         assertThat(run("access", "revoke", "cli", "--from=user:cli-eve")).isZero();
         assertThat(run("access", "list", "cli")).isZero();
-        assertThat(said()).startsWith("Nobody");
+        assertThat(said()).startsWith("There are no grants");
     }
 
     @Test

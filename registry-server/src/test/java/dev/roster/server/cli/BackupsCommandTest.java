@@ -63,8 +63,8 @@ class BackupsCommandTest extends ServerTest {
         assertThat(run("fetch", file.toString(), from(), "--name=" + second).code()).isZero();
         assertThat(file).hasSameBinaryContentAs(folder.resolve("kept").resolve(second));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
-        assertThat(run("fetch", file.toString(), from()).text()).contains("is there already");
-        assertThat(run("fetch", file.toString(), from(), "--overwrite").text()).contains(second, "passed over: 1");
+        assertThat(run("fetch", file.toString(), from()).text()).contains("already exists");
+        assertThat(run("fetch", file.toString(), from(), "--overwrite").text()).contains(second, "skipped: 1");
     }
 
     @Test

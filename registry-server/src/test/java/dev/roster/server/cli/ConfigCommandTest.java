@@ -188,6 +188,6 @@ class ConfigCommandTest extends ServerTest {
         assertThat(run("command-6", "import", tree.toString(), "--preview=true")).as(said()).isZero();
         assertThat(said()).contains("orders: yaml, UTF-8, file of the application orders");
         assertThat(run("command-6", "import", tree.toString(), "--preview=true", "--keep-folder=false")).isZero();
-        assertThat(said()).contains("application: yaml", "the folder orders around everything is left out");
+        assertThat(said()).contains("application: yaml", "the top-level folder orders is left out");
     }
 }

@@ -114,12 +114,12 @@ class ForceNewClusterCommandTest {
         try (DataDirectory opened = DataDirectory.open(data)) {
             assertThatExceptionOfType(StartRefusedException.class)
                     .isThrownBy(() -> ForceNewClusterCommand.refuseUnfinished(opened))
-                    .withMessageContaining("was ended before it was done");
+                    .withMessageContaining("was interrupted");
         }
 
         assertThat(force()).as(said()).isZero();
 
-        assertThat(said()).contains("The rest is done.");
+        assertThat(said()).contains("The interrupted run is complete.");
         assertThat(files()).containsExactly("member", "raft", "raft-before-new-cluster", "roster.lock");
         try (DataDirectory opened = DataDirectory.open(data)) {
             ForceNewClusterCommand.refuseUnfinished(opened);

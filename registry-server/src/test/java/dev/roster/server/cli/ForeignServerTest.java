@@ -18,9 +18,10 @@ class ForeignServerTest {
             ForeignServer server = new ForeignServer(client, "--from",
                     URI.create("http://127.0.0.1:" + silent.getLocalPort()), null, Duration.ofMillis(50));
 
-            assertThatThrownBy(() -> server.ifPresent("PUT", "/apps/ORDERS/1")).hasMessageContaining("does not answer");
+            assertThatThrownBy(() -> server.ifPresent("PUT", "/apps/ORDERS/1"))
+                    .hasMessageContaining("does not respond");
             assertThatThrownBy(() -> server.ifPresent("PUT", "/apps/ORDERS/2")).hasMessageStartingWith("not sent");
-            assertThatThrownBy(() -> server.get("/apps/")).hasMessageContaining("does not answer");
+            assertThatThrownBy(() -> server.get("/apps/")).hasMessageContaining("does not respond");
             client.shutdownNow();
         }
     }

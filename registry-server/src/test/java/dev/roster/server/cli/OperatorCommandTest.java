@@ -70,7 +70,7 @@ class OperatorCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"backup x --url|backup wants a value for --url",
+    @CsvSource(delimiter = '|', value = {"backup x --url|backup needs a value for --url",
             "backup x --overwrite=maybe|has an invalid value for option '--overwrite': 'maybe' is neither true nor false",
             "members add|members add wants one name", "secrets|wants one of [keys, rotate, rotate-master]",
             "backup|backup wants one file", "restore --roster.data-dir=x|restore wants one file",
@@ -101,7 +101,7 @@ class OperatorCommandTest {
                 run(line.replace("P/new", folder.resolve("new").toString()).replace("P", file.toString()).split(" ")))
                 .as(said()).isEqualTo(1);
 
-        assertThat(said()).contains("--url=nowhere is no address of a server");
+        assertThat(said()).contains("--url=nowhere is not a server URL");
     }
 
     @Test
@@ -116,7 +116,7 @@ class OperatorCommandTest {
 
         assertThat(run("backup", file.toString())).isEqualTo(1);
 
-        assertThat(said()).contains("is there already", "--overwrite=true");
+        assertThat(said()).contains("already exists", "--overwrite=true");
         assertThat(file).hasContent("precious");
     }
 
@@ -130,11 +130,11 @@ class OperatorCommandTest {
         said.reset();
         assertThat(run("backup", folder.resolve("b").toString(), "--password-file=" + password,
                 "--url=http://127.0.0.1:1")).isEqualTo(1);
-        assertThat(said()).contains("No server answers at http://127.0.0.1:1");
+        assertThat(said()).contains("No server responds at http://127.0.0.1:1");
         said.reset();
         assertThat(run("backup", folder.resolve("b").toString(), "--password-file=" + password, "--url=nowhere"))
                 .isEqualTo(1);
-        assertThat(said()).contains("--url=nowhere is no address");
+        assertThat(said()).contains("--url=nowhere is not a server URL");
         assertThat(folder.resolve("b")).doesNotExist();
     }
 
@@ -155,7 +155,7 @@ class OperatorCommandTest {
 
         assertThat(run("join-token", file.toString())).isEqualTo(1);
 
-        assertThat(said()).contains("is there already", "was not changed");
+        assertThat(said()).contains("already exists", "was not changed");
         assertThat(file).hasContent("precious");
     }
 
@@ -175,7 +175,7 @@ class OperatorCommandTest {
         assertThat(run("config", "export", zip.toString())).isEqualTo(1);
         assertThat(run("config", "export", folder.toString())).isEqualTo(1);
 
-        assertThat(said()).contains("a.zip is there already", folder + " is no empty folder", "--overwrite=true");
+        assertThat(said()).contains("a.zip already exists", folder + " is not an empty folder", "--overwrite=true");
         assertThat(zip).hasContent("precious");
     }
 

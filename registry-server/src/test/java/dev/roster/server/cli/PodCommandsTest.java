@@ -40,7 +40,7 @@ class PodCommandsTest {
 
             assertThat(run("ready --url=" + url + "," + url + "/other," + silent)).isEqualTo(1);
             assertThat(said.toString(UTF_8)).contains(url + " is not ready", "/other answers 404",
-                    silent + " does not answer");
+                    silent + " does not respond");
             assertThat(run("ready --wait=60 --url=" + url)).isZero();
         } finally {
             server.stop(0);
@@ -49,11 +49,11 @@ class PodCommandsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ready --url=roster                                                   | --url=roster is no address
+            ready --url=roster                                                   | --url=roster is not a server URL
             shrink --remove=b=127.0.0.1:2                                        | --keep is missing
             shrink --keep=a --remove=b=127.0.0.1:2                               | expected name=host:port
             shrink --keep=a=127.0.0.1:1 --remove=a=127.0.0.1:2                   | name a member twice
-            shrink --keep=a=127.0.0.1:1 --remove=b=127.0.0.1:2 --certificates=no | --certificates=no is no folder with tls.crt
+            shrink --keep=a=127.0.0.1:1 --remove=b=127.0.0.1:2 --certificates=no | --certificates=no is not a folder with tls.crt
             """)
     void refuses(String line, String reason) {
         assertThat(run(line)).isEqualTo(1);
@@ -66,7 +66,7 @@ class PodCommandsTest {
                 .formatted(FreePorts.next(), FreePorts.next());
 
         assertThat(run(line)).isEqualTo(1);
-        assertThat(said.toString(UTF_8)).contains("answers", "do not stop them");
+        assertThat(said.toString(UTF_8)).contains("responds", "do not stop them");
         assertThat(run(line + " --certificates=" + folder)).as("also without their certificate").isEqualTo(1);
     }
 

@@ -52,7 +52,7 @@ class RollingUpgradeTest {
         public Seen look(String name) throws Refused {
             Member member = members.get(name);
             if (member.backAt > millis) {
-                throw new Refused(name + " does not answer.");
+                throw new Refused(name + " does not respond.");
             }
             List<ClusterStatus.Member> all = members.entrySet().stream()
                     .map(one -> new ClusterStatus.Member(one.getKey(), null, one.getValue().voter,
@@ -106,7 +106,7 @@ class RollingUpgradeTest {
         fleet.members.put("d", new Member());
         fleet.members.get("d").voter = false;
 
-        assertThat(run(to("2.0"))).isEqualTo("Restarted 4 of 4 members. All are well, and b leads.");
+        assertThat(run(to("2.0"))).isEqualTo("Restarted 4 of 4 members. All are healthy, and b leads.");
 
         assertThat(fleet.steps).containsExactly("d", "b", "c", "a to b", "a");
         assertThat(said).contains("c runs 2.0 and has caught up (15 s)");
@@ -116,7 +116,7 @@ class RollingUpgradeTest {
     void beginsNothingWhileAMemberIsAway() {
         fleet.members.get("c").backAt = Long.MAX_VALUE;
 
-        assertThatThrownBy(() -> run(ANY)).hasMessageContainingAll("Nothing was restarted", "c does not answer");
+        assertThatThrownBy(() -> run(ANY)).hasMessageContainingAll("Nothing was restarted", "c does not respond");
         assertThat(fleet.steps).isEmpty();
     }
 
@@ -136,7 +136,7 @@ class RollingUpgradeTest {
     void stopsAtTheFirstMemberThatDoesNotComeBack() {
         fleet.program = member -> member.backAt = fleet.steps.size() == 2 ? Long.MAX_VALUE : member.backAt;
 
-        assertThatThrownBy(() -> run(ANY)).hasMessageContainingAll("Stopped at c: after 70 s, c does not answer",
+        assertThatThrownBy(() -> run(ANY)).hasMessageContainingAll("Stopped at c: after 70 s, c does not respond",
                 "Done: b. Not touched: a.", "--skip=b.");
         assertThat(fleet.steps).containsExactly("b", "c");
     }
@@ -168,7 +168,7 @@ class RollingUpgradeTest {
 
     @Test
     void stopsWhenAnotherMemberFailsMeanwhile() {
-        stopsWith(_ -> fleet.members.get("c").backAt = Long.MAX_VALUE, "c does not answer");
+        stopsWith(_ -> fleet.members.get("c").backAt = Long.MAX_VALUE, "c does not respond");
     }
 
     private void stopsWith(Consumer<Member> program, String why) {
@@ -206,7 +206,7 @@ class RollingUpgradeTest {
     @Test
     void refusesToSkipWhoIsNoMember() {
         assertThatThrownBy(() -> run(new Plan(null, Set.of("x"), TIMEOUT, SETTLE, false)))
-                .hasMessage("--skip=x is no member: there are [a, b, c].");
+                .hasMessage("--skip=x is not a member: the members are [a, b, c].");
     }
 
     @Test
@@ -237,7 +237,7 @@ class RollingUpgradeTest {
         assertThatThrownBy(() -> HttpFleet.addresses(cluster("b", "$(id):7401"), asked, Map.of()))
                 .isInstanceOf(Refused.class);
         assertThatThrownBy(() -> HttpFleet.addresses(cluster(), asked, Map.of("x", asked)))
-                .hasMessage("--members names 'x', which is no member: there are [a].");
+                .hasMessage("--members names 'x', which is not a member: the members are [a].");
     }
 
     /** As {@code a} tells it, with names and addresses of others. */

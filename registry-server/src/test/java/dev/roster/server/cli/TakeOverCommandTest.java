@@ -119,7 +119,7 @@ class TakeOverCommandTest extends ServerTest {
         assertThat(run(1, "eureka", "--from=http://me:hush@127.0.0.1:" + old.getAddress().getPort()))
                 .contains("--from-credentials").doesNotContain("hush");
         answers.put("/apps/", "<html>");
-        assertThat(run(1, "eureka")).contains("does not answer in this protocol");
+        assertThat(run(1, "eureka")).contains("does not respond in this protocol");
         Files.writeString(token, "unknown");
         assertThat(run(1, "eureka", "--remove")).contains("check --to-credentials");
     }

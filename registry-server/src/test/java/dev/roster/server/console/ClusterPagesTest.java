@@ -104,7 +104,7 @@ class ClusterPagesTest extends ConsoleTest {
         assertThat(status).isEqualTo(409);
         assertThat(checked).doesNotContain("The backup has no user");
         assertThat(warned).contains("not the file that you checked", "The backup has no user newer-admin");
-        assertThat(shown()).as("larger than other forms may be").contains("is not a backup of Roster");
+        assertThat(shown()).as("larger than other forms may be").contains("is not a Roster backup");
         assertThat(deleted).as("nothing was restored").isEqualTo(204);
         assertThat(keptFiles()).isEmpty();
     }
@@ -117,7 +117,7 @@ class ClusterPagesTest extends ConsoleTest {
         assertThat(shown()).contains("The upload is missing or incomplete");
         upload(new byte[20 << 20]);
 
-        assertThat(shown()).contains("cannot be restored", "is not a backup of Roster");
+        assertThat(shown()).contains("cannot be restored", "is not a Roster backup");
         assertThat(keptFiles()).isEmpty();
     }
 

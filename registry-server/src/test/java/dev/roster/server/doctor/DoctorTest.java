@@ -131,7 +131,7 @@ class DoctorTest {
                 .contains("master-key", "join-token", "roster.pasword").doesNotContain("hush");
 
         Files.writeString(folder.resolve("roster.yaml"), "roster:\n  secrets:\n    master-key: hush: x\n");
-        assertThat(examine().text()).contains("no YAML at line 3").doesNotContain("hush");
+        assertThat(examine().text()).contains("not valid YAML at line 3").doesNotContain("hush");
     }
 
     @Test
@@ -261,7 +261,8 @@ class DoctorTest {
         assertThat(said("certificate", tls.toArray(String[]::new)))
                 .contains("roster.cluster.tls has CN=a", "roster.cluster.tls.ca has CN=Test authority");
         Files.writeString(ca, new TestAuthority().pem());
-        assertThat(said("certificate", tls.toArray(String[]::new))).contains("does not vouch for this member");
+        assertThat(said("certificate", tls.toArray(String[]::new)))
+                .contains("does not validate this member's certificate");
 
         Path token = folder.resolve("join-token");
         JoinTokenFile.write(token, JoinToken.random(new SecureRandom()));

@@ -101,7 +101,7 @@ class MemberCheckTest {
     @Test
     void triesRefusedCredentialsOnce() throws IOException {
         assertThat(ask(Duration.ZERO, serve(401, "{}"), serve(401, "{}"))).singleElement().asString()
-                .startsWith("bad").contains("refuses the credentials").doesNotContain("hush");
+                .startsWith("bad").contains("rejects the credentials").doesNotContain("hush");
         assertThat(requests).hasValue(1);
     }
 
@@ -109,7 +109,7 @@ class MemberCheckTest {
     void tellsOfWhatIsNoMemberOrOneOfAnotherCluster() throws IOException {
         assertThat(ask(Duration.ZERO, serve(200, "<html>"), serve(200, "null"), serve(502, "x"),
                 serve(200, " ".repeat(2 << 20)))).hasSize(4)
-                .allSatisfy(line -> assertThat(line).startsWith("bad").contains("does not answer as a member does"));
+                .allSatisfy(line -> assertThat(line).startsWith("bad").contains("does not respond like a member"));
 
         assertThat(ask(Duration.ZERO, serve(status("a", 1, A)),
                 serve(new ClusterStatus("two", "b", "b", 1, 1, List.of(B), 1))))

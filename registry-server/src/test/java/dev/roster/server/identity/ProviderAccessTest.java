@@ -81,7 +81,7 @@ class ProviderAccessTest {
     void givesThemNoTokensOfRosterAndNothingLater() {
         assertThat(server.post("/api/v1/tokens", eve(HOUR), "{\"description\":\"mine\"}"))
                 .satisfies(answer -> assertThat(answer.statusCode()).isEqualTo(403))
-                .satisfies(answer -> assertThat(answer.body()).contains("of users and applications of Roster"));
+                .satisfies(answer -> assertThat(answer.body()).contains("only to local users and applications"));
     }
 
     @Test
@@ -101,7 +101,7 @@ class ProviderAccessTest {
         String late = "Bearer " + sso.token(Instant.now().minus(HOUR), HOUR, claims -> claims);
 
         assertThat(server.get("/api/v1/identity", other).body()).contains("unauthenticated",
-                "neither of Roster nor of", "sso (" + sso.issuer() + ")");
+                "neither by Roster nor by", "sso (" + sso.issuer() + ")");
         assertThat(server.get("/api/v1/identity", late).body()).contains("unauthenticated", "Expired");
     }
 
@@ -120,7 +120,7 @@ class ProviderAccessTest {
                 claims -> claims.subject("system:serviceaccount:other:orders"));
         String body = "{\"host\":\"10.0.0.1\",\"port\":8080}";
 
-        assertThat(server.get("/api/v1/identity", orders).body()).contains("not there");
+        assertThat(server.get("/api/v1/identity", orders).body()).contains("does not exist");
         made(server.put(SHOP + "/applications/orders", server.admin(), "{}").statusCode());
 
         assertThat(server.get("/api/v1/identity", orders).body()).contains("\"name\":\"shop:orders\"");

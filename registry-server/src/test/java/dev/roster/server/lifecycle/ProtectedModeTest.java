@@ -41,7 +41,7 @@ class ProtectedModeTest {
                 refusal("without credentials in as reader", "roster.protocol.anonymous-networks",
                         "server.address=0.0.0.0", "roster.protocol.enabled=etcd",
                         "roster.protocol.anonymous-role=reader"),
-                refusal("ectd, which is no protocol", "etcd", local, "roster.protocol.enabled=ectd"),
+                refusal("ectd, which is not a supported protocol", "etcd", local, "roster.protocol.enabled=ectd"),
                 refusal("would listen on 10.1.2.3", "server.address=127.0.0.1", off, "server.address=10.1.2.3"),
                 refusal("all addresses of this machine", "server.address=127.0.0.1", off),
                 refusal("all addresses of this machine", "server.address=127.0.0.1", off, "server.address="),

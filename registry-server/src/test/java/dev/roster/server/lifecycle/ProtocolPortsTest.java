@@ -47,7 +47,7 @@ class ProtocolPortsTest {
     @CsvSource({"anonymous-role=admin, 'expected none, reader'",
             "anonymous-networks=office, anonymous-networks has office", "max-memory=1MB, 64MB or more",
             "etcd.namespace=A B, namespace", "etcd.advertised-url=roster:2379, 'expected scheme, host and port'",
-            "advertised-host=http://roster, no host of a URL", "advertised-host=roster/a, no host of a URL",
+            "advertised-host=http://roster, not a valid URL host", "advertised-host=roster/a, not a valid URL host",
             "port-offset=65000, add up to 67379"})
     void saysWhatIsWrongWithASetting(String setting, String reason) {
         assertThatThrownBy(() -> addresses("127.0.0.1", false, "protocol." + setting))

@@ -42,7 +42,7 @@ class ProviderSettingsTest {
             "oidc.issuer=https://sso.example.org;oidc.audience=a;oidc.keys-uri=http://10.0.0.1/k | roster.security.oidc.keys-uri",
             "kubernetes.issuer=https://k.example.org | roster.security.kubernetes.applications is not set",
             "kubernetes.issuer=https://k.example.org;kubernetes.applications=a/b=c:d;kubernetes.secret-namespaces=a b | secret-namespaces has 'a b'",
-            "certificate.applications=orders=shop:orders | the server asks nobody for a certificate",
+            "certificate.applications=orders=shop:orders | the server does not request client certificates",
             "ldap.domain=example.org | roster.security.ldap is set without",
             "ldap.urls=ldap://ldap.example.org;ldap.domain=example.org | clear text",
             "ldap.urls=ldaps://ldap.example.org | roster.security.ldap.base is not set",

@@ -247,7 +247,7 @@ class RendererTest extends ServerTest {
 
         admin.grants().deleteGrants(namespace, holder);
         awaitOutcome(renderer, Outcome.TEMPLATE_FAILED);
-        assertThat(renderer.reports().getFirst().text()).contains("refuses the item 'site'");
+        assertThat(renderer.reports().getFirst().text()).contains("rejects the item 'site'");
         register("orders", "b");
         awaitContent(other, "a b ");
 

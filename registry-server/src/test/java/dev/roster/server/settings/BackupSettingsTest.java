@@ -78,7 +78,7 @@ class BackupSettingsTest {
             to=s3://bucket;s3.access-key-id=i;s3.secret-access-key=hushé | secret access key of S3
             to=s3://bucket;s3.credentials-file=none          | none is not there
             to=s3://bucket;s3.ca-file=pom.xml                | expected a file with certificates
-            to=s3://bucket;s3.endpoint=http://127.0.0.1;s3.path-style=false | bucket.127.0.0.1 is no name of a host
+            to=s3://bucket;s3.endpoint=http://127.0.0.1;s3.path-style=false | bucket.127.0.0.1 is not a host name
             """)
     void saysWhatIsWrongAndShowsNoSecret(String settings, String message) {
         assertThatThrownBy(() -> open(settings, KEYS)).hasStackTraceContaining(message)

@@ -172,7 +172,7 @@ class EtcdctlV2IT {
     void saysWhyItRefusesWhatIsASettingOrCannotBeGranted() {
         assertThat(ofRoster("member add other " + both.etcd().endpoint())).contains("bin/roster members add", "exit 1");
         ofRoster("role add v2-blind");
-        assertThat(ofRoster("role grant v2-blind --path /a --write")).contains("may read them too", "exit 1");
+        assertThat(ofRoster("role grant v2-blind --path /a --write")).contains("includes read permission", "exit 1");
         assertThat(ofRoster("role remove v2-blind")).doesNotContain("exit");
     }
 

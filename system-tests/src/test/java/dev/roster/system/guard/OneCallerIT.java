@@ -92,7 +92,8 @@ class OneCallerIT {
             answers.add(http.sendAsync(request.build(), BodyHandlers.ofString()));
         }
         List<Integer> statuses = answers.stream().map(CompletableFuture::join)
-                .filter(answer -> answer.statusCode() != 503 || !answer.body().contains("behind others that take long"))
+                .filter(answer -> answer.statusCode() != 503
+                        || !answer.body().contains("behind other expensive requests"))
                 .map(HttpResponse::statusCode).toList();
         assertThat(statuses).as("the first request waits for none").isNotEmpty();
         return statuses.size() == times

@@ -104,7 +104,7 @@ class LauncherTlsIT {
     void preparesTheSamples() throws Exception {
         Call samples = roster(options, "samples");
 
-        assertThat(samples.output()).contains("configuration orders published", "both samples start");
+        assertThat(samples.output()).contains("configuration orders published", "starting both samples");
         assertThat(clone.resolve(".roster/samples-token")).isNotEmptyFile();
     }
 }

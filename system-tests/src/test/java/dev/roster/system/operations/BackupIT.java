@@ -156,7 +156,7 @@ class BackupIT {
         assertThat(damaged.statusCode()).isEqualTo(400);
         assertThat(damaged.body()).contains("damaged or was cut short");
         assertThat(offline.exitCode()).isEqualTo(1);
-        assertThat(offline.output()).contains("damaged or was cut short", "Take another copy");
+        assertThat(offline.output()).contains("damaged or was cut short", "Use another copy");
         assertThat(folder.resolve("new")).doesNotExist();
         assertHoldsTheBackup(server.client());
     }

@@ -53,7 +53,7 @@ class CredentialsIT {
                 HttpResponse<String> answer = ask(alone, token);
                 assertThat(answer.statusCode()).as(answer.body()).isEqualTo(503);
                 assertThat(answer.body()).contains("\"no-leader\"",
-                        "cannot tell now whether the credentials are valid");
+                        "cannot verify the credentials now");
                 assertThat(answer.headers().firstValue("Retry-After")).hasValue("2");
             }
             try (ConsoleVisitor visitor = new ConsoleVisitor(alone.address(), SSLContext.getDefault())) {

@@ -97,7 +97,7 @@ class DoctorIT {
         ServerCommand said = doctor("an expired certificate", List.of(), freePort());
 
         assertThat(said.output()).containsPattern("bad      certificate  server.ssl has CN=roster.example.org, which"
-                + " expired [23] days ago, at \\S+; expected 7 days or more left\\. Nobody who verifies it can connect\\."
+                + " expired [23] days ago, at \\S+; expected 7 days or more left\\. Clients that verify it cannot connect\\."
                 + " Renew it").doesNotContain("changeit");
         assertThat(said.exitCode()).isEqualTo(4);
     }

@@ -79,10 +79,10 @@ class FullDiskProbesIT {
             String disk = " : The disk of " + full.dataDirectory().resolve("raft");
             assertThat(full.log())
                     .containsPattern(disk + " is nearly full: \\d+ MiB are left, 96 MiB are needed\\. "
-                            + "New data is refused, reads go on\\R")
+                            + "New data is rejected; reads continue\\R")
                     .containsPattern(" : This member is not ready while its disk is nearly full: "
-                            + "a majority takes new data without it\\R")
-                    .containsPattern(" : This member no longer leaves requests to others\\R")
+                            + "a quorum accepts writes without it\\R")
+                    .containsPattern(" : This member no longer reports not ready because of its disk\\R")
                     .containsPattern(disk + " has room again: \\d+ MiB\\. New data is accepted\\R");
         }
     }

@@ -60,15 +60,15 @@ class MembersIT {
 
         followers.getLast().kill();
         awaitLine(leader,
-                leads + " has not reached " + second + " for \\d+ s. Writes are refused here: 1 of 3 members");
-        awaitLine(leader, leads + " has known no leader for \\d+ s. Writes are refused here, reads may be old");
+                leads + " has not reached " + second + " for \\d+ s. Writes are rejected here: 1 of 3 members");
+        awaitLine(leader, leads + " has known no leader for \\d+ s. Writes are rejected here, reads may be stale");
         assertThat(metric(leader, "roster_cluster_unreachable")).isEqualTo(2);
         assertThat(metric(leader, "roster_cluster_leaderless_seconds")).isPositive();
 
         followers.forEach(RosterProcess::start);
         awaitLine(leader, leads + " reaches " + first + " again, after \\d+ s. Writes go on: [23] of 3 members");
         awaitLine(leader, leads + " reaches " + second + " again, after \\d+ s. Writes go on: [23] of 3 members");
-        awaitLine(leader, "m\\d leads, after " + leads + " had known no leader for \\d+ s. Writes are taken again");
+        awaitLine(leader, "m\\d leads, after " + leads + " had known no leader for \\d+ s. Writes are accepted again");
         followers.forEach(RosterProcess::awaitReady);
         assertThat(metric(leader, "roster_cluster_unreachable")).isZero();
         assertThat(metric(leader, "roster_cluster_leaderless_seconds")).isZero();
@@ -140,12 +140,12 @@ class MembersIT {
 
         HttpResponse<String> answer = removal.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(409);
-        assertThat(answer.body()).contains("which is no majority");
+        assertThat(answer.body()).contains("which is not a quorum");
         leaves.awaitReady();
         assertThat(ids(leaves, "GET", "/api/v1/cluster")).hasSize(3);
         awaitLine(leaves,
-                "This member was to leave the cluster and stays: of the 2 voters without " + cluster.id(leaves)
-                        + " only 1 answer, which is no majority");
+                "This member was asked to leave the cluster, but cannot: of the 2 voters without " + cluster.id(leaves)
+                        + " only 1 respond, which is not a quorum");
     }
 
     /** Asks for the next state of a service, which does not come. */
@@ -162,7 +162,7 @@ class MembersIT {
     }
 
     private void assertLeftQuietly(RosterProcess left) {
-        awaitLine(left, "This member was removed from the cluster and ends");
+        awaitLine(left, "This member was removed from the cluster and is shutting down");
         assertThat(left.log().lines().filter(line -> line.contains("removed from the cluster"))).hasSize(1);
         assertThat(left.log()).doesNotContain("Exception", "\tat ", " ERROR ");
     }

@@ -182,7 +182,7 @@ class ScheduledBackupIT {
 
         assertThat(told.backups()).filteredOn(backup -> backup.state().equals("damaged"))
                 .allMatch(backup -> damaged.contains(backup.name()));
-        assertThat(cluster.awaitLeader().log()).contains("is damaged: its SHA-256 is not that of what was taken");
+        assertThat(cluster.awaitLeader().log()).contains("is damaged: its SHA-256 does not match the original");
         awaitStatus("a sound one follows", status -> !damaged.contains(status.backups().getFirst().name()));
     }
 

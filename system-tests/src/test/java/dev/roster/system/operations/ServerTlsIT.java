@@ -128,7 +128,7 @@ class ServerTlsIT {
         await("it has looked").atMost(PATIENCE)
                 .until(() -> strict.log().contains("the private key is not that of CN=Roster member"));
         assertThat(strict.log())
-                .containsPattern(" : The certificate in server.ssl cannot be taken up, the present one stays "
+                .containsPattern(" : The certificate in server.ssl cannot be loaded; the current one stays "
                         + "in use: the private key is not that of CN=Roster member, valid until \\S+\\R");
         assertThat(shown(port)).isEqualTo(before);
 

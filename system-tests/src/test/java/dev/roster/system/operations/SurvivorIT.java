@@ -56,7 +56,7 @@ class SurvivorIT {
 
             assertThat(done("backup", "offline.backup", data)).contains("of m1, m2, m3");
             done("restore", "offline.backup", "--roster.data-dir=" + folder.resolve("elsewhere"));
-            refused("Nothing was changed. If m1 is the best that is left", "force-new-cluster", data);
+            refused("Nothing was changed. If m1 has the newest surviving data", "force-new-cluster", data);
             assertThat(survivor.dataDirectory().resolve("raft-before-new-cluster")).doesNotExist();
             assertThat(done("force-new-cluster", data, CONFIRMATION)).contains("has the data of m1",
                     "Whatever the others acknowledged without m1 is lost");
@@ -108,7 +108,7 @@ class SurvivorIT {
         cluster.member("m2").awaitReady();
         cluster.member("m3").awaitReady();
         Awaitility.await("the survivor has heard both").atMost(PATIENCE).until(() -> survivor.log().lines()
-                .filter(line -> line.contains("has data of the cluster that there was before")).count() == 2);
+                .filter(line -> line.contains("has data of the previous cluster")).count() == 2);
         cluster.member("m2").kill();
         cluster.member("m3").kill();
         Files.move(folder.resolve("data-2"), folder.resolve("found-again"));

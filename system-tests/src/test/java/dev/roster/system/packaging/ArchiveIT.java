@@ -64,13 +64,13 @@ class ArchiveIT {
     @Test
     void knowsTheCommandsOfTheJarAndStartsNoServerForOthers() throws Exception {
         assertThat(Program.run(folder, roster, "help")).contains("  start ", "  agent ", "  doctor\n", "  cluster\n",
-                "Says who takes part");
+                "Lists or changes the members");
         assertThat(Program.run(folder, roster, "version")).startsWith("Roster " + System.getProperty("roster.version"));
 
         try (Program misspelt = Program.start(folder, Map.of(), roster, "doctr");
                 Program lost = Program.start(folder, Map.of("ROSTER_SETTINGS", "/no/such/folder"), roster, "start")) {
             assertThat(misspelt.end(2)).contains("unknown command 'doctr'");
-            assertThat(lost.end(2)).contains("which is no folder");
+            assertThat(lost.end(2)).contains("which is not a folder");
         }
     }
 

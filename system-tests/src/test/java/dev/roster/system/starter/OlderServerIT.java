@@ -49,7 +49,7 @@ class OlderServerIT {
             SOON.until(() -> admin.configs().grayRelease(NAME, gray).status() == GrayRelease.Status.ROLLED_BACK);
 
             SOON.until(() -> billing.output().contains("does not accept instance reports"));
-            assertThat(billing.output()).doesNotContain("is not reported", "log level")
+            assertThat(billing.output()).doesNotContain("is not reported", "Could not report", "log level")
                     .containsOnlyOnce("does not accept instance reports");
         }
     }

@@ -124,7 +124,7 @@ class AgentIT {
                 .untilAsserted(() -> assertThat(second.get("/greeting")).isEqualTo("200 before"));
         await("the outage lasts").atMost(OUTAGE.plus(START)).until(() -> since(begun).compareTo(OUTAGE) >= 0);
         String age = get(ITEM).headers().firstValue("Age").orElseThrow();
-        assertThat(get("/actuator/health").body()).contains("DEGRADED", "No server has answered since");
+        assertThat(get("/actuator/health").body()).contains("DEGRADED", "No server has responded since");
 
         cluster.members().forEach(RosterProcess::start);
         cluster.members().forEach(RosterProcess::awaitReady);

@@ -45,7 +45,7 @@ class CapabilitySamplesIT {
                     "\"code\":\"version-mismatch\"", "\"status\":\"published\"",
                     "orders and stock have the same revision")),
             Map.entry("review.sh", List.of("\"code\":\"review-required\"", "\"status\":\"in_review\"",
-                    "by others than those who wrote it", "\"status\":\"approved\"", "\"status\":\"published\"",
+                    "by users other than its authors", "\"status\":\"approved\"", "\"status\":\"published\"",
                     "\"version\":1")),
             Map.entry("scheduled-publish.sh", List.of("\"status\":\"scheduled\"", "\"code\":\"config-not-found\"",
                     "\"publishedBy\":\"admin\"")),

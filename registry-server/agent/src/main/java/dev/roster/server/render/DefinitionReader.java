@@ -65,7 +65,8 @@ final class DefinitionReader {
     static List<FileDefinition> readAll(Path given) {
         Path folder = given.toAbsolutePath().normalize();
         if (!Files.isDirectory(folder)) {
-            throw new InvalidDefinitionException(folder + " is no folder. Name the one with the definitions (*.yaml).");
+            throw new InvalidDefinitionException(
+                    folder + " is not a folder. Name the one with the definitions (*.yaml).");
         }
         try (Stream<Path> entries = Files.list(folder)) {
             requireProtected(folder);
@@ -123,7 +124,7 @@ final class DefinitionReader {
     private static void requireProtected(Path path) throws IOException {
         if (Files.getPosixFilePermissions(path).contains(PosixFilePermission.OTHERS_WRITE)) {
             throw new InvalidDefinitionException("Every user of this host may write " + path
-                    + ", and could have commands run by it. Take that away: chmod o-w " + path);
+                    + ", and could use it to run commands. Remove that permission: chmod o-w " + path);
         }
     }
 
@@ -160,7 +161,7 @@ final class DefinitionReader {
         try {
             root = new Yaml().compose(new StringReader(source));
         } catch (YAMLException e) {
-            throw new InvalidDefinitionException(file + " is no YAML: " + e.getMessage());
+            throw new InvalidDefinitionException(file + " is not valid YAML: " + e.getMessage());
         }
         if (!(root instanceof MappingNode mapping)) {
             throw new InvalidDefinitionException(file + ": expected the keys template, to and syntax with values.");
@@ -173,10 +174,10 @@ final class DefinitionReader {
                         place + "'" + key + "' is not known, expected one of " + KEYS + ".");
             }
             if (!(entry.getValueNode() instanceof ScalarNode value) || value.getValue().isBlank()) {
-                throw new InvalidDefinitionException(place + key + " needs one value, which is no list or mapping.");
+                throw new InvalidDefinitionException(place + key + " needs one value, not a list or mapping.");
             }
             if (values.put(key, value) != null) {
-                throw new InvalidDefinitionException(place + key + " is there twice. Remove one of them.");
+                throw new InvalidDefinitionException(place + key + " appears twice. Remove one of them.");
             }
         }
     }

@@ -54,7 +54,7 @@ final class Destination {
                     LinkOption.NOFOLLOW_LINKS);
             if (!is.isRegularFile()) {
                 throw new RenderFailure(Outcome.WRITE_FAILED,
-                        "it is a link or no ordinary file. Name the file itself in 'to'");
+                        "it is a link or not a regular file. Name the file itself in 'to'");
             }
             byte[] bytes = content.getBytes(StandardCharsets.UTF_8);
             return is.permissions().equals(file.mode()) && (file.owner() == null || is.owner().equals(file.owner()))
@@ -148,7 +148,7 @@ final class Destination {
             }
             return failure.getMessage() + ": see " + problem;
         } catch (IOException e) {
-            return failure.getMessage() + ", and why could not be written to " + problem;
+            return failure.getMessage() + ", and the reason could not be written to " + problem;
         }
     }
 
@@ -161,6 +161,7 @@ final class Destination {
 
     private RenderFailure failed(IOException e) {
         return new RenderFailure(Outcome.WRITE_FAILED, e.getClass().getSimpleName() + ": " + e.getMessage()
-                + ". The folder " + folder + " has to be there, with room, and writable for the user of this process");
+                + ". The folder " + folder
+                + " must exist, have free space and be writable by the user of this process");
     }
 }

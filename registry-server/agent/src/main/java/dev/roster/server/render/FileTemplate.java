@@ -116,7 +116,7 @@ final class FileTemplate {
         } catch (IOException e) {
             throw failure(template.getName() + ": " + e.getMessage());
         } catch (StackOverflowError e) {
-            throw failure(template.getName() + ": a macro or function calls itself without an end");
+            throw failure(template.getName() + ": a macro or function calls itself endlessly");
         }
         return content.text.toString();
     }
@@ -134,7 +134,7 @@ final class FileTemplate {
                     .orElse(""));
             case StopException _ -> failure(place + e.getMessageWithoutStackTop());
             case InvalidReferenceException _ -> failure(place + e.getBlamedExpressionString()
-                    + " is missing. Make it, correct its name, or give a default after an exclamation mark");
+                    + " is missing. Create it, correct its name, or give a default after an exclamation mark");
             default -> new RenderFailure(Outcome.TEMPLATE_FAILED, place + "the template failed",
                     e.getMessageWithoutStackTop());
         };

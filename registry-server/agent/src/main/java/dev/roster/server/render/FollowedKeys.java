@@ -28,7 +28,7 @@ final class FollowedKeys implements KeyListener, AutoCloseable {
     /** Returns the keys in order; empty until the first snapshot arrives. */
     synchronized Optional<List<KeyEntry>> current() throws TemplateError {
         if (refusal != null && !watch.status().connected()) {
-            throw new TemplateError("the server refuses the keys: " + refusal.getMessage());
+            throw new TemplateError("the server rejects the keys: " + refusal.getMessage());
         }
         return told ? Optional.of(List.copyOf(entries.values())) : Optional.empty();
     }

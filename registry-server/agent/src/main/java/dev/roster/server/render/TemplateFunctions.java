@@ -93,9 +93,9 @@ final class TemplateFunctions {
             case TemplateScalarModel text -> text.getAsString();
             case TemplateNumberModel number -> number.getAsNumber().toString();
             case TemplateBooleanModel truth -> String.valueOf(truth.getAsBoolean());
-            case null -> throw new TemplateError("what " + function
-                    + " is given is missing. Make it, correct its name, or give a default after an exclamation mark");
-            default -> throw new TemplateError(function + " takes a text, a number or a truth value");
+            case null -> throw new TemplateError("the argument of " + function
+                    + " is missing. Create it, correct its name, or give a default after an exclamation mark");
+            default -> throw new TemplateError(function + " takes a string, a number or a boolean");
         };
     }
 
@@ -187,7 +187,7 @@ final class TemplateFunctions {
     private static String text(KeyEntry entry) throws TemplateError {
         String value = entry.value();
         if (value == null) {
-            throw new TemplateError("the value of the key '" + entry.key() + "' is no text");
+            throw new TemplateError("the value of the key '" + entry.key() + "' is not text");
         }
         return value;
     }

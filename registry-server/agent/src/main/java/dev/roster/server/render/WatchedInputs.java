@@ -118,7 +118,7 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         requireTold();
         if (refused) {
             throw new RenderFailure(Outcome.WAITING,
-                    "the server refuses the stream of changes, though not for a name of this file");
+                    "the server rejects the watch stream, though not for a name of this file");
         }
         dropUnread(keys, keysRead.keySet(), FollowedKeys::close);
         dropUnread(configs, configsRead.keySet(), Watched::close);
@@ -172,8 +172,9 @@ final class WatchedInputs implements Inputs, AutoCloseable {
     private void requireTold() throws RenderFailure {
         if (!untold.isEmpty()) {
             RosterException failure = client.watch().status().failure();
-            throw new RenderFailure(Outcome.WAITING, "no server has told the " + String.join(", the ", untold) + " yet"
-                    + (failure == null ? "" : ": " + failure.getMessage()));
+            throw new RenderFailure(Outcome.WAITING,
+                    "no server has returned the " + String.join(", the ", untold) + " yet"
+                            + (failure == null ? "" : ": " + failure.getMessage()));
         }
     }
 
@@ -195,8 +196,8 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         } else if (state.isPresent() && file.keepWhenEmpty()) {
             List<Instance> last = lastCallable.get(name);
             if (last == null) {
-                throw new TemplateError("the " + name + " has no instance to call. To have the file written all"
-                        + " the same, say 'when-empty: render' in its definition");
+                throw new TemplateError("the " + name + " has no instance to call. To write the file anyway, set"
+                        + " 'when-empty: render' in its definition");
             }
             kept.add(service);
             return last;
@@ -281,7 +282,7 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         try {
             asking.run();
         } catch (RosterRejectedException e) {
-            throw new TemplateError("the server refuses the " + name + ": " + e.getMessage());
+            throw new TemplateError("the server rejects the " + name + ": " + e.getMessage());
         } catch (RosterException _) {
             // No server is reachable. The stream waits for one, and its status gives the reason.
         }
@@ -306,7 +307,7 @@ final class WatchedInputs implements Inputs, AutoCloseable {
         }
         if (keysRead.size() == MAX_KEY_WATCHES) {
             throw new TemplateError("a template reads at most " + MAX_KEY_WATCHES
-                    + " keys and prefixes. Read keys that begin alike at once, by keys(…)");
+                    + " keys and prefixes. Read keys with a common prefix together, with keys(…)");
         }
         keysRead.put(name, List.of());
         if (keys.size() >= 2 * MAX_KEY_WATCHES) {

@@ -40,7 +40,7 @@ class DefinitionReaderTest {
             when-empty: skip     | when-empty is 'skip', expected keep or render
             owner: nobody-at-all | owner is 'nobody-at-all', expected a user
             reload: [a, b]       | reload needs one value
-            to: ../other         | to is there twice
+            to: ../other         | to appears twice
             """)
     void namesFileLineAndExpectation(String line, String message) throws IOException {
         folder.define("a", "", line);
@@ -55,7 +55,7 @@ class DefinitionReaderTest {
             {template: a.ftl, to: a.yaml, syntax: env}      | outside the folder of the definitions
             {template: /etc/passwd, to: ../b, syntax: env}  | expected the name of a file in
             {template: a.ftl, to: ../a, syntax: env}        | writes the same file
-            {template                                       | is no YAML
+            {template                                       | is not valid YAML
             """)
     void refusesWhatCannotBeMeant(String definition, String message) throws IOException {
         folder.define("a", "");

@@ -94,7 +94,7 @@ public abstract sealed class ConfigException extends RuntimeException {
         private final transient ItemKey item;
 
         GrayReleaseRunningException(ItemKey item) {
-            super("a gray release of item " + item + " runs");
+            super("a gray release of item " + item + " is in progress");
             this.item = item;
         }
 
@@ -142,7 +142,7 @@ public abstract sealed class ConfigException extends RuntimeException {
 
         /** Takes any one of the items involved. */
         public ItemContendedException(ItemKey item) {
-            super("item " + item + " is being changed by others at the same time");
+            super("item " + item + " is being changed concurrently");
             this.item = item;
         }
 
@@ -192,7 +192,7 @@ public abstract sealed class ConfigException extends RuntimeException {
         private final long version;
 
         NothingToReviewException(ItemKey item, long version) {
-            super("version " + version + " of item " + item + " does not wait for review");
+            super("version " + version + " of item " + item + " is not waiting for review");
             this.item = item;
             this.version = version;
         }
@@ -214,7 +214,7 @@ public abstract sealed class ConfigException extends RuntimeException {
         private final long version;
 
         OwnReviewException(ItemKey item, long version) {
-            super("version " + version + " of item " + item + " must be reviewed by others than who published it");
+            super("version " + version + " of item " + item + " must be reviewed by a user other than its publisher");
             this.item = item;
             this.version = version;
         }
@@ -235,7 +235,7 @@ public abstract sealed class ConfigException extends RuntimeException {
         private final transient NamespaceName namespace;
 
         public ReviewRequiredException(NamespaceName namespace) {
-            super("namespace " + namespace + " asks for review");
+            super("namespace " + namespace + " requires review");
             this.namespace = namespace;
         }
 

@@ -33,7 +33,7 @@ public final class AuthorizationHeader {
     /** Returns the credentials in all such headers of a request, null if there is none. */
     public static @Nullable Credentials parse(List<String> headers) {
         if (headers.size() > 1) {
-            throw new UnauthenticatedException("There is more than one header Authorization");
+            throw new UnauthenticatedException("There is more than one Authorization header");
         }
         return headers.isEmpty() ? null : parse(headers.getFirst());
     }
@@ -47,8 +47,8 @@ public final class AuthorizationHeader {
                 return new Credentials.Password(text.substring(0, colon), text.substring(colon + 1));
             }
         } catch (IllegalArgumentException | CharacterCodingException e) {
-            throw new UnauthenticatedException("The header Authorization is not valid Basic (RFC 7617) in UTF-8");
+            throw new UnauthenticatedException("The Authorization header is not valid Basic (RFC 7617) in UTF-8");
         }
-        throw new UnauthenticatedException("The header Authorization has no colon between name and password");
+        throw new UnauthenticatedException("The Authorization header has no colon between name and password");
     }
 }

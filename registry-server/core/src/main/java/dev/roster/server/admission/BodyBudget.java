@@ -78,7 +78,7 @@ public final class BodyBudget {
                 refused.increment();
                 throw new ProblemException(ProblemReport
                         .of(ProblemKind.OVERLOADED,
-                                "Bodies of other requests take up the memory that there is for them; nothing was done")
+                                "The memory for request bodies is exhausted; nothing was done")
                         .withRetryAfter(RETRY_AFTER));
             }
         }

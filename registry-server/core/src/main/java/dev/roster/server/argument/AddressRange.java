@@ -31,7 +31,7 @@ public final class AddressRange {
         }
         String bits = text.substring(slash + 1);
         if (!NUMBER.matcher(bits).matches() || Integer.parseInt(bits) > all) {
-            throw new IllegalArgumentException(text + " is no range of addresses, such as 10.0.0.0/8");
+            throw new IllegalArgumentException(text + " is not an address range, such as 10.0.0.0/8");
         }
         return new AddressRange(address, Integer.parseInt(bits));
     }

@@ -45,7 +45,7 @@ public final class BackupFile {
     /** Also passes every key to a consumer, which must discard them if this throws. */
     static BackupFile check(Path path, String name, DataVersion known, Consumer<KeyValue> keys) throws IOException {
         switch (identify(path)) {
-            case FOREIGN -> throw new UnusableBackupException(name + " is not a backup of Roster.",
+            case FOREIGN -> throw new UnusableBackupException(name + " is not a Roster backup.",
                     "Give the file that 'bin/roster backup' or GET /api/v1/cluster/backup wrote.");
             case NEWER_BACKUP -> throw newer(name);
             case BACKUP -> {
@@ -54,7 +54,7 @@ public final class BackupFile {
         try (InputStream file = new BufferedInputStream(Files.newInputStream(path), 1 << 16)) {
             BackupReader.Contents contents = BackupReader.read(new DataInputStream(file), keys);
             if (!BackupTrailer.isRightOrAbsent(path, file)) {
-                throw new CorruptStateException("there are bytes behind the seal");
+                throw new CorruptStateException("there is data after the final checksum");
             }
             if (contents.dataVersion().isAfter(known)) {
                 throw newer(name);
@@ -62,7 +62,7 @@ public final class BackupFile {
             return new BackupFile(path, contents);
         } catch (CorruptStateException e) {
             throw new UnusableBackupException(name + " is damaged or was cut short: " + e.getMessage() + ".",
-                    "Nothing was changed. Take another copy of this backup, or an earlier one.");
+                    "Nothing was changed. Use another copy of this backup, or an earlier one.");
         }
     }
 

@@ -156,7 +156,7 @@ public final class Restoration {
         if (!isKnownByAll(file)) {
             throw new UnusableBackupException("The backup has data of version " + file.contents().dataVersion()
                     + ", which not all members know.",
-                    "Nothing was changed. 'bin/roster members' tells which member is away or runs an older program: upgrade it first.");
+                    "Nothing was changed. 'bin/roster members' shows which member is unreachable or runs an older version: upgrade it first.");
         }
         requireRoom(file);
         String prefix = "cluster/restore/part/" + file.id() + "/";
@@ -177,7 +177,7 @@ public final class Restoration {
     private void requireRoom(BackupFile file) {
         long bytes = file.contents().bytes();
         if (bytes > maxBytes) {
-            throw new UnusableBackupException("What the backup holds takes %d MiB of memory, %d MiB are allowed."
+            throw new UnusableBackupException("The backup's data needs %d MiB of memory, %d MiB are allowed."
                     .formatted((bytes >> 20) + 1, maxBytes >> 20),
                     "Nothing was changed. Give all members a larger heap, or set roster.store.max-size.");
         }

@@ -91,7 +91,8 @@ public final class RestoreSeed {
                 return waitForMembers(backup);
             }
             Restored restored = restoration.restore(backup, true);
-            log.info("Restored the backup of {} at revision {}, made at {}: {} keys. The store goes on at revision {}.",
+            log.info(
+                    "Restored the backup of {} at revision {}, made at {}: {} keys. The store continues at revision {}.",
                     restored.backup().origin(), restored.backup().revision().value(), restored.backup().time(),
                     backup.contents().keys(), restored.revision().value());
         }
@@ -102,8 +103,10 @@ public final class RestoreSeed {
 
     private Attempt waitForMembers(BackupFile backup) {
         if (!waitsForMembers) {
-            log.info("The backup has data of version {}: it waits until every member is there and knows that."
-                    + " 'bin/roster members' tells who does not.", backup.contents().dataVersion());
+            log.info(
+                    "The backup has data of version {}: it waits until every member is reachable and supports that version."
+                            + " 'bin/roster members' shows their versions.",
+                    backup.contents().dataVersion());
             waitsForMembers = true;
         }
         return Attempt.WAITING;

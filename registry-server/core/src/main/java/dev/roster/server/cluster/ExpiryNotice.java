@@ -23,7 +23,7 @@ public final class ExpiryNotice {
         try {
             heldBack = expiry.state().heldBack();
         } catch (StoreException e) {
-            log.debug("Whether the end of leases is held back is not known now", e);
+            log.debug("Could not determine whether self-preservation is active", e);
         }
     }
 

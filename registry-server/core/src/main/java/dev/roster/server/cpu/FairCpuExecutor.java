@@ -112,7 +112,7 @@ public final class FairCpuExecutor implements AutoCloseable {
             if (withdraw(task)) {
                 refused.increment();
                 throw new WorkRefusedException("The request has waited for " + limits.maxWait().toSeconds()
-                        + " s behind others that take long; nothing was done");
+                        + " s behind other expensive requests; nothing was done");
             }
             return task.get();
         }
@@ -124,7 +124,7 @@ public final class FairCpuExecutor implements AutoCloseable {
         if (waiting >= limits.maxWaiting() || share.waiting.size() >= limits.waitingOfOne()) {
             forgetIfEmpty(share);
             refused.increment();
-            throw new WorkRefusedException("Too many requests that take long are waiting; nothing was done");
+            throw new WorkRefusedException("Too many expensive requests are waiting; nothing was done");
         }
         share.waiting.add(task);
         waiting++;

@@ -40,7 +40,7 @@ public enum ProblemKind {
      * A browser sent the request for another site's page, with a saved password or while security is off. Fix: Open
      * the URL directly; use a token in browser scripts.
      */
-    CROSS_SITE_REQUEST(403, "A page of another site has made the request", Level.INFO),
+    CROSS_SITE_REQUEST(403, "Cross-site request rejected", Level.INFO),
     /** The path does not exist, or this member has no import with that ID. Fix: See docs/reference/operations.md. */
     NOT_FOUND(404, "There is nothing at this path", Level.DEBUG),
     /** The instance is not registered, or has expired. Fix: Register it again. */
@@ -93,11 +93,11 @@ public enum ProblemKind {
     /** The member does not exist, or is a learner and cannot lead. Fix: See {@code GET /api/v1/cluster}. */
     MEMBER_NOT_FOUND(404, "There is no such member", Level.DEBUG),
     /** The path does not support the method. Fix: Use a method from the {@code Allow} header. */
-    METHOD_NOT_ALLOWED(405, "The path does not have this method", Level.DEBUG),
+    METHOD_NOT_ALLOWED(405, "The method is not allowed for this path", Level.DEBUG),
     /** The {@code Accept} header excludes the response's media type. Fix: Accept {@code application/json}. */
     NOT_ACCEPTABLE(406, "The response is not available in an accepted media type", Level.DEBUG),
     /** The request body stalled or arrived too slowly. Fix: Send it again without pauses. */
-    BODY_TOO_SLOW(408, "The body did not come in time", Level.DEBUG),
+    BODY_TOO_SLOW(408, "The request body timed out", Level.DEBUG),
     /**
      * For example, deleting the last admin, importing items that exist with other content, or starting a second
      * import. Fix: See {@code detail}.
@@ -152,7 +152,7 @@ public enum ProblemKind {
     /** The request line exceeds {@code server.max-http-request-header-size}. */
     URI_TOO_LONG(414, "The URI is too long", Level.DEBUG),
     /** The body is not {@code application/json}. Fix: Set {@code Content-Type}. */
-    UNSUPPORTED_MEDIA_TYPE(415, "The body is of a media type that is not supported", Level.DEBUG),
+    UNSUPPORTED_MEDIA_TYPE(415, "The media type of the body is not supported", Level.DEBUG),
     /**
      * An update of a configuration item does not name the version that it replaces. Fix: Send {@code currentVersion}
      * as {@code If-Match}, or as {@code expectedVersion} in a batch.

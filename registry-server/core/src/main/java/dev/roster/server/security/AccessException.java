@@ -57,7 +57,7 @@ public abstract sealed class AccessException extends RuntimeException {
         /** Denies a token that tries to change its own user's password. */
         static ForbiddenException ofOwnPassword() {
             return new ForbiddenException("a token does not change the password of its own user: send the request with"
-                    + " name and present password (Basic), or let another admin do it");
+                    + " name and current password (Basic), or let another admin do it");
         }
 
         /** Denies a token that tries to revoke or narrow one with broader grants. */
@@ -68,8 +68,8 @@ public abstract sealed class AccessException extends RuntimeException {
 
         /** Denies a deferred action to an external user, whose later rights only the provider could confirm. */
         static ForbiddenException ofLater(String provider) {
-            return new ForbiddenException("nobody can tell what people of " + provider
-                    + " may do later: do it now, or let a user of Roster ask for it");
+            return new ForbiddenException("the permissions of users of " + provider
+                    + " cannot be checked later: do it now, or let a local user request it");
         }
 
         /** Denies an application an action that only users may take, such as {@code change log levels}. */
@@ -79,7 +79,7 @@ public abstract sealed class AccessException extends RuntimeException {
 
         /** Denies an attempt to grant rights that the caller does not have. */
         static ForbiddenException ofGiving(String what) {
-            return new ForbiddenException("nobody gives what they do not have: " + what);
+            return new ForbiddenException("callers cannot grant permissions that they lack: " + what);
         }
     }
 
@@ -95,8 +95,8 @@ public abstract sealed class AccessException extends RuntimeException {
          * @param provider the unreachable provider
          */
         public ProviderAwayException(String provider, Duration retryAfter) {
-            super("It cannot be told now whether the credentials are valid, since " + provider
-                    + " does not answer this member; users, tokens and applications of Roster get in");
+            super("The credentials cannot be verified now, because " + provider
+                    + " does not respond to this member; local users, tokens and applications still work");
             this.retryAfter = retryAfter;
         }
 
@@ -110,7 +110,7 @@ public abstract sealed class AccessException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         public ApplicationNotFoundException(ApplicationName name) {
-            super("no application " + name + "; make it first");
+            super("no application " + name + "; create it first");
         }
     }
 
@@ -146,7 +146,7 @@ public abstract sealed class AccessException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         public LastAdminException(UserName name) {
-            super("user " + name + " is the last admin and can be neither deleted nor given a smaller role");
+            super("user " + name + " is the last admin and can be neither deleted nor given a lower role");
         }
     }
 
@@ -200,7 +200,7 @@ public abstract sealed class AccessException extends RuntimeException {
         /** For a member whose replica may lack the user or token, or have an old password. */
         static UndecidedException withoutLeader() {
             return new UndecidedException(
-                    "This member cannot tell now whether the credentials are valid: it is still starting, or the"
+                    "This member cannot verify the credentials now: it is still starting, or the"
                             + " cluster has no leader",
                     false, Duration.ofSeconds(2));
         }

@@ -107,7 +107,7 @@ public final class Applications {
                             result.revision().value()))
                     : Optional.empty();
         }).orElseThrow(
-                () -> new AccessConflictException("application " + name + " is being changed by others, try again"));
+                () -> new AccessConflictException("application " + name + " is being changed concurrently, try again"));
     }
 
     /**
@@ -148,10 +148,10 @@ public final class Applications {
         SecretsRight right = secrets ? SecretsRight.of(Set.of(name.namespace())) : SecretsRight.NONE;
         Tokens.checkSecrets(caller, right);
         if (caller.means() == Caller.Means.NONE) {
-            throw new AccessConflictException("security is switched off, so nobody needs a token");
+            throw new AccessConflictException("security is disabled, so no token is needed");
         }
         if (renewableFor != null && caller.means() != Caller.Means.PASSWORD) {
-            throw ForbiddenException.ofGiving("tokens that can be renewed are made with name and password");
+            throw ForbiddenException.ofGiving("renewable tokens must be created with name and password");
         }
         if (renewableFor != null && (!renewableFor.isPositive() || renewableFor.compareTo(MAX_RENEWABLE) > 0)) {
             throw new InvalidArgumentException("renewableFor", renewableFor,
@@ -174,7 +174,7 @@ public final class Applications {
     public Issued renew(Caller caller) {
         TokenId id = caller.token();
         if (id == null) {
-            throw new AccessConflictException("the request was not made with a token, which is what would be renewed");
+            throw new AccessConflictException("the request was not made with a token, so there is none to renew");
         }
         StoredToken present = TokenTable.findById(store.view(), id)
                 .orElseThrow(() -> new UnauthenticatedException("The token has been revoked"));
@@ -183,7 +183,7 @@ public final class Applications {
         Instant now = clock.instant();
         if (until == null || !now.isBefore(until)) {
             throw ForbiddenException.ofGiving("this token cannot be renewed"
-                    + (until == null ? "" : " after " + until) + "; an admin of the namespace makes another one");
+                    + (until == null ? "" : " after " + until) + "; ask an admin of the namespace for a new one");
         }
         Instant wanted = now.plus(Duration.between(token.createdAt(), token.expiresAt()));
         TokenScope scope = new TokenScope(token.scope().application(), token.scope().grants(), until,

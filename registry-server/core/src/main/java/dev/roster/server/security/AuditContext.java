@@ -191,8 +191,8 @@ public final class AuditContext {
         Context context = CURRENT.get();
         if (context == null) {
             throw new IllegalStateException(
-                    "Nobody has said for whom this thread changes the store. Begin an act of the"
-                            + " audit log, or say that the change needs no entry");
+                    "This thread changes the store without an audit context. Begin an audited action,"
+                            + " or declare that the change needs no entry");
         }
         return Optional.ofNullable(context.act);
     }

@@ -170,7 +170,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
      */
     public void requirePerson() {
         if (isApplication()) {
-            throw ForbiddenException.ofGiving("an application does not approve of changes");
+            throw ForbiddenException.ofGiving("an application cannot approve changes");
         }
     }
 

@@ -110,7 +110,7 @@ public final class DirectoryAuthenticator implements Authenticator {
                 throw UndecidedException.withoutLeader();
             }
             audit.refused(there.user() + '@' + directory.name(), address, "unauthenticated");
-            throw new UnauthenticatedException("Name or password is not right");
+            throw new UnauthenticatedException("Incorrect name or password");
         }
         pace.succeeded(attempt);
         verified.add(there, found.get(), found.get().end());

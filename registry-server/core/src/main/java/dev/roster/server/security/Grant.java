@@ -31,7 +31,7 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
         }
         if (role == Role.ADMIN && kind != null) {
             throw new InvalidArgumentException("role", role.label(),
-                    "reader, application or editor, since an admin is one of the whole namespace");
+                    "reader, application or editor, since admin applies only to a whole namespace");
         }
         if (name != null && kind == null) {
             throw new InvalidArgumentException("name", name,
@@ -41,7 +41,7 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
             name = KeyNames.of(KeyNames.parse(name));
         } else if (name != null && !NAME.matcher(name).matches()) {
             throw new InvalidArgumentException("name", name,
-                    "a name, or the beginning of names and * (orders-*), of at most 128 characters");
+                    "a name, or a prefix followed by * (orders-*), of at most 128 characters");
         }
     }
 

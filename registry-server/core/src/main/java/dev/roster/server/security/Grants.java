@@ -164,8 +164,8 @@ public final class Grants {
             KeyValue present = view.find(key).orElse(null);
             long revision = present == null ? 0 : present.modified().value();
             if (seen != null && seen != revision) {
-                throw new AccessConflictException("what " + holder + " may do in namespace " + namespace
-                        + " was changed at revision " + revision + ", read it again");
+                throw new AccessConflictException("the grants of " + holder + " in namespace " + namespace
+                        + " were changed at revision " + revision + ", read it again");
             }
             if (present == null && !grants.isEmpty() && view.count(holder.grants()) >= MAX_NAMESPACES) {
                 throw new AccessConflictException(holder + " has grants in " + MAX_NAMESPACES
@@ -188,7 +188,7 @@ public final class Grants {
                             result.revision().value()))
                     : Optional.empty();
         }).orElseThrow(() -> new AccessConflictException(
-                "what " + holder + " may do is being changed by others, try again"));
+                "the grants of " + holder + " are being changed concurrently, try again"));
     }
 
     /**

@@ -148,7 +148,7 @@ public final class Groups {
                 }
                 if (StoredGroup.of(view, joined).size() >= MAX_OF_A_USER) {
                     throw new AccessConflictException(
-                            "user " + joined + " is in " + MAX_OF_A_USER + " groups, which is the most");
+                            "user " + joined + " is in " + MAX_OF_A_USER + " groups, which is the limit");
                 }
                 compares.add(Compare.exists(user));
                 operations.add(StoredGroup.join(joined, name));
@@ -200,6 +200,6 @@ public final class Groups {
     }
 
     private static AccessConflictException overtaken(UserName name) {
-        return new AccessConflictException("group " + name + " is being changed by others, try again");
+        return new AccessConflictException("group " + name + " is being changed concurrently, try again");
     }
 }

@@ -78,7 +78,7 @@ public final class KeyNames {
             }
         }
         throw new InvalidArgumentException("name", name,
-                "a key, or the beginning of keys and * (/orders/*), of at most "
+                "a key, or a prefix followed by * (/orders/*), of at most "
                         + MAX_CHARACTERS
                         + " characters; write %2A for a * in a key, %25 for a %, and any other byte likewise");
     }

@@ -52,7 +52,7 @@ public final class ProviderAuthenticator implements Authenticator {
                 return admit(voucher.get(), means(credentials), address);
             }
         }
-        throw new UnauthenticatedException("The token is neither of Roster nor of "
+        throw new UnauthenticatedException("The token was issued neither by Roster nor by "
                 + providers.stream().map(Provider::describe).collect(Collectors.joining(" or ")));
     }
 
@@ -93,6 +93,6 @@ public final class ProviderAuthenticator implements Authenticator {
                 throw UndecidedException.withoutLeader();
             }
         }).orElseThrow(() -> new UnauthenticatedException(voucher.provider()
-                + " vouches for an application that is not there; an admin of its namespace makes it"));
+                + " identifies an application that does not exist; ask an admin of its namespace to create it"));
     }
 }

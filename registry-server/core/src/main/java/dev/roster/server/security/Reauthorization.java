@@ -51,7 +51,7 @@ public interface Reauthorization {
      */
     default void check(Caller caller) {
         if (!present(caller).mayDoAllOf(caller)) {
-            throw new UnauthenticatedException("The caller may do less than when it was let in: ask again");
+            throw new UnauthenticatedException("The caller's permissions were reduced: send the request again");
         }
     }
 

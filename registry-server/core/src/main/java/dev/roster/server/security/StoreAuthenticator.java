@@ -71,7 +71,7 @@ public final class StoreAuthenticator implements Authenticator {
             case Credentials.Password password -> byPassword(password, address);
             case Credentials.Renewal _ -> throw unknownToken();
             case Credentials.Certificate _ ->
-                throw new UnauthenticatedException("Nobody is known here by a certificate");
+                throw new UnauthenticatedException("Client certificate authentication is not configured");
         };
     }
 
@@ -146,7 +146,7 @@ public final class StoreAuthenticator implements Authenticator {
             throw UndecidedException.withoutLeader();
         }
         audit.refused(credentials.user(), address, "unauthenticated");
-        throw new UnauthenticatedException("Name or password is not right");
+        throw new UnauthenticatedException("Incorrect name or password");
     }
 
     private static @Nullable StoredUser find(ReadView view, Credentials.Password credentials) {

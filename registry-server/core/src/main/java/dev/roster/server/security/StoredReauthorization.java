@@ -76,7 +76,7 @@ public final class StoredReauthorization implements Reauthorization {
             case TOKEN -> token == null ? Optional.empty() : callers.findCaller(view, token, caller.address());
         };
         return present.orElseThrow(() -> new UnauthenticatedException(
-                "What was shown is no longer accepted: the token was revoked or has expired, or the user was changed"));
+                "The credentials are no longer valid: the token was revoked or has expired, or the user was changed"));
     }
 
     private Optional<Caller> present(ReadView view, Caller caller, ExternalIdentity voucher) {

@@ -110,7 +110,7 @@ public final class Tickets {
      */
     public String issue(Caller caller) {
         if (caller.means() != Caller.Means.PASSWORD) {
-            throw ForbiddenException.ofGiving("a ticket stands for name and password");
+            throw ForbiddenException.ofGiving("a ticket requires name and password");
         }
         byte[] claims = claims(caller);
         SigningKey key = keys.own();
@@ -224,7 +224,7 @@ public final class Tickets {
                     .flatMap(claims -> findCaller(store.view(), claims, renewal, address)
                             .or(() -> findCaller(present(), claims, renewal, address)))
                     .orElseThrow(
-                            () -> new UnauthenticatedException("The ticket is unknown or has ended: sign in again"));
+                            () -> new UnauthenticatedException("The ticket is unknown or has expired: sign in again"));
         }
 
         @Override

@@ -58,7 +58,7 @@ final class TokenTable {
         TxnResult result = Outcome.await(store.commit(new Txn(compares, operations, List.of())));
         if (!result.succeeded()) {
             throw new AccessConflictException(
-                    "whom the token is for has been deleted, or the token that asks revoked");
+                    "the token's owner was deleted, or the caller's token was revoked");
         }
         return new Tokens.Issued(secret.text(), token, result.revision().value());
     }
@@ -111,7 +111,7 @@ final class TokenTable {
         });
         if (own[0] >= MAX_PER_USER) {
             throw new AccessConflictException(
-                    caller + " has " + own[0] + " tokens; revoke some, the most is " + MAX_PER_USER);
+                    caller + " has " + own[0] + " tokens; revoke some, the limit is " + MAX_PER_USER);
         }
         return deletions;
     }

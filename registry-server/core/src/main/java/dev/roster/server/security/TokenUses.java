@@ -145,7 +145,7 @@ public final class TokenUses {
                 Outcome.await(store.commit(new Txn(List.of(), operations, List.of())));
             }
         } catch (StoreException e) {
-            log.debug("What tokens are used for is stored later: {}", e.getMessage());
+            log.debug("Token usage will be stored later: {}", e.getMessage());
         }
     }
 

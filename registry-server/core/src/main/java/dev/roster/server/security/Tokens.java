@@ -107,11 +107,11 @@ public final class Tokens {
             SecretsRight secrets, SortedMap<NamespaceName, List<Grant>> grants) {
         checkSecrets(caller, secrets);
         if (caller.means() == Caller.Means.NONE) {
-            throw new AccessConflictException("security is switched off, so nobody needs a token");
+            throw new AccessConflictException("security is disabled, so no token is needed");
         }
         Optional<StoredToken> maker = maker(caller);
         if (maker.isPresent() && maker.get().token().scope().application() != null) {
-            throw ForbiddenException.ofGiving("an application gets a successor of its own token, and no other");
+            throw ForbiddenException.ofGiving("an application can only renew its own token");
         }
         Person person = personOf(caller, maker);
         // A token issued by another token inherits its restrictions.
@@ -119,7 +119,7 @@ public final class Tokens {
                 ? maker.map(found -> found.token().scope()).orElse(TokenScope.of(grants, person))
                 : TokenScope.of(grants, person);
         if (!caller.rights().include(Rights.of(Role.NONE, grants))) {
-            throw ForbiddenException.ofGiving("the caller may not do all that the grants say");
+            throw ForbiddenException.ofGiving("the grants exceed the caller's permissions");
         }
         Role highest = caller.rights().highest();
         Role granted = Objects.requireNonNullElse(role, highest);
@@ -131,9 +131,9 @@ public final class Tokens {
         String user = caller.name();
         Instant end = end(now, ttl, maker);
         if (person != null && end.isAfter(now.plus(DEFAULT_TTL))) {
-            throw new InvalidArgumentException("ttl", ttl, "at most " + DEFAULT_TTL + " for people of "
+            throw new InvalidArgumentException("ttl", ttl, "at most " + DEFAULT_TTL + " for users of "
                     + person.provider()
-                    + ", who may leave it without Roster being told; programs get tokens of applications");
+                    + ", since Roster is not notified when they leave; use application tokens for programs");
         }
         TokenSecret secret = TokenSecret.random(random);
         Token token = new Token(secret.id(), user, granted, checked, now, end, secrets, scope);
@@ -158,8 +158,9 @@ public final class Tokens {
         if (voucher instanceof Person person && caller.means() == Caller.Means.PASSWORD) {
             return person;
         }
-        throw ForbiddenException.ofGiving("tokens are of users and applications of Roster; whoever comes by a"
-                + " provider shows what that has issued");
+        throw ForbiddenException.ofGiving(
+                "tokens are issued only to local users and applications; other callers use their identity provider's"
+                        + " tokens");
     }
 
     /** Denies granting a secrets right that the caller could not grant to itself. */
@@ -189,7 +190,7 @@ public final class Tokens {
         if (ttl != null) {
             throw new InvalidArgumentException("ttl", ttl,
                     "at most " + Duration.between(now, latest).truncatedTo(ChronoUnit.SECONDS)
-                            + ", which the token that asks has left; name and password may ask for more");
+                            + ", the remaining lifetime of the caller's token; use name and password for more");
         }
         return latest;
     }

@@ -270,6 +270,6 @@ public final class Users {
     }
 
     private static AccessConflictException overtaken(UserName name) {
-        return new AccessConflictException("user " + name + " is being changed by others, try again");
+        return new AccessConflictException("user " + name + " is being changed concurrently, try again");
     }
 }

@@ -89,7 +89,7 @@ class BackupFileTest {
         maxBytes = file.contents().bytes() - 1;
 
         assertThatThrownBy(() -> restoration().restore(file, true)).isInstanceOf(UnusableBackupException.class)
-                .hasMessage("What the backup holds takes 1 MiB of memory, 0 MiB are allowed.");
+                .hasMessage("The backup's data needs 1 MiB of memory, 0 MiB are allowed.");
         assertThat(target.store.view().revision().value()).isZero();
 
         maxBytes = file.contents().bytes();
@@ -132,11 +132,11 @@ class BackupFileTest {
         byte[] newer = whole.clone();
         newer[BackupReader.IDENTITY_BYTES - 1] = 3;
 
-        refuses(changed, "is damaged or was cut short: checksum", "Take another copy");
-        refuses(Arrays.copyOf(whole, whole.length - 1), "is damaged or was cut short: the seal", "Take another copy");
-        refuses(Arrays.copyOf(whole, whole.length + 1), "bytes behind the seal", "Take another copy");
-        refuses(new byte[0], "is not a backup of Roster", "'bin/roster backup'");
-        refuses("PK, or whatever".getBytes(java.nio.charset.StandardCharsets.UTF_8), "is not a backup of Roster",
+        refuses(changed, "is damaged or was cut short: checksum", "Use another copy");
+        refuses(Arrays.copyOf(whole, whole.length - 1), "is damaged or was cut short: the seal", "Use another copy");
+        refuses(Arrays.copyOf(whole, whole.length + 1), "data after the final checksum", "Use another copy");
+        refuses(new byte[0], "is not a Roster backup", "'bin/roster backup'");
+        refuses("PK, or whatever".getBytes(java.nio.charset.StandardCharsets.UTF_8), "is not a Roster backup",
                 "'bin/roster backup'");
         refuses(newer, "written by a newer version", "Restore it with the version that wrote it");
     }
@@ -151,9 +151,9 @@ class BackupFileTest {
         assertThat(restoration().receive(new ByteArrayInputStream(whole))).isPresent();
         assertThat(valueOf(target, "k")).isEqualTo("1");
 
-        refuses(Arrays.copyOf(whole, whole.length + 512), "bytes behind the seal", "Take another copy");
+        refuses(Arrays.copyOf(whole, whole.length + 512), "data after the final checksum", "Use another copy");
         whole[whole.length - 1] ^= 1;
-        refuses(whole, "bytes behind the seal", "Take another copy");
+        refuses(whole, "data after the final checksum", "Use another copy");
     }
 
     private void refuses(byte[] content, String reason, String action) throws IOException {

@@ -342,6 +342,6 @@ class StoreAuthenticatorTest {
     private void refuses(String name, String password, String address) {
         assertThatExceptionOfType(UnauthenticatedException.class)
                 .isThrownBy(() -> fixture.logIn(name, password, address))
-                .withMessage("Name or password is not right");
+                .withMessage("Incorrect name or password");
     }
 }

@@ -147,7 +147,7 @@ class UsersTest {
 
             assertThatExceptionOfType(ForbiddenException.class).as("%s", role)
                     .isThrownBy(() -> users.put(token, name(token.name()), null, "another fine password"))
-                    .withMessageContaining("present password");
+                    .withMessageContaining("current password");
             assertThatExceptionOfType(ForbiddenException.class).as("%s", role)
                     .isThrownBy(() -> users.put(token, name(token.name()), role, "another fine password"));
             assertThat(fixture.logIn(token.name(), PASSWORD).rights()).isEqualTo(Rights.of(role));

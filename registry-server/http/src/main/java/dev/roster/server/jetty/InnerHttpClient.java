@@ -140,7 +140,7 @@ public final class InnerHttpClient extends HttpClient {
             return new Answer<>(request, head.statusCode(), head.headers(), body.getBody().toCompletableFuture().get());
         } catch (TimeoutException e) {
             var _ = translated.abort(e);
-            throw new HttpTimeoutException("no answer within " + patienceMillis + " ms");
+            throw new HttpTimeoutException("no response within " + patienceMillis + " ms");
         } catch (InterruptedException e) {
             var _ = translated.abort(e);
             throw e;

@@ -45,7 +45,7 @@ final class BrowserRules extends OncePerRequestFilter {
             throws ServletException, IOException {
         if (dependsOnOrigin(request) && isForeign(request)) {
             problems.write(request, response, ProblemReport.of(ProblemKind.CROSS_SITE_REQUEST,
-                    "The browser says that a page of another site has made the request: "
+                    "The browser reports a cross-site request: "
                             + origin(request) + ". Open the address itself, or use a token"));
         } else if (hasBody(request) && request.getContentType() == null) {
             String accepted = "application/json, or application/octet-stream for a file";

@@ -41,6 +41,6 @@ public record Cursor(long revision, String after) {
     }
 
     private static ProblemException refused(String text) {
-        return ProblemException.invalidArgument("cursor", text, "the nextCursor of the page before");
+        return ProblemException.invalidArgument("cursor", text, "the nextCursor of the previous page");
     }
 }

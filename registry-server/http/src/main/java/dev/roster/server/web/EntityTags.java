@@ -35,7 +35,7 @@ public record EntityTags(boolean isAny, List<Tag> tags) {
         }
         if (tags.isEmpty() || end < value.length()) {
             throw ProblemException.invalidArgument(header, value,
-                    "* or entity tags in quotes, with commas between them, such as \"3\"");
+                    "* or entity tags in quotes, separated by commas, such as \"3\"");
         }
         return new EntityTags(false, tags);
     }

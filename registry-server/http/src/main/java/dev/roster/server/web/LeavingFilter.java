@@ -49,7 +49,8 @@ public final class LeavingFilter extends OncePerRequestFilter {
             throws IOException {
         request.getInputStream().readNBytes(READ_BYTES);
         problems.write(request, response, ProblemReport
-                .of(ProblemKind.OVERLOADED, "This member leaves the cluster; nothing was changed. Ask another member")
+                .of(ProblemKind.OVERLOADED,
+                        "This member is leaving the cluster; nothing was changed. Ask another member")
                 .withRetryAfter(Duration.ofSeconds(1)));
     }
 }

@@ -58,7 +58,7 @@ final class ProblemResolver implements HandlerExceptionResolver, Ordered {
         try {
             writer.write(request, response, report(exception), exception);
         } catch (IOException e) {
-            log.debug("The caller of {} {} has gone", request.getMethod(), request.getRequestURI(), e);
+            log.debug("The caller of {} {} has disconnected", request.getMethod(), request.getRequestURI(), e);
         }
     }
 

@@ -50,7 +50,7 @@ public final class ProblemWriter {
             @Nullable Throwable cause) throws IOException {
         ProblemKind kind = report.kind();
         if (cause != null && DisconnectedClientHelper.isClientDisconnectedException(cause)) {
-            log.debug("{} {}: the caller has hung up", request.getMethod(), path(request), cause);
+            log.debug("{} {}: the caller has disconnected", request.getMethod(), path(request), cause);
             return;
         }
         request.setAttribute(CODE_ATTRIBUTE, kind.code());

@@ -43,7 +43,7 @@ final class StoreProblems implements ProblemMapping<StoreException> {
                     .of(ProblemKind.REVISION_AHEAD, "This member has reached revision " + e.current().value())
                     .withCurrentRevision(e.current().value()).withRetryAfter(SOON);
             case DataVersionUnknownException e -> ProblemReport.of(ProblemKind.CONFLICT,
-                    "Members that run an older program, or are away, could not read it: "
+                    "Members that run an older version, or are unreachable, could not read it: "
                             + String.join(", ", e.members())
                             + ". Nothing was changed; upgrade or start them first");
             case KeyNotFoundException e -> ProblemReport.of(ProblemKind.CONFLICT, "The key does not exist");
@@ -56,13 +56,13 @@ final class StoreProblems implements ProblemMapping<StoreException> {
                     .of(ProblemKind.DISK_FULL, "The disk of this member is nearly full; nothing was changed")
                     .withRetryAfter(e.retryAfter());
             case StateFullException e -> ProblemReport
-                    .of(ProblemKind.STATE_FULL, "The store holds as much as it may; nothing was changed")
+                    .of(ProblemKind.STATE_FULL, "The store has reached its size limit; nothing was changed")
                     .withRetryAfter(e.retryAfter());
             case StoreUnavailableException e -> ProblemReport
                     .of(ProblemKind.NO_LEADER, "The members are electing a leader; nothing was changed")
                     .withRetryAfter(e.retryAfter());
             case OutcomeUnknownException e -> ProblemReport
-                    .of(ProblemKind.OUTCOME_UNKNOWN, "No answer came in time; read again before repeating the change")
+                    .of(ProblemKind.OUTCOME_UNKNOWN, "The request timed out; read again before repeating the change")
                     .withRetryAfter(SOON);
         };
     }

@@ -42,7 +42,7 @@ public final class WebProblems {
             case HttpRequestMethodNotSupportedException e -> methodNotAllowed(e);
             case HttpMediaTypeNotSupportedException e -> unsupported(e);
             case HttpMediaTypeNotAcceptableException e -> ProblemReport.of(ProblemKind.NOT_ACCEPTABLE,
-                    "The answer is available as " + list(e.getSupportedMediaTypes()));
+                    "The response is available as " + list(e.getSupportedMediaTypes()));
             case NoResourceFoundException e -> notFound();
             case MissingServletRequestParameterException e ->
                 ProblemReport.invalidArgument(e.getParameterName(), null, "a value, as a query parameter");
@@ -51,7 +51,8 @@ public final class WebProblems {
             case MethodArgumentTypeMismatchException e -> mismatch(e.getName(), e);
             case TypeMismatchException e -> mismatch(e.getPropertyName(), e);
             case AsyncRequestTimeoutException e ->
-                ProblemReport.of(ProblemKind.OUTCOME_UNKNOWN, "The answer was not ready in time").withRetryAfter(SOON);
+                ProblemReport.of(ProblemKind.OUTCOME_UNKNOWN, "The response was not ready in time")
+                        .withRetryAfter(SOON);
             case BodyTooLargeException e -> bodyTooLarge(e.limitBytes());
             case ErrorResponse e -> ofStatus(e.getStatusCode());
             // The firewall checks lazily for control characters in names of parameters and headers.
@@ -62,7 +63,7 @@ public final class WebProblems {
     }
 
     static ProblemReport notFound() {
-        return ProblemReport.of(ProblemKind.NOT_FOUND, "See /api/v1/openapi for the paths that there are");
+        return ProblemReport.of(ProblemKind.NOT_FOUND, "See /api/v1/openapi for the available paths");
     }
 
     static ProblemReport unreadableParameters() {
@@ -77,7 +78,7 @@ public final class WebProblems {
 
     static ProblemReport internalError() {
         return ProblemReport.of(ProblemKind.INTERNAL_ERROR,
-                "The request could not be carried out; the log of the server has more under the request id");
+                "The request failed; search the server log for the request id");
     }
 
     /**
@@ -93,8 +94,8 @@ public final class WebProblems {
             case 401 -> ProblemReport.of(ProblemKind.UNAUTHENTICATED, "Valid credentials are needed");
             case 403 -> ProblemReport.of(ProblemKind.FORBIDDEN, "The request is not allowed");
             case 404 -> notFound();
-            case 405 -> ProblemReport.of(ProblemKind.METHOD_NOT_ALLOWED, "The path does not have this method");
-            case 406 -> ProblemReport.of(ProblemKind.NOT_ACCEPTABLE, "The answer is available as application/json");
+            case 405 -> ProblemReport.of(ProblemKind.METHOD_NOT_ALLOWED, "The method is not allowed for this path");
+            case 406 -> ProblemReport.of(ProblemKind.NOT_ACCEPTABLE, "The response is available as application/json");
             case 413 -> bodyTooLarge(BodyLimitFilter.MAX_BODY_BYTES);
             case 414 -> ProblemReport.of(ProblemKind.URI_TOO_LONG, "The URI is longer than the server accepts");
             case 415 -> ProblemReport.of(ProblemKind.UNSUPPORTED_MEDIA_TYPE, "Send application/json");

@@ -42,7 +42,7 @@ class ProblemWriterTest {
         writer.write(request, response, ProblemReport.of(ProblemKind.INTERNAL_ERROR, "failed"),
                 new IllegalStateException("Could not write", new IOException("Connection reset by peer")));
 
-        assertThat(output.getAll()).doesNotContain("hung up", "internal-error");
+        assertThat(output.getAll()).doesNotContain("has disconnected", "internal-error");
         assertThat(response.getContentAsByteArray()).isEmpty();
     }
 }

@@ -118,7 +118,7 @@ public abstract sealed class BarrierException extends CoordinationException {
         private final transient ArrivalId arrival;
 
         public ArrivalTakenException(BarrierKey barrier, ArrivalId arrival) {
-            super("arrival " + arrival + " at " + barrier + " is of another session");
+            super("arrival " + arrival + " at " + barrier + " belongs to another session");
             this.barrier = barrier;
             this.arrival = arrival;
         }

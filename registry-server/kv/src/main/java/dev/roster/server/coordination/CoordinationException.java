@@ -67,7 +67,7 @@ public abstract sealed class CoordinationException extends RuntimeException
         private final transient ClaimId claim;
 
         public ClaimTakenException(ClaimTarget target, ClaimId claim) {
-            super("claim " + claim + " of " + target + " is of another session");
+            super("claim " + claim + " of " + target + " belongs to another session");
             this.target = target;
             this.claim = claim;
         }
@@ -88,7 +88,7 @@ public abstract sealed class CoordinationException extends RuntimeException
         private final transient String what;
 
         public CoordinationContendedException(String what) {
-            super(what + " is being changed by others");
+            super(what + " is being changed concurrently");
             this.what = what;
         }
 
@@ -258,7 +258,7 @@ public abstract sealed class CoordinationException extends RuntimeException
         private final transient SessionId session;
 
         public SessionNotFoundException(SessionId session) {
-            super("session " + session + " has ended, or never was");
+            super("session " + session + " has ended, or never existed");
             this.session = session;
         }
 
@@ -330,7 +330,7 @@ public abstract sealed class CoordinationException extends RuntimeException
         private final transient NamespaceName namespace;
 
         public TooManySessionsException(NamespaceName namespace) {
-            super("namespace " + namespace + " has as many sessions as it may have");
+            super("namespace " + namespace + " has reached its session limit");
             this.namespace = namespace;
         }
 

@@ -31,7 +31,7 @@ public abstract sealed class KeyException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         public AnswerTooLargeException(int mostKeys, int mostBytes) {
-            super("the answer would have more than " + mostKeys + " keys or " + mostBytes
+            super("the response would have more than " + mostKeys + " keys or " + mostBytes
                     + " bytes: ask for a smaller range, or read it in pages");
         }
     }

@@ -202,8 +202,8 @@ public final class Keys {
                 .exceptionallyCompose(failure -> {
                     Throwable cause = Steps.causeOf(failure);
                     return CompletableFuture
-                            .failedFuture(new OutcomeUnknownException("the transaction was carried out at revision "
-                                    + logged.revision().value() + ", but what it has read cannot be told: "
+                            .failedFuture(new OutcomeUnknownException("the transaction was executed at revision "
+                                    + logged.revision().value() + ", but its results cannot be returned: "
                                     + cause.getMessage()).initCause(cause));
                 });
     }

@@ -56,7 +56,7 @@ final class ListingRun {
         }
         return view.find(tree.stored(name)).map(tree::relative).filter(visible)
                 .map(key -> new Entry(name, key, 1, key.modified()))
-                .orElseThrow(() -> new InvalidArgumentException("cursor", name, "that of the page before"));
+                .orElseThrow(() -> new InvalidArgumentException("cursor", name, "the value from the previous page"));
     }
 
     KeyPage run() {

@@ -146,7 +146,7 @@ class KeysTest extends KeysFixture {
         release();
 
         assertThatThrownBy(() -> await(late)).isInstanceOf(OutcomeUnknownException.class)
-                .hasMessageContaining("carried out at revision 2");
+                .hasMessageContaining("executed at revision 2");
     }
 
     @Test

@@ -224,7 +224,7 @@ public final class ChangeExport {
     private static FollowedChanges snapshot(Question question, ReadView view, String after) {
         Matcher place = AFTER.matcher(after);
         if (!place.matches()) {
-            throw new InvalidArgumentException("position.after", after, "that of the answer before");
+            throw new InvalidArgumentException("position.after", after, "the value from the previous response");
         }
         ExportPage page = new ExportPage(question.name, question.refused);
         int services = question.services.size();

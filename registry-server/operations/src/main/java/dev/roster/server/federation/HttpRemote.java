@@ -100,7 +100,7 @@ public final class HttpRemote implements Remote {
         try {
             return json.readValue(response.body(), FollowedChanges.class);
         } catch (JacksonException e) {
-            throw new IOException("does not answer as Roster does", e);
+            throw new IOException("does not respond like a Roster server", e);
         }
     }
 
@@ -110,14 +110,14 @@ public final class HttpRemote implements Remote {
         try {
             return answer.get(timeout.plus(MAX_TRANSFER).toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            throw new IOException("does not finish its answer", e);
+            throw new IOException("does not finish its response", e);
         } catch (ExecutionException e) {
             throw new IOException(switch (e.getCause()) {
-                case HttpTimeoutException _ -> "does not answer in time";
+                case HttpTimeoutException _ -> "does not respond in time";
                 case ConnectException _ -> "takes no connection";
                 case SSLException tls ->
                     "fails in TLS (" + tls.getMessage() + "): see ca-file, and the names in its certificate";
-                case null, default -> "has broken the connection off";
+                case null, default -> "closed the connection";
             }, e);
         } finally {
             answer.cancel(true);

@@ -139,10 +139,10 @@ public final class Link {
         } catch (IOException e) {
             fail(String.valueOf(e.getMessage()), e);
         } catch (InvalidArgumentException e) {
-            fail("its answer cannot be used here: " + e.getMessage(), e);
+            fail("its response cannot be used here: " + e.getMessage(), e);
         } catch (StoreException e) {
             progress = null;
-            fail("this cluster cannot store what it is told: " + e.getMessage(), e);
+            fail("this cluster cannot store the received data: " + e.getMessage(), e);
         }
         return false;
     }
@@ -168,7 +168,7 @@ public final class Link {
         FollowedChanges page = remote.ask(new FollowRequest(name, names(source.services()), names(source.configs()),
                 from.position, from.lag));
         if (!source.name().equals(page.datacenter())) {
-            throw new IOException("the data center that answers calls itself " + page.datacenter());
+            throw new IOException("the remote data center identifies itself as " + page.datacenter());
         }
         if (!(page.snapshot() ? storePart(from, page, asked) : storeChanges(from, page))) {
             progress = null;

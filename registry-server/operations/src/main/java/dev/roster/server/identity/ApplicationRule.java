@@ -25,7 +25,7 @@ public record ApplicationRule(String theirs, NamespaceName namespace, String nam
         int colon = text.indexOf(':', equals);
         if (equals < 1 || colon < 0 || text.startsWith("*")
                 || text.endsWith("*") != text.substring(0, equals).endsWith("*")) {
-            throw new IllegalArgumentException("'" + text + "' says of no application who it is, expected"
+            throw new IllegalArgumentException("'" + text + "' is not an application mapping, expected"
                     + " THEIRS=NAMESPACE:APPLICATION, such as shop/orders=prod:orders, or shop/*=prod:* for all");
         }
         String theirs = text.substring(0, equals).strip();

@@ -18,8 +18,8 @@ public record GroupRule(String theirs, UserName ours) {
     public static GroupRule valueOf(String text) {
         int equals = text.lastIndexOf('=');
         if (equals < 1) {
-            throw new IllegalArgumentException("'" + text + "' says of no group which one it is in Roster, expected"
-                    + " THEIRS=OURS, such as Platform Team=platform");
+            throw new IllegalArgumentException(
+                    "'" + text + "' is not a group mapping, expected THEIRS=OURS, such as Platform Team=platform");
         }
         return new GroupRule(text.substring(0, equals).strip(), new UserName(text.substring(equals + 1).strip()));
     }

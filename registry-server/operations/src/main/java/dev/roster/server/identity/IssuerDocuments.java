@@ -110,7 +110,7 @@ final class IssuerDocuments {
             throw new IOException(address + " cannot be read: " + e.getCause(), e);
         } catch (TimeoutException e) {
             answer.cancel(true);
-            throw new IOException(address + " has not answered within " + ANSWER_TIMEOUT.toSeconds() + " s", e);
+            throw new IOException(address + " has not responded within " + ANSWER_TIMEOUT.toSeconds() + " s", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while waiting for " + address, e);

@@ -129,7 +129,7 @@ final class SigningKeys implements JWKSource<SecurityContext> {
         try {
             JWKSet keys = source.fetch();
             if (present == null || away) {
-                log.info("{} can be asked, and signs with {} keys", issuer, keys.size());
+                log.info("{} is reachable, and signs with {} keys", issuer, keys.size());
             }
             present = new Fetched(keys, tried);
             away = false;
@@ -137,7 +137,8 @@ final class SigningKeys implements JWKSource<SecurityContext> {
         } catch (IOException e) {
             if (!away) {
                 log.warn("The keys of {} cannot be fetched, so {}: {}", issuer,
-                        present == null ? "nobody gets in by it" : "its last ones are used for a day", e.toString());
+                        present == null ? "its tokens cannot be verified" : "its last ones are used for a day",
+                        e.toString());
             }
             away = true;
             return false;

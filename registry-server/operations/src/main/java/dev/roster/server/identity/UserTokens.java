@@ -28,8 +28,9 @@ public record UserTokens(String nameClaim, List<String> groupsClaims, GroupNames
         String opaque = token.pairedAccessToken();
         if (opaque == null) {
             if (!token.isAccessToken(accessTokenClaim)) {
-                throw new IllegalArgumentException("it is an identity token, or cannot be told from one; send an"
-                        + " access token with a scope (docs/operating/single-sign-on.md)");
+                throw new IllegalArgumentException(
+                        "it is an identity token, or cannot be distinguished from one; send an"
+                                + " access token with a scope (docs/operating/single-sign-on.md)");
             }
             return person(provider, token.claims().getClaims(), token.end());
         }

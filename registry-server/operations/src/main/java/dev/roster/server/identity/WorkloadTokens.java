@@ -27,7 +27,7 @@ public record WorkloadTokens(List<ApplicationRule> applications, Set<NamespaceNa
     public ExternalIdentity of(String provider, SignedToken token) {
         String subject = Objects.requireNonNullElse(token.claims().getSubject(), "");
         if (!subject.startsWith(SERVICE_ACCOUNT) || token.pairedAccessToken() != null) {
-            throw new IllegalArgumentException("it is not of a service account");
+            throw new IllegalArgumentException("it does not belong to a service account");
         }
         String account = subject.substring(SERVICE_ACCOUNT.length()).replace(':', '/');
         ApplicationName application = applications.stream().flatMap(rule -> rule.find(account).stream()).findFirst()

@@ -154,7 +154,7 @@ public final class LogLevels {
                 .byThePresent(store,
                         view -> attempt.test(view) ? Optional.of(show(store.view(), instance)) : Optional.empty())
                 .orElseThrow(() -> conflict(
-                        "The log levels of instance " + instance + " are being changed by others. Try again"));
+                        "The log levels of instance " + instance + " are being changed concurrently. Try again"));
     }
 
     private boolean tryToSet(ReadView view, Caller caller, InstanceKey instance, String id, RequestedLevel request) {

@@ -61,7 +61,7 @@ final class EventReader {
             }
             services = view.revision();
         } catch (RevisionCompactedException e) {
-            log.debug("Services are looked at anew: their changes are no longer kept", e);
+            log.debug("Rescanning all services: their changes are no longer kept", e);
         }
     }
 

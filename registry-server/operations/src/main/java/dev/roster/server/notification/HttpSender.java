@@ -82,7 +82,7 @@ final class HttpSender implements Sender, AutoCloseable {
             }
             return chat.failure(response.statusCode(), body).map(byStatus::with).orElse(byStatus);
         } catch (HttpTimeoutException e) {
-            return failed("no answer within " + timeout.toMillis() + " ms");
+            return failed("no response within " + timeout.toMillis() + " ms");
         } catch (ConnectException e) {
             return failed("no connection; check host and port of its URL");
         } catch (SSLException e) {

@@ -131,7 +131,7 @@ public final class Notifier implements AutoCloseable {
 
     private CompletableFuture<Tested> test(Receiver receiver, Message message) {
         if (!tested.add(receiver.name())) {
-            return CompletableFuture.completedFuture(new Tested(receiver.name(), "another test is under way"));
+            return CompletableFuture.completedFuture(new Tested(receiver.name(), "another test is in progress"));
         }
         return sender.send(receiver, message).whenComplete((_, _) -> tested.remove(receiver.name()))
                 .thenApply(attempt -> new Tested(receiver.name(), attempt.failure()));

@@ -134,7 +134,7 @@ final class Outbox {
         Instant now = clock.instant();
         if (attempt.failure() == null) {
             if (failure != null) {
-                log.info("Receiver {} takes notifications again", receiver.name());
+                log.info("Receiver {} accepts notifications again", receiver.name());
             }
             metrics.sent().increment(tried.ids().size());
             sent += tried.ids().size();
@@ -148,7 +148,7 @@ final class Outbox {
         }
         metrics.failed().increment(tried.ids().size());
         if (!attempt.failure().equals(failure)) {
-            log.warn("Receiver {} does not take notifications: {}", receiver.name(), attempt.failure());
+            log.warn("Receiver {} does not accept notifications: {}", receiver.name(), attempt.failure());
         }
         failure = attempt.failure();
         failingSince = Objects.requireNonNullElse(failingSince, now);

@@ -42,10 +42,10 @@ final class Collector implements SpanExporter {
         return result.whenComplete(() -> {
             (result.isSuccess() ? exported : failed).increment(count);
             if (result.isSuccess() && failing.getAndSet(false)) {
-                log.info("The collector takes traces again");
+                log.info("The collector accepts traces again");
             } else if (!result.isSuccess() && !failing.getAndSet(true)) {
-                log.warn("The collector does not take traces, so they are dropped. Check roster.tracing.endpoint and"
-                        + " roster.tracing.headers-file; logging.level.io.opentelemetry=warn tells more");
+                log.warn("The collector does not accept traces, so they are dropped. Check roster.tracing.endpoint and"
+                        + " roster.tracing.headers-file; logging.level.io.opentelemetry=warn logs details");
             }
         });
     }

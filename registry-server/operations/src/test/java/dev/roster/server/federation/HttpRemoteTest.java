@@ -66,7 +66,7 @@ class HttpRemoteTest {
                 member("c", 307, ""), member("good", 200, ANSWER));
 
         assertThatThrownBy(() -> remote.ask(QUESTION)).hasMessageEndingWith("/a answers 503: There is no leader");
-        assertThatThrownBy(() -> remote.ask(QUESTION)).hasMessageEndingWith("/b does not answer as Roster does");
+        assertThatThrownBy(() -> remote.ask(QUESTION)).hasMessageEndingWith("/b does not respond like a Roster server");
         assertThatThrownBy(() -> remote.ask(QUESTION)).hasMessageContaining("/a answers")
                 .hasMessageEndingWith("/c answers 307");
         assertThat(remote.ask(QUESTION).position().revision()).isEqualTo(7);

@@ -322,7 +322,7 @@ class LinkTest {
         }
 
         assertThat(east.copies(west)).isEmpty();
-        assertThat(east.first().link().problem()).endsWith("calls itself north");
+        assertThat(east.first().link().problem()).endsWith("identifies itself as north");
     }
 
     @Test

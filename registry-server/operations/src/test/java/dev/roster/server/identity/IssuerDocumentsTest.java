@@ -112,7 +112,7 @@ class IssuerDocumentsTest {
         });
 
         assertThatIOException().isThrownBy(() -> fetch(URI.create(root + KEYS), null))
-                .withMessageContaining("has not answered within 3 s");
+                .withMessageContaining("has not responded within 3 s");
     }
 
     @Test

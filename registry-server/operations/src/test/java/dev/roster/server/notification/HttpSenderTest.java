@@ -77,7 +77,7 @@ class HttpSenderTest {
     @Test
     void givesUpOnAReceiverThatSaysNothing() {
         assertThat(send(inbox.receiver("silent", Format.JSON), MESSAGE, THEN, 1))
-                .isEqualTo(new Attempt("no answer within 1000 ms", true, Duration.ZERO));
+                .isEqualTo(new Attempt("no response within 1000 ms", true, Duration.ZERO));
     }
 
     /** The expected signatures were computed with Python's hmac, by the algorithms of the two chats. */

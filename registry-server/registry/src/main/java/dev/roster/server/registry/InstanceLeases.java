@@ -97,7 +97,7 @@ final class InstanceLeases {
         }
         CompletableFuture<?> _ = store.revokeWithNext(new RevokeLeases(List.of(lease))).whenComplete((_, failure) -> {
             if (failure != null) {
-                log.debug("Lease {} is left to lapse", lease, failure);
+                log.debug("Lease {} is left to expire", lease, failure);
             }
         });
     }

@@ -128,7 +128,7 @@ public final class RegistryCounts {
             }
         });
         counts.protectedServices().stream().filter(service -> !protectedServices.contains(service))
-                .forEach(service -> log.info("Service {} is protected no longer", service));
+                .forEach(service -> log.info("Service {} is no longer protected", service));
         counts = new Counts(services.size(), services.values().stream().mapToInt(OfService::flapping).sum(),
                 services.values().stream().mapToInt(OfService::duplicates).sum(), instances, protectedServices);
     }

@@ -74,7 +74,7 @@ public abstract sealed class RegistryException extends RuntimeException {
         private final int maxInstances;
 
         NamespaceFullException(NamespaceName namespace, int maxInstances) {
-            super("namespace " + namespace + " has " + maxInstances + " instances, which is the most");
+            super("namespace " + namespace + " has " + maxInstances + " instances, which is the limit");
             this.namespace = namespace;
             this.maxInstances = maxInstances;
         }
@@ -96,7 +96,7 @@ public abstract sealed class RegistryException extends RuntimeException {
         private final transient InstanceKey instance;
 
         RegistrationContendedException(InstanceKey instance) {
-            super("instance " + instance + " is being changed by others at the same time");
+            super("instance " + instance + " is being changed concurrently");
             this.instance = instance;
         }
 
@@ -112,7 +112,7 @@ public abstract sealed class RegistryException extends RuntimeException {
         private final transient ServiceKey service;
 
         ServiceFullException(ServiceKey service) {
-            super("service " + service + " has " + ServiceCatalog.MAX_INSTANCES + " instances, which is the most");
+            super("service " + service + " has " + ServiceCatalog.MAX_INSTANCES + " instances, which is the limit");
             this.service = service;
         }
 

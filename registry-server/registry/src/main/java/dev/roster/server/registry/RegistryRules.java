@@ -21,7 +21,7 @@ public record RegistryRules(int maxInstances, boolean unverifiedTls) {
             CheckTls tls = check.method() instanceof CheckMethod.Call call ? call.tls() : null;
             if (!unverifiedTls && tls != null && !tls.isVerified()) {
                 throw new InvalidArgumentException("checks.tls.verify", false,
-                        "true: the operators of this cluster do not allow checks that verify nothing");
+                        "true: the operators of this cluster do not allow checks without TLS verification");
             }
         }
     }

@@ -81,7 +81,7 @@ public record ClusterMembers(MemberAddress self, List<MemberAddress> all) {
             return noted.stream().anyMatch(member -> member.id().equals(self)) ? noted : null;
         } catch (IllegalArgumentException e) {
             throw new StartRefusedException("The file " + file + " is damaged: " + e.getMessage() + ".",
-                    "Remove it while all members run or can be found in " + source + "; it will be made anew.");
+                    "Remove it while all members run or can be found in " + source + "; it will be recreated.");
         }
     }
 

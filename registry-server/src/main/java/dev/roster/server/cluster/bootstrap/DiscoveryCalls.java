@@ -107,7 +107,7 @@ final class DiscoveryCalls implements AutoCloseable {
         try {
             return response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (TimeoutException e) {
-            throw new IOException("it has not answered within " + TIMEOUT.toSeconds() + " s", e);
+            throw new IOException("it has not responded within " + TIMEOUT.toSeconds() + " s", e);
         } catch (ExecutionException e) {
             for (Throwable cause = e; cause != null; cause = cause.getCause()) {
                 if (cause instanceof CertificateException) {
@@ -118,7 +118,7 @@ final class DiscoveryCalls implements AutoCloseable {
                                     + " roster.cluster.discovery.ssl-bundle.");
                 }
             }
-            throw new IOException("it does not answer: " + e.getCause(), e);
+            throw new IOException("it does not respond: " + e.getCause(), e);
         } finally {
             response.cancel(true);
         }
@@ -127,7 +127,7 @@ final class DiscoveryCalls implements AutoCloseable {
     /** Returns the startup error for a response that no supported key-value server gives. */
     StartRefusedException unexpected(Answer answer) {
         return new StartRefusedException(
-                "The discovery URL " + url + " is no directory of keys in Roster or etcd v2: it answers "
+                "The discovery URL " + url + " is not a key directory in Roster or etcd v2: it answers "
                         + answer.status() + ".",
                 "Give a URL such as https://roster:7400/api/v1/namespaces/default/keys/discovery/shop, or"
                         + " https://etcd:2379/v2/keys/discovery/shop of an etcd that runs with --enable-v2.");

@@ -50,7 +50,7 @@ final class DnsSrvLookup implements SrvLookup {
             return List.of();
         } catch (NamingException | RuntimeException e) {
             // The JDK's client throws arbitrary exceptions for malformed responses.
-            throw new IOException("DNS has not answered: " + e.getMessage(), e);
+            throw new IOException("DNS has not responded: " + e.getMessage(), e);
         }
     }
 

@@ -99,7 +99,7 @@ final class MemberDiscovery {
     private static StartRefusedException refused(MemberSource.Dns source, String problem) {
         return new StartRefusedException(
                 "The members could not be found in " + source + " (roster.cluster.members-from): " + problem + ".",
-                "Make one SRV record for each member, whose target begins with the member's name"
+                "Create one SRV record for each member, whose target begins with the member's name"
                         + " (docs/operating/cluster.md), or list them in roster.cluster.members.");
     }
 

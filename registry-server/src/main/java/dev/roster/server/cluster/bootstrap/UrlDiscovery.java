@@ -160,11 +160,12 @@ public final class UrlDiscovery {
                 keys.create(SIZE, expected.toString());
                 found = keys.find(SIZE);
             }
-            String text = found.orElseThrow(() -> new NotYet("there is no key " + SIZE + "; make it, or set"
-                    + " roster.cluster.expected-members to at most " + MemberDiscovery.MAX_MEMBERS)).strip();
+            String text = found.orElseThrow(() -> new NotYet("there is no key " + SIZE
+                    + "; create it, or set roster.cluster.expected-members to at most " + MemberDiscovery.MAX_MEMBERS))
+                    .strip();
             int size = text.matches("[0-9]{1,9}") ? Integer.parseInt(text) : 0;
             if (size < 2 || size > MemberDiscovery.MAX_MEMBERS) {
-                throw new StartRefusedException("The key " + url + "/" + SIZE + " is no number from 2 to "
+                throw new StartRefusedException("The key " + url + "/" + SIZE + " is not a number from 2 to "
                         + MemberDiscovery.MAX_MEMBERS + ".", "Set it to the number of members, such as 3.");
             }
             if (expected != null && expected != size) {
@@ -203,7 +204,7 @@ public final class UrlDiscovery {
         }
 
         private StartRefusedException foreign() {
-            return new StartRefusedException("There are keys at " + url + " that no member of Roster has made.",
+            return new StartRefusedException("There are keys at " + url + " that no Roster member created.",
                     "Use a URL that nothing else uses, on all members.");
         }
     }

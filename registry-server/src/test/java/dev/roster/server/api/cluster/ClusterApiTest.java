@@ -128,7 +128,7 @@ class ClusterApiTest extends ServerTest {
         byte[] whole = backup();
 
         assertThat(problem(inspect(Arrays.copyOf(whole, whole.length - 1))).detail()).contains("cut short");
-        assertThat(problem(inspect(new byte[3 << 20])).detail()).contains("is not a backup");
+        assertThat(problem(inspect(new byte[3 << 20])).detail()).contains("is not a Roster backup");
     }
 
     @Test
@@ -141,7 +141,7 @@ class ClusterApiTest extends ServerTest {
         };
 
         assertThatThrownBy(() -> controller.backup(hungUp)).isInstanceOf(ProblemException.class)
-                .hasMessageContaining("not taken the whole backup");
+                .hasMessageContaining("not download the whole backup");
     }
 
     private byte[] backup() throws IOException, InterruptedException {

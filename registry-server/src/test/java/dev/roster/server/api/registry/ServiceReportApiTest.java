@@ -46,7 +46,7 @@ class ServiceReportApiTest extends ServerTest {
 
     @ParameterizedTest
     @CsvSource({"need=bad, need, 'one of attention, on_purpose, well'", "sort=size, sort, need or name",
-            "cursor=MSB4, cursor, the nextCursor of the page before"})
+            "cursor=MSB4, cursor, the nextCursor of the previous page"})
     void refusesWhatItDoesNotKnow(String query, String field, String expected) {
         HttpResponse<String> answer = send(asAdmin(NAMESPACE + "/service-report?" + query));
 

@@ -72,7 +72,7 @@ class DiscoveryCallsTest {
         firstStatus = 307;
         body = "<html>";
 
-        assertThatThrownBy(member.trusting(tls)::start).hasMessageContainingAll("no directory of keys", "307");
+        assertThatThrownBy(member.trusting(tls)::start).hasMessageContainingAll("not a key directory", "307");
         assertThat(requests).hasValue(1);
     }
 

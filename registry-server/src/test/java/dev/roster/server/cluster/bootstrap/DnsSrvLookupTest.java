@@ -58,7 +58,7 @@ class DnsSrvLookupTest {
         dns.refuse(code);
 
         assertThatExceptionOfType(IOException.class).isThrownBy(() -> lookup().find(NAME))
-                .withMessageStartingWith("DNS has not answered: ");
+                .withMessageStartingWith("DNS has not responded: ");
     }
 
     @Test
@@ -66,6 +66,6 @@ class DnsSrvLookupTest {
         dns.close();
 
         assertThatExceptionOfType(IOException.class).isThrownBy(() -> lookup().find(NAME))
-                .withMessageStartingWith("DNS has not answered: ");
+                .withMessageStartingWith("DNS has not responded: ");
     }
 }

@@ -44,7 +44,7 @@ class MemberDiscoveryTest {
         Answer answer = answers.get(Math.min(lookUps, answers.size() - 1));
         lookUps++;
         if (answer == SILENCE) {
-            throw new IOException("DNS has not answered: timeout");
+            throw new IOException("DNS has not responded: timeout");
         }
         return List.of(answer.records());
     }
@@ -104,7 +104,7 @@ class MemberDiscoveryTest {
     @CsvSource({"Z,'there is none for this member, z (roster.cluster.member), only [a=a.example.org:7401'",
             "A,there is none for any other member", "AB,'there are 2 members, not the 3 of'",
             "none,'there is none for this member, a (roster.cluster.member), only []'",
-            "silent,DNS has not answered: timeout", "changing,the records still change",
+            "silent,DNS has not responded: timeout", "changing,the records still change",
             "twice,two records are for a member a", "label,the record with target Host.example.org. and port 7401",
             "port,the record with target a.example.org. and port 0", "many,there are 100 records"})
     void refusesWithWhatItHasFound(String which, String found) {

@@ -84,12 +84,12 @@ class UrlDiscoveryTest extends ServerTest {
     @Test
     void refusesKeysThatAreNoCluster() throws IOException {
         put("_config/size", "three");
-        assertThatThrownBy(member("a", Api.OWN)::start).hasMessageContaining("no number from 2 to 99");
+        assertThatThrownBy(member("a", Api.OWN)::start).hasMessageContaining("not a number from 2 to 99");
 
         put("_config/size", "3");
         put("8e9e05c52164694d", "infra0=http://10.0.1.10:2380");
 
-        assertThatThrownBy(member("a", Api.OWN)::start).hasMessageContaining("no member of Roster has made");
+        assertThatThrownBy(member("a", Api.OWN)::start).hasMessageContaining("no Roster member created");
     }
 
     private void put(String name, String value) {

@@ -73,7 +73,7 @@ class ApolloTest extends ServerTest {
         assertThat(signed("application", "one", now).statusCode()).isEqualTo(200);
         assertThat(signed("application?label=a%20b", "two", now).statusCode()).isEqualTo(200);
         assertThat(signed("other", "one", now).statusCode()).isEqualTo(403);
-        assertThat(signed("application", "three", now).body()).contains("401", "fits no access key");
+        assertThat(signed("application", "three", now).body()).contains("401", "matches no access key");
         assertThat(signed("application", "one", now - 61_000).body()).contains("401", "check the clocks");
         send(asAdmin(application).DELETE());
         assertThat(signed("application", "one", now).body()).contains("401", "revoked");
@@ -88,7 +88,7 @@ class ApolloTest extends ServerTest {
             GET | /notifications/v2?appId=a&cluster=b                            | 400 | a JSON list
             GET | /notifications/v2?appId=a&cluster=b&notifications=%5B          | 400 | a JSON list
             GET | /notifications/v2?appId=a&cluster=b&notifications=%5B%7B%7D%5D | 400 | a JSON list
-            PUT | /configs/a/default/application                                 | 405 | only read
+            PUT | /configs/a/default/application                                 | 405 | read-only
             """)
     void refusesInClearWords(String method, String path, int status, String words) {
         HttpResponse<String> answer = send(ask(path).method(method, BodyPublishers.noBody()));

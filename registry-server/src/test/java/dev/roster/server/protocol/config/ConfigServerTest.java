@@ -92,7 +92,7 @@ class ConfigServerTest extends ServerTest {
             POST | /encrypt                         | 400 | 0 bytes
             POST | /decrypt                         | 404 | decrypts values only
             POST | /monitor                         | 404 | webhook
-            PUT  | /orders/dev                      | 405 | only read
+            PUT  | /orders/dev                      | 405 | read-only
             """)
     void refusesInClearWords(String method, String path, int status, String words) {
         HttpResponse<String> answer = send(ask(path).method(method, BodyPublishers.noBody()));
@@ -105,7 +105,7 @@ class ConfigServerTest extends ServerTest {
     void refusesAnAnswerThatWouldBeTooLong() {
         publish("cs-long", "properties", "a=" + "x".repeat(10_000) + "\nb=" + "${a}".repeat(900));
 
-        assertThat(body("/cs-long-dev.json")).contains("\"status\":400", "an answer has at most");
+        assertThat(body("/cs-long-dev.json")).contains("\"status\":400", "a response has at most");
     }
 
     private void publish(String item, String format, String content) {

@@ -26,9 +26,9 @@ public final class Outcome {
                     : future.get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw unknown("interrupted while waiting for an answer", e);
+            throw unknown("interrupted while waiting for a response", e);
         } catch (CancellationException e) {
-            throw unknown("cancelled while waiting for an answer", e);
+            throw unknown("cancelled while waiting for a response", e);
         } catch (ExecutionException e) {
             throw unwrapped(e);
         }
@@ -54,7 +54,7 @@ public final class Outcome {
         return switch (failure.getCause()) {
             case RuntimeException e -> e;
             case Error e -> throw e;
-            case null, default -> new IllegalStateException("the store failed in an unforeseen way", failure);
+            case null, default -> new IllegalStateException("the store failed unexpectedly", failure);
         };
     }
 }

@@ -164,7 +164,7 @@ public abstract sealed class StoreException extends RuntimeException {
         private final Duration retryAfter;
 
         public StateFullException(long limitBytes, Duration retryAfter) {
-            super("the store holds as much as it may, " + limitBytes + " bytes");
+            super("the store has reached its size limit, " + limitBytes + " bytes");
             this.limitBytes = limitBytes;
             this.retryAfter = retryAfter;
         }

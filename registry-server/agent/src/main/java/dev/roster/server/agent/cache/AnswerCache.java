@@ -253,7 +253,7 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
     private Optional<byte[]> open(Slot slot, Entry entry) {
         Optional<byte[]> plain = slot.holder().open(slot.id(), entry.sealed);
         if (plain.isEmpty()) {
-            log.warn("An answer in {} is damaged, and is dropped", directory);
+            log.warn("A cached response in {} is damaged, and is dropped", directory);
             remove(slot);
         }
         return plain;

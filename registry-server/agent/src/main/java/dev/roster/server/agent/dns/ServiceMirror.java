@@ -137,7 +137,7 @@ public final class ServiceMirror implements FailureSource, AutoCloseable {
      */
     public RegistrySnapshot snapshot() {
         if (!complete) {
-            throw new IllegalStateException("no server has told the services yet");
+            throw new IllegalStateException("no server has returned the services yet");
         }
         if (Duration.between(confirmedAt, clock.instant()).compareTo(cache.limits().maxAge()) > 0) {
             throw new IllegalStateException("no server has confirmed the services since " + confirmedAt);
@@ -152,7 +152,7 @@ public final class ServiceMirror implements FailureSource, AutoCloseable {
             // The whole stream is denied if it names a service that the token may no longer read.
             adjust(names, client.watch().status().failure() instanceof RosterRejectedException);
             say(names.size() > WatchOperations.MAX_TARGETS
-                    ? "DNS follows only " + WatchOperations.MAX_TARGETS
+                    ? "DNS watches only " + WatchOperations.MAX_TARGETS
                             + " services: name those that this host needs in roster.protocol.dns.services"
                     : refusalOfStream());
         } catch (RosterRejectedException e) {
@@ -170,7 +170,7 @@ public final class ServiceMirror implements FailureSource, AutoCloseable {
 
     private @Nullable String refusalOfStream() {
         return client.watch().status().failure() instanceof RosterRejectedException refused
-                ? "DNS cannot follow the services: " + refused.getMessage()
+                ? "DNS cannot watch the services: " + refused.getMessage()
                 : null;
     }
 

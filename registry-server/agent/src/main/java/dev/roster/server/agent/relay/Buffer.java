@@ -50,7 +50,7 @@ final class Buffer implements AutoCloseable {
 
     static RelayError noRoom() {
         return new RelayError(RelayError.Kind.OVERLOADED,
-                "Other requests take all the memory that the agent has for them: try again");
+                "The agent's request memory is exhausted: try again");
     }
 
     boolean isTooLarge() {

@@ -176,7 +176,7 @@ public final class Callers {
         try (UpstreamResponse reply = servers
                 .send(UpstreamRequest.get("/api/v1/tokens?limit=1000" + query, authorization, PATIENCE))) {
             if (reply.isUnavailable() || reply.status() == 429) {
-                throw new IOException("the list of tokens is answered " + reply.status());
+                throw new IOException("the token list request returned " + reply.status());
             }
             return Wire.JSON.readTree(reply.body().readNBytes(MAX_ANSWER_BYTES));
         }

@@ -114,7 +114,7 @@ public final class Listener implements AutoCloseable {
             server.stop();
         } catch (Exception e) {
             // Jetty declares no narrower type.
-            log.warn("The agent's port was not closed in order", e);
+            log.warn("The agent's port did not close cleanly", e);
         }
     }
 
@@ -127,7 +127,7 @@ public final class Listener implements AutoCloseable {
                 serve(new Exchange(request, response));
                 callback.succeeded();
             } catch (IOException e) {
-                log.debug("An exchange has broken off", e);
+                log.debug("A request was aborted", e);
                 callback.failed(new Request.Handler.AbortException(e));
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

@@ -133,7 +133,8 @@ final class Lookups {
         try {
             return buffer.fill(reply.body());
         } catch (IOException e) {
-            throw new RelayError(RelayError.Kind.NO_SERVER, "The server's answer broke off: " + Upstream.reason(e));
+            throw new RelayError(RelayError.Kind.NO_SERVER,
+                    "The server's response was interrupted: " + Upstream.reason(e));
         }
     }
 

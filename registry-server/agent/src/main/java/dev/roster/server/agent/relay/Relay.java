@@ -108,7 +108,7 @@ public final class Relay {
         try {
             var _ = request.to(URI.create("http://localhost"));
         } catch (IllegalArgumentException e) {
-            throw new RelayError(RelayError.Kind.MALFORMED, "The method or a header cannot be passed on");
+            throw new RelayError(RelayError.Kind.MALFORMED, "The method or a header cannot be forwarded");
         }
     }
 
@@ -120,11 +120,11 @@ public final class Relay {
         }
         if (!exchange.isFromThisHost()) {
             throw new RelayError(RelayError.Kind.UNAUTHENTICATED,
-                    "The agent takes requests without credentials only on loopback: send a token");
+                    "The agent accepts requests without credentials only on loopback: send a token");
         }
         if (exchange.mayBeFromWebPage()) {
             throw new RelayError(RelayError.Kind.CROSS_SITE,
-                    "The agent takes requests without credentials only from programs that call it localhost or by its address: send a token");
+                    "The agent accepts requests without credentials only from programs that call it localhost or by its address: send a token");
         }
         return anonymous.get();
     }
@@ -136,7 +136,7 @@ public final class Relay {
         }
         throw buffer.isTooLarge()
                 ? new RelayError(RelayError.Kind.TOO_LARGE,
-                        "The agent passes on bodies of at most 32 MiB: send it to a server")
+                        "The agent forwards bodies of at most 32 MiB: send it to a server")
                 : Buffer.noRoom();
     }
 

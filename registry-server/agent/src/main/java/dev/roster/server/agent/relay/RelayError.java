@@ -13,11 +13,11 @@ final class RelayError extends Exception {
     enum Kind {
         MALFORMED(400, "malformed-request", "The request is not valid HTTP"), //
         UNAUTHENTICATED(401, "unauthenticated", "Valid credentials are needed"), //
-        CROSS_SITE(403, "cross-site-request", "A page of another site has made the request"), //
+        CROSS_SITE(403, "cross-site-request", "Cross-site request rejected"), //
         NOT_FOUND(404, "not-found", "There is nothing at this path"), //
         TOO_LARGE(413, "body-too-large", "The body is too large"), //
-        OVERLOADED(503, "overloaded", "The agent has too much to do"), //
-        NO_SERVER(503, "no-server", "The agent reaches no server"), //
+        OVERLOADED(503, "overloaded", "The agent is overloaded"), //
+        NO_SERVER(503, "no-server", "The agent cannot reach any server"), //
         OUTCOME_UNKNOWN(503, "outcome-unknown", "The change may or may not have been made");
 
         private final int status;
@@ -38,7 +38,7 @@ final class RelayError extends Exception {
 
     /** For a cache entry that expired or turned out corrupt just when it was needed. */
     static RelayError lostAnswer() {
-        return new RelayError(Kind.NO_SERVER, "No server answers, and the cache no longer has the answer");
+        return new RelayError(Kind.NO_SERVER, "No server is reachable, and the response is no longer cached");
     }
 
     Problem problem(String path) {

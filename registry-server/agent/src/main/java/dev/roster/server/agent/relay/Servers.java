@@ -93,7 +93,7 @@ public final class Servers implements FailureSource, AutoCloseable {
                     note(server, Upstream.reason(e));
                 } else if (!request.reads()) {
                     throw new RelayError(RelayError.Kind.OUTCOME_UNKNOWN,
-                            "The agent has got no answer from " + failure);
+                            "The agent got no response from " + failure);
                 } else if (e instanceof HttpTimeoutException) {
                     break;
                 }
@@ -101,7 +101,7 @@ public final class Servers implements FailureSource, AutoCloseable {
         }
         if (unavailable == null) {
             throw new RelayError(RelayError.Kind.NO_SERVER,
-                    troubles().stream().findFirst().orElse("No server has answered: " + failure));
+                    troubles().stream().findFirst().orElse("No server has responded: " + failure));
         }
         return unavailable;
     }
@@ -149,7 +149,7 @@ public final class Servers implements FailureSource, AutoCloseable {
                 Thread.sleep(unanswered == 0 && reachable().contains(server) ? PAUSE_WHILE_UP : PAUSE_WHILE_AWAY);
             }
         } catch (InterruptedException e) {
-            log.debug("{} is probed no more", server);
+            log.debug("{} is no longer probed", server);
         }
     }
 
@@ -157,15 +157,15 @@ public final class Servers implements FailureSource, AutoCloseable {
     private synchronized void note(Upstream server, @Nullable String why) {
         if (why == null) {
             if (away.remove(server) != null) {
-                log.info("The server {} answers again", server);
+                log.info("The server {} is reachable again", server);
             }
             allAwaySince = null;
             back.countDown();
         } else if (away.put(server, why) == null) {
-            log.warn("The server {} is away: {}", server, why);
+            log.warn("The server {} is unreachable: {}", server, why);
             askLast(server);
             if (away.size() == order.size()) {
-                log.warn("No server answers. Lookups, configuration and DNS go on from the cache");
+                log.warn("No server is reachable. Lookups, configuration and DNS are served from the cache");
                 allAwaySince = clock.instant();
                 back = new CountDownLatch(1);
             }
@@ -180,7 +180,7 @@ public final class Servers implements FailureSource, AutoCloseable {
     public synchronized List<String> troubles() {
         return allAwaySince == null
                 ? List.of()
-                : List.of("No server has answered since " + allAwaySince.truncatedTo(ChronoUnit.SECONDS) + ": "
+                : List.of("No server has responded since " + allAwaySince.truncatedTo(ChronoUnit.SECONDS) + ": "
                         + away.entrySet().stream()
                                 .map(one -> one.getKey() + ": " + one.getValue()).collect(Collectors.joining("; ")));
     }

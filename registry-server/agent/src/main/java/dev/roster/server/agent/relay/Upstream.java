@@ -84,9 +84,9 @@ final class Upstream {
                 requireOpen();
                 return head;
             } catch (ExecutionException e) {
-                throw e.getCause() instanceof IOException cause ? cause : new IOException("the call was given up", e);
+                throw e.getCause() instanceof IOException cause ? cause : new IOException("the call was cancelled", e);
             } catch (CancellationException e) {
-                throw new IOException("the call was given up", e);
+                throw new IOException("the call was cancelled", e);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
                 throw new InterruptedIOException("the agent stops");
@@ -109,7 +109,7 @@ final class Upstream {
 
         private void requireOpen() throws IOException {
             if (closed) {
-                throw new IOException("the call was given up");
+                throw new IOException("the call was cancelled");
             }
         }
 

@@ -74,7 +74,7 @@ public final class Containers implements FailureSource, AutoCloseable {
                 } catch (IOException e) {
                     if (awaySince == null) {
                         awaySince = clock.instant();
-                        say(List.of("Docker does not answer at " + socket + ": " + e.getMessage()
+                        say(List.of("Docker does not respond at " + socket + ": " + e.getMessage()
                                 + ". Start it, or let the agent's user open the socket"));
                     } else if (Duration.between(awaySince, clock.instant()).compareTo(BELIEVED) > 0) {
                         registrations.accept(running.stream().filter(one -> !one.checks().isEmpty()).toList());
@@ -83,7 +83,7 @@ public final class Containers implements FailureSource, AutoCloseable {
                 Thread.sleep(RETRY);
             }
         } catch (InterruptedException e) {
-            log.debug("Containers are followed no more");
+            log.debug("Containers are no longer watched");
         }
     }
 

@@ -87,7 +87,7 @@ public final class DefinitionFolder implements FailureSource {
 
     private Content read(Path file) {
         if (!Files.isRegularFile(file)) {
-            return new Content("", "it is no regular file", false);
+            return new Content("", "it is not a regular file", false);
         }
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
@@ -118,7 +118,7 @@ public final class DefinitionFolder implements FailureSource {
     private List<String> take(Map<Path, Content> files) {
         List<String> flaws = new ArrayList<>();
         files.forEach((file, content) -> {
-            String unchanged = ". The file changes nothing until that is mended";
+            String unchanged = ". The file changes nothing until that is fixed";
             if (content.flaw != null) {
                 flaws.add(file + ": " + content.flaw + unchanged);
                 return;

@@ -74,11 +74,11 @@ final class DockerEngine implements AutoCloseable {
         try {
             JsonNode list = Wire.JSON.readTree(get(version + "/containers/json" + filters(LABELLED)).getContent());
             if (!list.isArray()) {
-                throw new IOException("it answers with no list of containers");
+                throw new IOException("its response is not a list of containers");
             }
             return list;
         } catch (JacksonException e) {
-            throw new IOException("it answers with no JSON", e);
+            throw new IOException("its response is not JSON", e);
         }
     }
 

@@ -43,7 +43,7 @@ final class Fields {
                         what + " has no field '" + name + "', expected one of " + String.join(", ", names));
             }
             if (values.put(name, entry.getValueNode()) != null) {
-                throw new DefinitionException(line(entry.getKeyNode()), name + " is there twice, expected it once");
+                throw new DefinitionException(line(entry.getKeyNode()), name + " appears twice, expected it once");
             }
         }
     }

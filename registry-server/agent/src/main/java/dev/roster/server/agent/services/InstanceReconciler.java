@@ -122,7 +122,7 @@ final class InstanceReconciler {
                 var _ = news.tryAcquire(pause.toNanos(), TimeUnit.NANOSECONDS);
             }
         } catch (InterruptedException e) {
-            log.debug("{} is kept no more", this);
+            log.debug("{} is no longer kept registered", this);
         }
     }
 
@@ -158,12 +158,12 @@ final class InstanceReconciler {
                 return Duration.ZERO;
             }
             if (refusal == null) {
-                log.error("The servers refuse {}: {}", this, e.getMessage());
+                log.error("The servers reject {}: {}", this, e.getMessage());
             }
-            refusal = "The servers refuse " + this + ": " + e.getMessage();
+            refusal = "The servers reject " + this + ": " + e.getMessage();
             return heartbeat;
         } catch (RosterException e) {
-            log.debug("No server was told of {}", this, e);
+            log.debug("Could not report {} to any server", this, e);
             return heartbeat.compareTo(RETRY) < 0 ? heartbeat : RETRY;
         }
     }
@@ -199,7 +199,7 @@ final class InstanceReconciler {
         } catch (RosterException e) {
             boolean last = stopping || e instanceof RosterRejectedException;
             if (last && !(e instanceof RosterRejectedException rejected && rejected.problem().status() == 404)) {
-                log.warn("{} was not deregistered, and ends with its time to live: {}", this, e.getMessage());
+                log.warn("{} was not deregistered, and expires after its TTL: {}", this, e.getMessage());
             }
             return last;
         }

@@ -65,7 +65,7 @@ final class RunningCheck {
                 Thread.sleep(schedule.interval());
             }
         } catch (InterruptedException e) {
-            log.debug("The check {} is made no more", check.id());
+            log.debug("The check {} is no longer run", check.id());
         }
     }
 }

@@ -132,7 +132,7 @@ class RelayTest {
         assertThat(send("POST", "/api/v1/heartbeats").body()).contains("\"code\":\"no-server\"",
                 "\"outcome\":\"not-done\"");
         assertThat(send("GET", "/actuator/health").body()).contains("DEGRADED",
-                "No server has answered since 2026-01-01T00:00:00Z");
+                "No server has responded since 2026-01-01T00:00:00Z");
     }
 
     @Test

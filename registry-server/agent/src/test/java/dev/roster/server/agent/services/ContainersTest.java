@@ -72,7 +72,7 @@ class ContainersTest {
                         || request.contains("\"label\":[\"roster.service\"]}"));
             }
             soon(() -> assertThat(containers.troubles()).singleElement().asString()
-                    .startsWith("Docker does not answer at " + socket));
+                    .startsWith("Docker does not respond at " + socket));
             assertThat(told).hasSize(2);
             now = now.plus(Containers.BELIEVED).plusSeconds(1);
             awaitInstances("10.0.0.7:b 10.0.0.7:32768 UP");

@@ -85,7 +85,7 @@ class DefinitionFolderTest {
             service: a                                          | line 1: port is missing, expected 1 to 65535, such as port: 8080
             port: 1/service: a b                                | line 2: service is 'a b', expected 1 to 128 letters
             service: a/prot: 1                                  | line 2: a definition has no field 'prot', expected one of service,
-            service: a/port: 1/port: 2                          | line 3: port is there twice
+            service: a/port: 1/port: 2                          | line 3: port appears twice
             service: a/port: 1/tags: x                          | line 3: tags is 'x', expected a list
             service: a/port: 1/ttl: 0s                          | line 3: ttl is 'PT0S', expected PT1S
             service: a/port: 1/checks:/- id: x                  | line 4: a check has 0 methods, expected just one of http, tcp, grpc, command

@@ -110,7 +110,7 @@ public abstract sealed class ChangeSetException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         OwnApprovalException(ChangeSetKey key) {
-            super(key, "change set " + key + " must be approved by others than those who wrote it");
+            super(key, "change set " + key + " must be approved by users other than its authors");
         }
     }
 

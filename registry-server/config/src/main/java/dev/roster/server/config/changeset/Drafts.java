@@ -41,7 +41,7 @@ final class Drafts {
                     base(delete.expectedVersion()), null, null, delete.comment(),
                     ChangePlan.weight("", delete.comment()), author, now), null);
             case ItemChange.Stage _,ItemChange.Promote _ ->
-                throw new IllegalArgumentException("steps of gray releases are no drafts");
+                throw new IllegalArgumentException("a gray release step cannot be a draft");
             case ItemChange.Undelete undelete -> new Draft(new DraftEntry(item, Action.UNDELETE,
                     base(undelete.expectedVersion()), null, null, undelete.comment(),
                     ChangePlan.weight("", undelete.comment()), author, now), null);

@@ -94,7 +94,7 @@ public final class SharedReports implements AutoCloseable {
             renew();
             tell();
         } catch (StoreException e) {
-            log.debug("What applications report is not told to other members now, trying again", e);
+            log.debug("Could not share configuration reports with other members, retrying", e);
         }
     }
 
@@ -104,7 +104,7 @@ public final class SharedReports implements AutoCloseable {
         try {
             leave();
         } catch (StoreException e) {
-            log.debug("What this member has told goes with its lease", e);
+            log.debug("This member's shared reports will expire with its lease", e);
         }
     }
 

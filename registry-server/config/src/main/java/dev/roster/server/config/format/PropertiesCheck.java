@@ -16,8 +16,7 @@ final class PropertiesCheck {
     private static final String EXPECTED = "properties with each key once in a document and Unicode escapes of four "
             + "hexadecimal digits";
 
-    private static final String NO_SEPARATOR = " does not end a document for Spring Boot: a comment is next to it, or a blank in"
-            + " front";
+    private static final String NO_SEPARATOR = " does not end a document for Spring Boot: it is next to a comment, or indented";
 
     /** The suffix of keys whose values are lists. */
     private static final String LIST = "[]";
@@ -74,7 +73,7 @@ final class PropertiesCheck {
                     .stream()
                     .limit(DocumentFormat.MAX_HINTS)
                     .map(offset -> DocumentError.at(content, offset, "this line" + NO_SEPARATOR,
-                            "an empty line in front of it, and behind it a property before the next comment"))
+                            "an empty line before it, and after it a property before the next comment"))
                     .toList();
         } catch (FlawFoundException e) {
             return List.of();

@@ -80,7 +80,7 @@ final class TextCursor {
             case ' ' -> "a blank";
             default -> {
                 if (Character.isSpaceChar(codePoint)) {
-                    yield String.format("U+%04X, which only looks like a blank,", codePoint);
+                    yield String.format("U+%04X, which only looks like a space,", codePoint);
                 }
                 yield Character.isISOControl(codePoint) || Character.getType(codePoint) == Character.FORMAT
                         ? String.format("character U+%04X", codePoint)

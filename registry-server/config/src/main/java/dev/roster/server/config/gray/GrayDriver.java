@@ -90,10 +90,10 @@ public final class GrayDriver {
             try {
                 look(release, now, settled);
             } catch (GrayException | ConfigException | StoreException e) {
-                log.debug("Gray release {} of {} is looked at again", release.version(), release.item(), e);
+                log.debug("Gray release {} of {} will be evaluated again", release.version(), release.item(), e);
             } catch (RuntimeException e) {
                 // An unexpected failure of one gray release must not block the others.
-                log.error("Gray release {} of {} cannot be looked after", release.version(), release.item(), e);
+                log.error("Gray release {} of {} cannot be evaluated", release.version(), release.item(), e);
             }
         }
         if (all.size() < MAX_OF_A_ROUND) {

@@ -102,7 +102,7 @@ final class DataKeys {
                 () -> new DataKeyConflictException(namespace, "cannot be rotated: it has none, as it has no secret"));
         long number = find(view, namespace, currentId(found)).map(DataKey::number).orElse(0L) + 1;
         return create(namespace, author, Compare.modifiedAt(pointer(namespace), found.modified()), number, further)
-                .orElseThrow(() -> new DataKeyConflictException(namespace, "are being rotated by somebody else"));
+                .orElseThrow(() -> new DataKeyConflictException(namespace, "are already being rotated"));
     }
 
     private Optional<String> create(NamespaceName namespace, String author, Compare condition, long number,

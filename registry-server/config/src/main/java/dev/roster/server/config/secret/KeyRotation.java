@@ -171,7 +171,7 @@ public final class KeyRotation {
             }
             return done == left.size();
         } catch (StoreException | MasterKeyUnavailableException e) {
-            log.debug("Data keys wait to be wrapped anew: {}", e.getMessage());
+            log.debug("Data keys are waiting to be rewrapped: {}", e.getMessage());
             return false;
         }
     }
@@ -227,7 +227,7 @@ public final class KeyRotation {
         }
         Outcome.await(store.commit(Txn.when(List.of(Compare.modifiedAt(stored.key(), stored.modified())),
                 new PutKey(stored.key(), state.finished(clock.instant()).write()))));
-        log.info("All secrets of namespace {} are encrypted by data key {}: {} documents checked, {} encrypted anew",
+        log.info("All secrets of namespace {} are encrypted by data key {}: {} documents checked, {} re-encrypted",
                 namespace, state.key(), state.checked(), state.reencrypted());
     }
 

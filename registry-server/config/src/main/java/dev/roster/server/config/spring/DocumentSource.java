@@ -82,7 +82,7 @@ final class DocumentSource extends EnumerablePropertySource<SpringDocument> impl
         private static final long serialVersionUID = 1L;
 
         SpentException() {
-            super("placeholders that unfold to too much", null, false, false);
+            super("placeholders that expand beyond the size limit", null, false, false);
         }
     }
 }

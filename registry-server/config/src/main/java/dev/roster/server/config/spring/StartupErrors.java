@@ -30,7 +30,7 @@ final class StartupErrors {
                             + " of a document that does not count" + NO_START,
                     "a property of a document without conditions");
             case SpentException _ -> SpringStart.flaw(document, null,
-                    "found placeholders that unfold to too much" + NO_START, "shorter values");
+                    "found placeholders that expand beyond the size limit" + NO_START, "shorter values");
             case StackOverflowError _ -> SpringStart.flaw(document, null,
                     "found a condition that is nested too deep" + NO_START, "a shorter condition");
             case BindException e when root(e) instanceof SpentException spent -> of(document, spent);

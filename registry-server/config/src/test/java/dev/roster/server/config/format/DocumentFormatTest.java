@@ -91,7 +91,7 @@ class DocumentFormatTest {
     @Test
     void refusesControlCharactersInYaml() {
         assertFlaw(DocumentFormat.YAML, "a: 1\nb: x\u0007y\n", 2, 5, "U+0007");
-        assertFlaw(DocumentFormat.TOML, "a = 1\nb =\u00a02\n", 2, 4, "U+00A0, which only looks like a blank");
+        assertFlaw(DocumentFormat.TOML, "a = 1\nb =\u00a02\n", 2, 4, "U+00A0, which only looks like a space");
     }
 
     @ParameterizedTest

@@ -38,9 +38,9 @@ final class ChainCheck {
                 flaw = new AuditVerdict.Flaw(expected, "it is missing, or another one is in its place");
             } else if (!link.previous().equals(mark.hash())) {
                 flaw = new AuditVerdict.Flaw(expected,
-                        "the hash that it names is not that of the entry before: that one was changed or exchanged");
+                        "its previous hash does not match: the entry before it was changed or replaced");
             } else if (!link.isGenuine()) {
-                flaw = new AuditVerdict.Flaw(expected, "it was changed: its hash is another");
+                flaw = new AuditVerdict.Flaw(expected, "it was changed: its hash does not match");
             } else {
                 link.entry();
                 mark = link.mark();
@@ -59,8 +59,8 @@ final class ChainCheck {
         if (flaw == null && !mark.equals(head)) {
             flaw = new AuditVerdict.Flaw(Math.min(mark.number(), head.number()) + 1,
                     mark.number() < head.number()
-                            ? "it is missing, and all behind it up to " + head.number()
-                            : "it is behind the end of the chain, or the end was changed");
+                            ? "it is missing, as are all later entries up to " + head.number()
+                            : "it is past the end of the chain, or the end was changed");
         }
         return new AuditVerdict(revision, anchor.number() + 1, head.number(), mark.number() - anchor.number(),
                 head.hash(), pending, flaw);

@@ -39,7 +39,7 @@ class AuditedStoreTest extends AuditFixture {
                 () -> store.grant(new GrantLease(lease, Duration.ofSeconds(10))),
                 () -> store.revoke(new RevokeLeases(List.of(lease))))) {
             assertThatIllegalStateException().isThrownBy(change::run)
-                    .withMessageContaining("Nobody has said for whom this thread changes the store");
+                    .withMessageContaining("This thread changes the store without an audit context");
         }
         assertThat(store.view().find(THING)).isEmpty();
         assertThat(store.leases()).isEmpty();

@@ -68,7 +68,7 @@ public final class AdminException extends RuntimeException {
 
     /** Returns the error for a write permission without read permission. */
     public static AdminException writeOnly() {
-        return unsupported("whoever may write keys may read them too; grant readwrite if that is meant");
+        return unsupported("write permission includes read permission; grant readwrite if that is meant");
     }
 
     public Reason reason() {

@@ -65,7 +65,7 @@ class EtcdMembersTest {
         private void make(String change) {
             if (busy) {
                 throw new MemberChangeRefusedException(MemberChangeRefusedException.Reason.CONFLICT,
-                        "another change is under way");
+                        "another change is in progress");
             }
             changes.add(change);
         }

@@ -59,7 +59,7 @@ final class BackupController {
         } catch (IOException e) {
             // The client is gone. Fail anyway, or the audit log would record a backup that was never received.
             throw new ProblemException(
-                    ProblemReport.of(ProblemKind.OUTCOME_UNKNOWN, "The caller has not taken the whole backup"));
+                    ProblemReport.of(ProblemKind.OUTCOME_UNKNOWN, "The caller did not download the whole backup"));
         }
     }
 
@@ -118,7 +118,7 @@ final class BackupController {
 
     private static ProblemException busy() {
         return new ProblemException(ProblemReport.of(ProblemKind.CONFLICT,
-                "Another restoration is under way on this member, or a backup is being inspected"));
+                "Another restore is in progress on this member, or a backup is being inspected"));
     }
 
     private static ProblemException unusable(UnusableBackupException e) {

@@ -47,7 +47,7 @@ final class ScheduledBackupController {
     @Audited("cluster.request-backup")
     BackupStatus request() {
         BackupScheduler known = keeper.orElseThrow(() -> new ProblemException(ProblemReport.of(ProblemKind.CONFLICT,
-                "This member has no place for backups. Set roster.backup.to, or download one from /api/v1/cluster/backup")));
+                "This member has no backup destination. Set roster.backup.to, or download one from /api/v1/cluster/backup")));
         return status(known.plan(), known.request());
     }
 

@@ -114,7 +114,7 @@ final class ChangeSetController {
         try {
             return new ChangeSetPage.Position(cursor.revision(), Long.parseLong(cursor.after()));
         } catch (NumberFormatException e) {
-            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");
+            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the previous page");
         }
     }
 

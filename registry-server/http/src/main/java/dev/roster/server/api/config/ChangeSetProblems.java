@@ -38,10 +38,10 @@ final class ChangeSetProblems implements ProblemMapping<ChangeSetException> {
             case ChangeSetStateException e -> ProblemReport.of(ProblemKind.CONFLICT, set + " is "
                     + e.status().name().toLowerCase(Locale.ROOT).replace('_', ' ') + "; it must be " + e.needed());
             case OwnApprovalException e -> ProblemReport.of(ProblemKind.REVIEW_REQUIRED,
-                    set + " must be approved by others than those who wrote it");
+                    set + " must be approved by users other than its authors");
             case NotApprovedException e -> ProblemReport.of(ProblemKind.REVIEW_REQUIRED,
                     set + " has " + e.approvals() + " of " + e.needed()
-                            + " approvals by others than those who wrote it");
+                            + " approvals by users other than its authors");
             case TooManyChangeSetsException e -> ProblemReport.of(ProblemKind.CONFLICT, "Namespace "
                     + e.key().namespace() + " has " + ChangeSets.MAX_OPEN
                     + " open change sets: publish or abandon some first");

@@ -120,7 +120,7 @@ final class CheckController {
 
     private static ProblemException mismatch(CheckMismatchException e) {
         return new ProblemException(ProblemReport
-                .of(ProblemKind.VERSION_MISMATCH, "Of " + e.what() + " number " + e.currentNumber() + " is current")
+                .of(ProblemKind.VERSION_MISMATCH, "The current number of " + e.what() + " is " + e.currentNumber())
                 .withCurrentVersion(e.currentNumber()));
     }
 

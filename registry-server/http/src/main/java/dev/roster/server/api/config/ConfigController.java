@@ -220,7 +220,7 @@ final class ConfigController {
         try {
             return new ItemPage.Position(cursor.revision(), new ItemName(cursor.after()));
         } catch (InvalidArgumentException e) {
-            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");
+            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the previous page");
         }
     }
 

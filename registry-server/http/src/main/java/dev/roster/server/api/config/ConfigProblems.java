@@ -45,7 +45,7 @@ final class ConfigProblems implements ProblemMapping<ConfigException> {
             case ItemNotFoundException e ->
                 ProblemReport.of(ProblemKind.CONFIG_NOT_FOUND, "There is no item " + e.item());
             case VersionNotFoundException e -> ProblemReport.of(ProblemKind.VERSION_NOT_FOUND, "Version " + e.version()
-                    + " of " + e.item() + " never was, is no longer kept or records a deletion");
+                    + " of " + e.item() + " never existed, is no longer kept or records a deletion");
             case VersionMismatchException e -> mismatch(e);
             case VersionRequiredException e -> ProblemReport
                     .of(ProblemKind.PRECONDITION_REQUIRED,
@@ -54,14 +54,14 @@ final class ConfigProblems implements ProblemMapping<ConfigException> {
                             + "\"")
                     .withCurrentVersion(e.currentVersion());
             case ReviewRequiredException e -> ProblemReport.of(ProblemKind.REVIEW_REQUIRED, "Namespace " + e.namespace()
-                    + " asks for review: put the changes into a change set and have it approved, or say in 'emergency' why"
+                    + " requires review: put the changes into a change set and have it approved, or say in 'emergency' why"
                     + " they cannot wait, as an admin of the namespace");
             case NothingToReviewException e -> ProblemReport.of(ProblemKind.CONFLICT,
-                    "Version " + e.version() + " of " + e.item() + " does not wait for review");
+                    "Version " + e.version() + " of " + e.item() + " is not waiting for review");
             case OwnReviewException e -> ProblemReport.of(ProblemKind.REVIEW_REQUIRED, "Version " + e.version() + " of "
-                    + e.item() + " must be reviewed by others than who published it");
+                    + e.item() + " must be reviewed by a user other than its publisher");
             case GrayReleaseRunningException e -> ProblemReport.of(ProblemKind.GRAY_RELEASE_RUNNING,
-                    "A gray release of item " + e.item() + " runs: promote or abort it first");
+                    "A gray release of item " + e.item() + " is in progress: promote or abort it first");
             case RulesMismatchException e -> ProblemReport
                     .of(ProblemKind.VERSION_MISMATCH,
                             "The rules of namespace " + e.namespace() + " have number " + e.currentNumber())
@@ -77,7 +77,7 @@ final class ConfigProblems implements ProblemMapping<ConfigException> {
             case ConfigException.StaleComparisonException e -> ProblemReport.of(ProblemKind.CONFLICT, e.getMessage())
                     .withViolation("revision", Long.toString(e.seen()), "the revision of a new comparison");
             case ItemContendedException e -> ProblemReport.of(ProblemKind.CONFLICT, "Item " + e.item()
-                    + " is being changed by others at the same time; nothing was changed by this request");
+                    + " is being changed concurrently; nothing was changed by this request");
         };
     }
 
@@ -85,7 +85,7 @@ final class ConfigProblems implements ProblemMapping<ConfigException> {
         Long current = e.currentVersion();
         return current == null
                 ? ProblemReport.of(ProblemKind.VERSION_MISMATCH,
-                        "There is no item " + e.item() + "; to make it, send no If-Match")
+                        "There is no item " + e.item() + "; to create it, send no If-Match")
                 : ProblemReport.of(ProblemKind.VERSION_MISMATCH, "Item " + e.item() + " is at version " + current)
                         .withCurrentVersion(current);
     }

@@ -98,7 +98,7 @@ final class DeliveryController {
             String place = "items[" + i + "]";
             ItemDeliveryRequest request = requests.get(i);
             if (request == null) {
-                throw ProblemException.invalidArgument(place, null, "what has become of an item");
+                throw ProblemException.invalidArgument(place, null, "the status of an item");
             }
             try {
                 items.add(item(request));

@@ -119,7 +119,7 @@ final class GitController {
         NamespaceName where = new NamespaceName(namespace);
         if (!webhooks.verify(where, body, signature, gitlab)) {
             throw new ProblemException(ProblemReport.of(ProblemKind.UNAUTHENTICATED,
-                    "The call is not proven by the secret of the namespace's webhook. Give the same secret to Roster and to the repository's host"));
+                    "The request does not match the namespace's webhook secret. Give the same secret to Roster and to the repository's host"));
         }
         // The caller is authenticated only from here on.
         Caller host = new Caller("(webhook)", Role.NONE, Caller.Means.NONE, request.getRemoteAddr(), null);

@@ -51,7 +51,7 @@ final class GitRecords {
 
     private static List<String> texts(String field, @Nullable List<String> given) {
         if (given != null && given.stream().anyMatch(Objects::isNull)) {
-            throw ProblemException.invalidArgument(field, null, "a list of texts");
+            throw ProblemException.invalidArgument(field, null, "a list of strings");
         }
         return given == null ? List.of() : given;
     }

@@ -91,7 +91,7 @@ final class HistoryController {
         try {
             return new HistoryPage.Position(cursor.revision(), Long.parseLong(cursor.after()));
         } catch (NumberFormatException e) {
-            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");
+            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the previous page");
         }
     }
 

@@ -39,15 +39,15 @@ final class ImportProblems implements ProblemMapping<ImportException> {
             case MalformedImportException e -> malformed(e);
             case ImportConflictException e -> conflict(e);
             case ImportBusyException _ ->
-                ProblemReport.of(ProblemKind.CONFLICT, "Another import is under way on this member");
+                ProblemReport.of(ProblemKind.CONFLICT, "Another import is in progress on this member");
             case ImportNotFoundException e -> ProblemReport.of(ProblemKind.NOT_FOUND,
-                    "This member knows no import " + e.name() + "; ask the one that makes it");
+                    "This member knows no import " + e.name() + "; ask the member that runs it");
         };
     }
 
     private static ProblemReport malformed(MalformedImportException e) {
         ProblemReport report = ProblemReport.of(ProblemKind.INVALID_DOCUMENT,
-                e.report().count(Outcome.MALFORMED) + " entries cannot be imported; nothing was");
+                e.report().count(Outcome.MALFORMED) + " entries cannot be imported; nothing was imported");
         for (ImportedItem item : first(e.report(), Outcome.MALFORMED)) {
             ImportError flaw = item.flaw();
             if (flaw != null) {
@@ -60,7 +60,7 @@ final class ImportProblems implements ProblemMapping<ImportException> {
 
     private static ProblemReport conflict(ImportConflictException e) {
         ProblemReport report = ProblemReport.of(ProblemKind.CONFLICT, e.report().count(Outcome.CONFLICT)
-                + " items are there with other content; nothing was imported. Say with conflict what is to become of them");
+                + " items already exist with different content; nothing was imported. Set conflict to choose how to handle them");
         for (ImportedItem item : first(e.report(), Outcome.CONFLICT)) {
             report = report.withViolation(item.entry(), item.name(), "no item of this name, or the same content");
         }

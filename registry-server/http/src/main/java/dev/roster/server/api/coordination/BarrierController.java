@@ -82,7 +82,7 @@ final class BarrierController {
         try {
             return new BarrierPage.Position(cursor.revision(), new ObjectName(cursor.after()));
         } catch (InvalidArgumentException e) {
-            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");
+            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the previous page");
         }
     }
 

@@ -158,7 +158,7 @@ final class ClaimResponses {
         try {
             return new ClaimPage.Position(cursor.revision(), new ObjectName(cursor.after()));
         } catch (InvalidArgumentException e) {
-            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");
+            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the previous page");
         }
     }
 }

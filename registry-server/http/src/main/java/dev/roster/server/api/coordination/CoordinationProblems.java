@@ -47,27 +47,27 @@ final class CoordinationProblems implements ProblemMapping<CoordinationException
     public ProblemReport report(CoordinationException exception) {
         return switch (exception) {
             case SessionNotFoundException e -> ProblemReport.of(ProblemKind.SESSION_NOT_FOUND, "Session " + e.session()
-                    + " has ended, or is of another user; nothing is held by it any more");
+                    + " has ended, or belongs to another user; nothing is held by it any more");
             case TooManySessionsException e -> ProblemReport.of(ProblemKind.CONFLICT, "Namespace " + e.namespace()
-                    + " has " + Sessions.MAX_SESSIONS + " sessions, which is the most that it may have");
+                    + " has " + Sessions.MAX_SESSIONS + " sessions, which is the limit");
             case ClaimNotFoundException e ->
                 ProblemReport.of(ProblemKind.CLAIM_NOT_FOUND, "There is no claim " + e.claim() + " of " + e.target()
                         + ", or not any more");
             case ClaimTakenException e -> ProblemReport.of(ProblemKind.CONFLICT, "Claim " + e.claim() + " of "
-                    + e.target() + " is of another session; choose another name for yours");
+                    + e.target() + " belongs to another session; choose another name for yours");
             case NotHeldException e -> ProblemReport.of(ProblemKind.CONFLICT,
                     "Claim " + e.claim() + " of " + e.target() + " waits in the queue, and does not hold");
             case AlreadyHeldException e ->
                 ProblemReport.of(ProblemKind.ALREADY_HELD, "Others hold " + e.target() + ", or wait for it");
             case TooManyClaimsException e -> ProblemReport.of(ProblemKind.TOO_MANY_REQUESTS,
                     "There are " + Claims.MAX_CLAIMS + " claims of " + e.target()
-                            + ", which is the most that there may be")
+                            + ", which is the limit")
                     .withRetryAfter(e.retryAfter());
             case TooManyWaitingException e -> ProblemReport.of(ProblemKind.OVERLOADED,
-                    "As many requests wait as this member lets wait: " + ClaimWaiters.MAX_WAITING)
+                    "This member has reached its limit of waiting requests: " + ClaimWaiters.MAX_WAITING)
                     .withRetryAfter(e.retryAfter());
             case SemaphoreNotFoundException e -> ProblemReport.of(ProblemKind.SEMAPHORE_NOT_FOUND,
-                    "Nobody has said how many permits " + e.target() + " has: say so by limit");
+                    "The number of permits of " + e.target() + " is not set: set it with limit");
             case LimitMismatchException e ->
                 ProblemReport.of(ProblemKind.LIMIT_MISMATCH, "The permits of " + e.target() + " are " + e.limit());
             case StillInUseException e ->
@@ -77,28 +77,28 @@ final class CoordinationProblems implements ProblemMapping<CoordinationException
             case CounterMismatchException e -> ProblemReport.of(ProblemKind.COUNTER_MISMATCH,
                     "The " + e.counter() + " is at " + e.value());
             case TooManyCountersException e -> ProblemReport.of(ProblemKind.CONFLICT, "Namespace " + e.namespace()
-                    + " has " + Counters.MAX_COUNTERS + " counters, which is the most that it may have");
+                    + " has " + Counters.MAX_COUNTERS + " counters, which is the limit");
             case QueueFullException e -> ProblemReport.of(ProblemKind.QUEUE_FULL,
-                    "The " + e.queue() + " holds " + e.capacity() + " items, which is the most that it may");
+                    "The " + e.queue() + " holds " + e.capacity() + " items, which is the limit");
             case ItemNotTakenException e ->
                 ProblemReport.of(ProblemKind.CLAIM_NOT_FOUND, "The session does not have item "
                         + e.id() + " of " + e.queue() + ", or not any more");
             case BarrierNotFoundException e ->
                 ProblemReport.of(ProblemKind.BARRIER_NOT_FOUND, "There is no " + e.barrier() + ", or not any more");
             case BarrierBrokenException e -> ProblemReport.of(ProblemKind.BARRIER_BROKEN, "The " + e.barrier()
-                    + " is broken: one of those who stood at it has gone before all had arrived");
+                    + " is broken: a party left before all had arrived");
             case BarrierInUseException e -> ProblemReport.of(ProblemKind.CONFLICT,
-                    "At the " + e.barrier() + " stand " + e.standing() + ", who have not gone yet");
+                    "The " + e.barrier() + " still has " + e.standing() + " parties that have not left");
             case PartiesMismatchException e ->
                 ProblemReport.of(ProblemKind.PARTIES_MISMATCH, "The parties of " + e.barrier() + " are " + e.parties());
             case ArrivalNotFoundException e -> ProblemReport.of(ProblemKind.CLAIM_NOT_FOUND,
                     "There is no arrival " + e.arrival() + " at " + e.barrier() + ", or not any more");
             case ArrivalTakenException e -> ProblemReport.of(ProblemKind.CONFLICT, "Arrival " + e.arrival() + " at "
-                    + e.barrier() + " is of another session; choose another name for yours");
+                    + e.barrier() + " belongs to another session; choose another name for yours");
             case TooManyBarriersException e -> ProblemReport.of(ProblemKind.CONFLICT, "Namespace " + e.namespace()
-                    + " has " + Barriers.MAX_BARRIERS + " barriers, which is the most that it may have");
+                    + " has " + Barriers.MAX_BARRIERS + " barriers, which is the limit");
             case CoordinationContendedException e -> ProblemReport.of(ProblemKind.CONFLICT,
-                    e.what() + " is being changed by others at the same time; it was not changed by this request");
+                    e.what() + " is being changed concurrently; it was not changed by this request");
         };
     }
 }

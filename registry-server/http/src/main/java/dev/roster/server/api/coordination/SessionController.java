@@ -113,7 +113,7 @@ final class SessionController {
         try {
             return new SessionPage.Position(cursor.revision(), new SessionId(cursor.after()));
         } catch (InvalidArgumentException e) {
-            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");
+            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the previous page");
         }
     }
 }

@@ -70,7 +70,7 @@ final class KeyProblems implements ProblemMapping<KeyException> {
 
     static ProblemException noLease(LeaseId lease) {
         return new ProblemException(ProblemReport.of(ProblemKind.LEASE_NOT_FOUND, "Lease " + KeyRecords.text(lease)
-                + " has ended or is not of this namespace; the lease of a ttl takes no other key"));
+                + " has ended or belongs to another namespace; a lease created by ttl cannot be shared"));
     }
 
     /** Awaits a change with a lease from the caller. Elsewhere leases are internal, and their expiry is a conflict. */

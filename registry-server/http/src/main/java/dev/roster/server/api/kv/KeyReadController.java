@@ -161,7 +161,7 @@ final class KeyReadController {
         Revision reached = new Revision(fence.await(options.linearizable() || ahead, options.minRevision()));
         if (wanted != null && wanted.isAfter(reached)) {
             throw ProblemException.invalidArgument("revision", wanted.value(),
-                    "at most " + reached.value() + ", the present one");
+                    "at most " + reached.value() + ", the current one");
         }
         return wanted == null ? reached : wanted;
     }

@@ -69,8 +69,8 @@ final class KeyTransactionController {
                 throw e;
             }
             throw new ProblemException(
-                    ProblemReport.of(ProblemKind.OUTCOME_UNKNOWN, "The transaction was carried out at revision "
-                            + result.revision().value() + ", but there is no memory now to tell what it has read"));
+                    ProblemReport.of(ProblemKind.OUTCOME_UNKNOWN, "The transaction was executed at revision "
+                            + result.revision().value() + ", but there is not enough memory to return its results"));
         }
     }
 

@@ -77,7 +77,7 @@ record ListingQuery(@Nullable String prefix, @Nullable String delimiter, @Nullab
     }
 
     private static ProblemException refused(String cursor) {
-        return ProblemException.invalidArgument("cursor", cursor, "the nextCursor of the page before");
+        return ProblemException.invalidArgument("cursor", cursor, "the nextCursor of the previous page");
     }
 
     private KeyQuery.Field field() {

@@ -58,7 +58,7 @@ final class Drains {
     AckStatus drain(Caller caller, InstanceKey instance, Supplier<Long> change, Duration patience) {
         if (!places.tryAcquire()) {
             throw new ProblemException(ProblemReport
-                    .of(ProblemKind.OVERLOADED, "As many drains wait as this member lets wait: " + MAX_WAITING)
+                    .of(ProblemKind.OVERLOADED, "This member has reached its limit of waiting drains: " + MAX_WAITING)
                     .withRetryAfter(RETRY_AFTER));
         }
         try {

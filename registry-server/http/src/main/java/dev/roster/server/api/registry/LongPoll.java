@@ -80,7 +80,7 @@ final class LongPoll implements SmartLifecycle {
     void await(Caller caller, ServiceKey service, long after, Duration wait) {
         if (!places.tryAcquire()) {
             throw new ProblemException(ProblemReport
-                    .of(ProblemKind.OVERLOADED, "As many requests wait for changes as this member lets wait: "
+                    .of(ProblemKind.OVERLOADED, "This member has reached its limit of long polls: "
                             + MAX_WAITING)
                     .withRetryAfter(RETRY_AFTER));
         }

@@ -98,7 +98,7 @@ final class LookupController {
         try {
             return new InstancePage.Position(cursor.revision(), new InstanceId(cursor.after()));
         } catch (InvalidArgumentException e) {
-            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");
+            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the previous page");
         }
     }
 

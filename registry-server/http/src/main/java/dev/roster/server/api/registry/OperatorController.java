@@ -149,7 +149,7 @@ final class OperatorController {
 
     private OperatorOverride read(Caller caller, @Nullable OverrideRequest sent) {
         if (sent == null) {
-            throw ProblemException.invalidArgument("override", null, "what is to count");
+            throw ProblemException.invalidArgument("override", null, "the values to override");
         }
         dev.roster.api.registry.InstanceStatus status = sent.status();
         String reason = sent.reason();

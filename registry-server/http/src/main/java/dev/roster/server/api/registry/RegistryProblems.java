@@ -35,17 +35,17 @@ final class RegistryProblems implements ProblemMapping<RegistryException> {
             case ServiceNotFoundException e -> ProblemReport.of(ProblemKind.SERVICE_NOT_FOUND,
                     "Service " + e.service() + " has no instance and is not defined");
             case ServiceFullException e -> ProblemReport.of(ProblemKind.CONFLICT, "Service " + e.service() + " has "
-                    + ServiceCatalog.MAX_INSTANCES + " instances, which is the most that a service may have");
+                    + ServiceCatalog.MAX_INSTANCES + " instances, which is the limit");
             case NamespaceFullException e ->
                 ProblemReport.of(ProblemKind.CONFLICT, "Namespace " + e.namespace() + " has " + e.maxInstances()
-                        + " instances, which is the most that it may have by its quota and roster.registry.max-instances-per-namespace");
+                        + " instances, which is the limit set by its quota and roster.registry.max-instances-per-namespace");
             case InstanceServingException _,ServiceInUseException _ -> ProblemReport.of(ProblemKind.CONFLICT,
                     String.valueOf(exception.getMessage()));
             case TooManyHostsException e ->
                 ProblemReport.of(ProblemKind.CONFLICT, "Namespace " + e.namespace() + " has "
-                        + HostMaintenances.MAX_HOSTS + " hosts in maintenance, which is the most that it may have");
+                        + HostMaintenances.MAX_HOSTS + " hosts in maintenance, which is the limit");
             case RegistrationContendedException e -> ProblemReport.of(ProblemKind.CONFLICT, "Instance " + e.instance()
-                    + " is being changed by others at the same time; it was not changed by this request");
+                    + " is being changed concurrently; it was not changed by this request");
         };
     }
 }

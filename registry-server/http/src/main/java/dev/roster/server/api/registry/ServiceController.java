@@ -60,7 +60,7 @@ final class ServiceController {
         try {
             return new ServicePage.Position(cursor.revision(), new ServiceName(cursor.after()));
         } catch (InvalidArgumentException e) {
-            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");
+            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the previous page");
         }
     }
 

@@ -120,7 +120,7 @@ final class ServiceReportController {
             return new Position(kind.isEmpty() ? null : HealthIssue.Kind.valueOf(kind),
                     new ServiceName(cursor.after().substring(space + 1)));
         } catch (InvalidArgumentException | IllegalArgumentException e) {
-            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");
+            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the previous page");
         }
     }
 }

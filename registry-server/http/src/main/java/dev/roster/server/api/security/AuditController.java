@@ -89,7 +89,7 @@ final class AuditController {
         try {
             return Long.parseLong(cursor.after());
         } catch (NumberFormatException e) {
-            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");
+            throw ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the previous page");
         }
     }
 }

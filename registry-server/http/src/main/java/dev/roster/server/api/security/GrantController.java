@@ -85,7 +85,7 @@ final class GrantController {
         List<dev.roster.server.security.Grant> wanted = WireGrants.read("grants", request.grants());
         if (wanted.isEmpty()) {
             throw ProblemException.invalidArgument("grants", null,
-                    "at least one; DELETE takes away what there is");
+                    "at least one; use DELETE to revoke all grants");
         }
         NamespaceName where = new NamespaceName(namespace);
         Granted changed = grants.put(caller, where, Grantee.parse(holder), wanted, request.revision());

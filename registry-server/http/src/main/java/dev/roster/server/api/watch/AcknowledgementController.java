@@ -38,7 +38,7 @@ final class AcknowledgementController {
         }
         if (!audience.acknowledge(caller, id, revision)) {
             throw new ProblemException(ProblemReport.of(ProblemKind.WATCH_NOT_FOUND,
-                    "The stream " + watch + " has ended, or is of another caller"));
+                    "The stream " + watch + " has ended, or belongs to another caller"));
         }
         return ResponseEntity.noContent().build();
     }

@@ -184,7 +184,7 @@ final class EventEncoder {
         try {
             return secrets.show(release, access.form(release));
         } catch (SecretException e) {
-            log.error("A watch is told of a change with its secrets masked: {}", e.getMessage());
+            log.error("A watch receives a change with its secrets masked: {}", e.getMessage());
             return secrets.show(release, SecretForm.MASKED);
         }
     }

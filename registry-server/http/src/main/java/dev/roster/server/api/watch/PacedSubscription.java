@@ -64,7 +64,8 @@ final class PacedSubscription implements Subscription {
         try {
             next.begin(after);
         } catch (StoreException | AccessException e) {
-            log.debug("The watch of {} ends, and is told why when it resumes: {}", stream.reader(), e.getMessage());
+            log.debug("The watch of {} is closed, and gets the error when it resumes: {}", stream.reader(),
+                    e.getMessage());
             stream.end();
         }
     }

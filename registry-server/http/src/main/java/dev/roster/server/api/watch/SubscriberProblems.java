@@ -22,7 +22,7 @@ final class SubscriberProblems implements ProblemMapping<TooManyFollowedExceptio
     @Override
     public ProblemReport report(TooManyFollowedException exception) {
         return ProblemReport
-                .of(ProblemKind.OVERLOADED, "The streams of this member follow as many services as it bears")
+                .of(ProblemKind.OVERLOADED, "This member has reached its limit of service subscriptions")
                 .withRetryAfter(RETRY_AFTER);
     }
 }

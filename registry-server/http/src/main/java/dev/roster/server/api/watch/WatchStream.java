@@ -299,7 +299,7 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
     /** Discards queued events: the reader may no longer be allowed to see them. */
     @Override
     public void onDismissed() {
-        log.debug("The watch of {} ends: its reader may no longer do what it might", reader);
+        log.debug("The watch of {} ends: the client's permissions were reduced", reader);
         end();
     }
 
@@ -311,7 +311,7 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
 
     @Override
     public void onError(Throwable failure) {
-        log.debug("The reader of the watch of {} has gone", reader, failure);
+        log.debug("The client of the watch of {} has disconnected", reader, failure);
         end();
     }
 

@@ -145,7 +145,7 @@ final class WatchStreams implements SmartLifecycle {
         try {
             var _ = ticker.schedule(stream::release, delay.toNanos(), TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException e) {
-            log.debug("The server stops, and with it the stream", e);
+            log.debug("The stream is closed because the server is shutting down", e);
             stream.end();
         }
     }

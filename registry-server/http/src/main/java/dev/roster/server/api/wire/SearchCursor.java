@@ -37,6 +37,6 @@ public final class SearchCursor {
     }
 
     private static ProblemException refused(Cursor cursor) {
-        return ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the page before");
+        return ProblemException.invalidArgument("cursor", cursor.encode(), "the nextCursor of the previous page");
     }
 }

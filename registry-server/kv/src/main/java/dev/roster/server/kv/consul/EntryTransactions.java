@@ -121,8 +121,8 @@ public final class EntryTransactions {
                     .map(entry -> entry.modified() == Draft.PENDING ? settled(entry, revision) : entry).toList(),
                     verdict.failures());
         } catch (RevisionCompactedException e) {
-            throw new OutcomeUnknownException("the transaction was carried out at revision " + revision.value()
-                    + ", but its results cannot be told: " + e.getMessage());
+            throw new OutcomeUnknownException("the transaction was executed at revision " + revision.value()
+                    + ", but its results cannot be returned: " + e.getMessage());
         }
     }
 

@@ -78,7 +78,7 @@ public final class SessionReaper {
         } catch (RevisionCompactedException e) {
             reset();
         } catch (StoreException e) {
-            log.debug("Checks of sessions cannot be judged now", e);
+            log.debug("Session checks cannot be evaluated now", e);
         }
         doomed.entrySet().stream().limit(MAX_ENDINGS)
                 .map(one -> CompletableFuture.runAsync(() -> end(one.getKey(), one.getValue()), threads)).toList()

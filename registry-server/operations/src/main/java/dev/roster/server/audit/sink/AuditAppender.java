@@ -73,7 +73,7 @@ final class AuditAppender implements AutoCloseable {
         }
         leaveOut();
         if (full.compareAndSet(false, true)) {
-            log.warn("{} takes the audit log too slowly or not at all: {} entries wait, further ones are left out",
+            log.warn("{} is not keeping up with the audit log: {} entries are queued, further ones are dropped",
                     transport,
                     waiting.size());
         }
@@ -96,7 +96,7 @@ final class AuditAppender implements AutoCloseable {
                 more = line != null || ending.getCount() > 0;
             }
         } catch (InterruptedException e) {
-            log.debug("{} gets no more of the audit log", transport);
+            log.debug("{} no longer receives the audit log", transport);
         }
     }
 
@@ -123,14 +123,14 @@ final class AuditAppender implements AutoCloseable {
             transport.send(line);
             if (failing) {
                 failing = false;
-                log.info("{} takes the audit log again", transport);
+                log.info("{} accepts audit entries again", transport);
             }
             return true;
         } catch (IOException | RuntimeException e) {
             // Unreadable certificates throw a RuntimeException, which must not end the thread either.
             if (!failing) {
                 failing = true;
-                log.warn("{} does not take the audit log, and is tried again: {}", transport, reason(e));
+                log.warn("{} does not accept audit entries, retrying: {}", transport, reason(e));
             }
             return false;
         }
@@ -157,7 +157,7 @@ final class AuditAppender implements AutoCloseable {
         unsent.increment(waiting.size());
         long left = omitted.get() + waiting.size();
         if (left > 0) {
-            log.warn("{} was not told of {} entries of the audit log, which the cluster has", transport, left);
+            log.warn("{} missed {} audit entries; they are still stored in the cluster", transport, left);
         }
     }
 }

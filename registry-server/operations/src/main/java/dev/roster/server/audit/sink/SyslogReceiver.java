@@ -46,7 +46,7 @@ public record SyslogReceiver(Protocol protocol, String host, int port) {
                         port);
             }
         }
-        throw new IllegalArgumentException("'" + text + "' is no receiver of syslog, expected udp://, tcp:// or tls://"
+        throw new IllegalArgumentException("'" + text + "' is not a syslog receiver, expected udp://, tcp:// or tls://"
                 + " with host and port, such as tls://logs.example.org:6514");
     }
 

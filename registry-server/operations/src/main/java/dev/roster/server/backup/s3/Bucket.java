@@ -42,7 +42,7 @@ public record Bucket(String name, String prefix, URI endpoint, String region, bo
         Matcher parts = LOCATION.matcher(location);
         if (location.length() > MAX_LOCATION || !parts.matches()) {
             throw new IllegalArgumentException(names.apply("to") + " is " + shown(location)
-                    + ", expected a folder, or s3://bucket/prefix with a bucket of 3 to 63 small letters, digits, dots and hyphens");
+                    + ", expected a folder, or s3://bucket/prefix with a bucket of 3 to 63 lower-case letters, digits, dots and hyphens");
         }
         if (!region.matches("[A-Za-z0-9][A-Za-z0-9_-]{0,62}") || (endpoint == null && region.contains("_"))) {
             throw new IllegalArgumentException(
@@ -57,7 +57,7 @@ public record Bucket(String name, String prefix, URI endpoint, String region, bo
         if (!inPath && (service.getHost().startsWith("[")
                 || URI.create("//" + name + "." + service.getHost()).getHost() == null)) {
             throw new IllegalArgumentException(names.apply("path-style") + " is false, but " + name + "."
-                    + service.getHost() + " is no name of a host. Make it true");
+                    + service.getHost() + " is not a host name. Set it to true");
         }
         return new Bucket(name, parts.group(2).isEmpty() ? "" : parts.group(2).substring(1) + "/", service, region,
                 inPath);

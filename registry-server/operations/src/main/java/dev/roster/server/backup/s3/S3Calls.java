@@ -176,7 +176,7 @@ final class S3Calls {
                     return answer.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (TimeoutException e) {
                     if (moved.get() == before) {
-                        throw new IOException(bucket.endpoint() + " has been silent for " + timeout.toSeconds() + " s",
+                        throw new IOException(bucket.endpoint() + " has sent no data for " + timeout.toSeconds() + " s",
                                 e);
                     }
                 }
@@ -199,9 +199,9 @@ final class S3Calls {
             case SSLHandshakeException _ -> "has no certificate that is trusted for its name: " + root.getMessage()
                     + ". Name the file with the certificate of its authority";
             case ConnectException _ -> root instanceof UnresolvedAddressException
-                    ? "is not found by its name"
+                    ? "has a host name that does not resolve"
                     : "takes no connection";
-            default -> "has not answered in full: " + Objects.requireNonNullElse(root.getMessage(), root.toString());
+            default -> "sent an incomplete response: " + Objects.requireNonNullElse(root.getMessage(), root.toString());
         };
     }
 

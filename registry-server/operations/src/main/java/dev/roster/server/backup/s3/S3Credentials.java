@@ -37,7 +37,7 @@ public record S3Credentials(String accessKeyId, String secretAccessKey, @Nullabl
     private static String plain(String value, String what) {
         if (!value.strip().matches("\\p{Print}+")) {
             throw new IllegalArgumentException(
-                    "The " + what + " of S3 is empty, or has characters other than those of ASCII that print");
+                    "The " + what + " of S3 is empty, or has characters other than printable ASCII");
         }
         return value.strip();
     }

@@ -41,12 +41,12 @@ final class S3Responses {
             String next = page.getOrDefault("NextContinuationToken", "");
             if (more && next.isEmpty()) {
                 throw new IOException(
-                        "The storage gives a part of its listing, and no way to the rest: it lacks ListObjectsV2");
+                        "The storage returned a partial listing without a continuation token: it lacks ListObjectsV2");
             }
             return new Page(objects, more ? next : null);
         } catch (XMLStreamException | NumberFormatException | DateTimeException e) {
             throw new IOException(
-                    "The endpoint does not answer with a listing of S3. Is it that of a console or a proxy?", e);
+                    "The endpoint did not return an S3 listing. Is it the address of a console or a proxy?", e);
         }
     }
 

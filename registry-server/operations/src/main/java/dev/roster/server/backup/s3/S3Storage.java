@@ -59,7 +59,7 @@ public final class S3Storage implements Storage {
             }
         }
         throw new IOException("The listing of " + location() + " does not end within " + MAX_PAGES + " pages and "
-                + MAX_FILES + " objects. Take another prefix");
+                + MAX_FILES + " objects. Use another prefix");
     }
 
     @Override

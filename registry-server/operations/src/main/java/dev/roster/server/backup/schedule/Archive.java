@@ -94,10 +94,10 @@ public final class Archive {
             storage.get(name.toString(), taken.file, bytes);
             if (!Fingerprint.ofBytes(taken.file).equals(sent)) {
                 throw new DamagedBackupException(
-                        name + " came back from " + location() + " with other bytes than were sent");
+                        name + " came back from " + location() + " with different content than was uploaded");
             }
             if (!bench.restore(taken.file, name).equals(taken.fingerprint)) {
-                throw new DamagedBackupException(name + " restores to another state than was taken");
+                throw new DamagedBackupException(name + " does not restore to the state that was backed up");
             }
         } catch (IOException | RuntimeException e) {
             try {
@@ -181,10 +181,10 @@ public final class Archive {
         storage.get(name.toString(), file, backup.bytes());
         try {
             if (hasReceipt(backup) && !readReceipt(name).startsWith(Fingerprint.ofBytes(file))) {
-                throw new DamagedBackupException(name + " is damaged: its SHA-256 is not that of what was taken");
+                throw new DamagedBackupException(name + " is damaged: its SHA-256 does not match the original");
             }
             if (!bench.restore(file, name).equals(Fingerprint.ofContents(file))) {
-                throw new DamagedBackupException(name + " restores to another state than it holds");
+                throw new DamagedBackupException(name + " does not restore to the state that it contains");
             }
         } catch (DamagedBackupException e) {
             try {

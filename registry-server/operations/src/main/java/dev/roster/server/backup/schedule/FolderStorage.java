@@ -41,7 +41,7 @@ public final class FolderStorage implements Storage {
                 describe(entry).ifPresent(files::add);
                 if (files.size() > MAX_FILES) {
                     throw new IOException(
-                            folder + " has more than " + MAX_FILES + " files of backups. Take another folder");
+                            folder + " has more than " + MAX_FILES + " files of backups. Use another folder");
                 }
             }
         } catch (NoSuchFileException e) {

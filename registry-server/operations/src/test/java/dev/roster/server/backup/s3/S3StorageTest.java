@@ -122,7 +122,7 @@ class S3StorageTest {
             exchange.getResponseBody().flush();
         });
 
-        assertThatThrownBy(() -> storage.get("x", folder.resolve("x"), 100)).hasMessageContaining("has been silent");
+        assertThatThrownBy(() -> storage.get("x", folder.resolve("x"), 100)).hasMessageContaining("has sent no data");
     }
 
     @Test
@@ -135,9 +135,9 @@ class S3StorageTest {
         });
 
         assertThatThrownBy(() -> storage.get("x", folder.resolve("x"), 100))
-                .hasMessageContaining("has not answered in full");
+                .hasMessageContaining("sent an incomplete response");
         assertThatThrownBy(() -> storage.get("x", folder.resolve("x"), 10))
-                .hasMessageContaining("has not answered in full");
+                .hasMessageContaining("sent an incomplete response");
         assertThat(Files.size(folder.resolve("x"))).isLessThanOrEqualTo(10);
     }
 

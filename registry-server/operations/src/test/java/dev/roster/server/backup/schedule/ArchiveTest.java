@@ -113,7 +113,7 @@ class ArchiveTest {
         };
 
         assertThatThrownBy(() -> add(1))
-                .hasMessageEndingWith("came back from /backups with other bytes than were sent");
+                .hasMessageEndingWith("came back from /backups with different content than was uploaded");
         assertThat(kept.files()).containsExactlyInAnyOrder(good.toString(), good + ".sha256");
     }
 
@@ -123,7 +123,7 @@ class ArchiveTest {
         Files.copy(kept.take(TestArchive.CLUSTER).file, taken.file, StandardCopyOption.REPLACE_EXISTING);
 
         assertThatThrownBy(() -> kept.archive.add(taken, ONE))
-                .hasMessageEndingWith("restores to another state than was taken");
+                .hasMessageEndingWith("does not restore to the state that was backed up");
         assertThat(kept.files()).isEmpty();
     }
 
@@ -138,7 +138,7 @@ class ArchiveTest {
 
         assertThat(fourth.damaged()).isEqualTo(second);
         assertThat(fourth.warnings())
-                .containsExactly(second + " is damaged: its SHA-256 is not that of what was taken.");
+                .containsExactly(second + " is damaged: its SHA-256 does not match the original.");
         assertThat(names()).containsExactly(fourth.backup().name(), third, second, first);
         assertThat(kept.archive.list().get(2).condition()).isEqualTo(Condition.DAMAGED);
         assertThat(kept.add(3).deleted()).containsExactly(first, second);

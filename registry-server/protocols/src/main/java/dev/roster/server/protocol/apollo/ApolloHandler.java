@@ -62,7 +62,7 @@ public final class ApolloHandler implements HttpHandler {
                 return new Request(exchange, exchange.query());
             } catch (IllegalArgumentException e) {
                 throw ProblemException.invalidArgument("query", null,
-                        "two hexadecimal digits behind each percent sign");
+                        "two hexadecimal digits after each percent sign");
             }
         }
 
@@ -105,7 +105,7 @@ public final class ApolloHandler implements HttpHandler {
         HttpExchange exchange = request.exchange;
         if (!exchange.method().equals("GET")) {
             throw new ProblemException(ProblemReport.of(ProblemKind.METHOD_NOT_ALLOWED,
-                    "Configuration is only read here; publish by /openapi/v1, or by Roster's console or API")
+                    "This endpoint is read-only; publish by /openapi/v1, or by Roster's console or API")
                     .withHeader("Allow", "GET"));
         }
         Matcher path = NAMESPACE_PATH.matcher(exchange.path());

@@ -78,7 +78,7 @@ final class OpenApiHandler implements HttpHandler {
     private void admit(OpenApiRequest request) {
         // The anonymous role would get around access keys.
         if (request.exchange().credentials() == null) {
-            throw new UnauthenticatedException("The open API needs a token in the header Authorization");
+            throw new UnauthenticatedException("The open API needs a token in the Authorization header");
         }
         // A portal has one address for all environments: a job for DEV must not publish to production.
         String asked = request.name("envs");

@@ -61,7 +61,7 @@ record OpenApiRequest(HttpExchange exchange, String shape, Map<String, String> n
         try {
             return exchange.query().getOrDefault(name, List.of(otherwise)).getFirst();
         } catch (IllegalArgumentException e) {
-            throw ProblemException.invalidArgument("query", null, "two hexadecimal digits behind each percent sign");
+            throw ProblemException.invalidArgument("query", null, "two hexadecimal digits after each percent sign");
         }
     }
 

@@ -59,7 +59,7 @@ public final class Signatures {
                         ? "No access key of " + app
                                 + " is usable; expected an item of properties such as name={secret}key,"
                                 + " and the master key on this member"
-                        : "The signature fits no access key of " + app));
+                        : "The signature matches no access key of " + app));
     }
 
     static String sign(String secret, String text) {

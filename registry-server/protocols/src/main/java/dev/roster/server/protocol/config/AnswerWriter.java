@@ -149,7 +149,7 @@ final class AnswerWriter {
         public void write(String more) {
             if (text.length() + more.length() > MAX_CHARACTERS) {
                 throw ProblemException.invalidArgument("properties", null,
-                        "fewer or shorter ones: an answer has at most " + MAX_CHARACTERS + " characters");
+                        "fewer or shorter ones: a response has at most " + MAX_CHARACTERS + " characters");
             }
             text.append(more);
         }

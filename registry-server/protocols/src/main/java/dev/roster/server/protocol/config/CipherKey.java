@@ -56,6 +56,6 @@ public final class CipherKey implements ConfigEnvironments.Decryption {
         } catch (IllegalStateException | GeneralSecurityException e) {
             // Reported below, without a cause that might quote the key.
         }
-        throw new IllegalArgumentException("encrypt-key is in PEM, but no private RSA key without a password");
+        throw new IllegalArgumentException("encrypt-key is PEM, but not an unencrypted RSA private key");
     }
 }

@@ -89,7 +89,7 @@ public final class ConfigServerHandler implements HttpHandler {
                     up -> json(up ? 200 : 503, Map.of("status", up ? "UP" : "OUT_OF_SERVICE")).send(exchange));
             case "/encrypt/status" -> call(exchange, KEY_STATUS, _ -> requireKey(),
                     _ -> json(200, Map.of("status", "OK")).send(exchange));
-            case "/key" -> throw notFound("Roster hands out no key; encrypt by POST /encrypt");
+            case "/key" -> throw notFound("Roster does not expose the key; encrypt by POST /encrypt");
             default -> {
                 ConfigRequest request = ConfigRequest.of(exchange.path(), decoded("query", exchange::query),
                         header(exchange, "Accept"));
@@ -204,7 +204,7 @@ public final class ConfigServerHandler implements HttpHandler {
         try {
             return decoding.get();
         } catch (IllegalArgumentException e) {
-            throw ProblemException.invalidArgument(field, null, "two hexadecimal digits behind each percent sign");
+            throw ProblemException.invalidArgument(field, null, "two hexadecimal digits after each percent sign");
         }
     }
 
@@ -215,7 +215,7 @@ public final class ConfigServerHandler implements HttpHandler {
     private static ProblemException onlyReads() {
         return new ProblemException(ProblemReport
                 .of(ProblemKind.METHOD_NOT_ALLOWED,
-                        "Configuration is only read here; publish by Roster's API or by Git")
+                        "This endpoint is read-only; publish by Roster's API or by Git")
                 .withHeader("Allow", "GET, HEAD"));
     }
 }

@@ -46,7 +46,7 @@ final class PlaceholderResolver {
 
     private String value(String placeholder, int depth) {
         if (depth > MAX_DEPTH) {
-            throw refused("placeholders lead in a circle, or more than " + MAX_DEPTH + " deep");
+            throw refused("placeholders are circular, or nested more than " + MAX_DEPTH + " deep");
         }
         int colon = values.containsKey(placeholder) ? -1 : outsideBraces(placeholder, 0, ':');
         Object value = values.get(resolve(colon < 0 ? placeholder : placeholder.substring(0, colon), depth).strip());
@@ -83,7 +83,7 @@ final class PlaceholderResolver {
     private void spend(int characters) {
         work += characters;
         if (work > MAX_WORK) {
-            throw refused("placeholders unfold to too much");
+            throw refused("placeholders expand beyond the size limit");
         }
     }
 

@@ -60,7 +60,7 @@ public record DnsProperties(@DefaultValue("8600") @Min(0) @Max(65535) int port,
     public DnsProperties {
         var _ = new NamespaceName(namespace);
         networks = checked("networks", networks, AddressRange::parse, "a range of addresses such as 10.0.0.0/8");
-        services = checked("services", services, DnsProperties::grant, "a name, or a beginning such as shop-*");
+        services = checked("services", services, DnsProperties::grant, "a name, or a prefix such as shop-*");
         forwarders = checked("forwarders", forwarders, DnsProperties::socket,
                 "an IP address such as 10.0.0.2 or 10.0.0.2:5353");
         serviceTtl = Map.copyOf(serviceTtl);

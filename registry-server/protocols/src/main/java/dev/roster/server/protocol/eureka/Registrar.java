@@ -81,7 +81,7 @@ final class Registrar {
         return change(caller, name, _ -> true, key -> catalog.amend(caller, key, present -> {
             EurekaInstance before = EurekaInstance.of(present).orElseThrow(() -> Reply.refusal(ProblemKind.CONFLICT,
                     "Instance " + key
-                            + " has not registered as a client of Eureka; override it in Roster's console or API"));
+                            + " has not registered as a Eureka client; override it in Roster's console or API"));
             EurekaInstance after = amendment.apply(before);
             // Roster's API may have set a status for which Eureka has no equivalent.
             Registration changed = after.registration();

@@ -180,7 +180,7 @@ public final class ClientConnection {
             }
         } catch (RuntimeException e) {
             // Reset on any failure: a client that has missed a push must subscribe again.
-            log.error("A push to a client of Nacos at {} has failed", peer.address(), e);
+            log.error("A push to a Nacos client at {} has failed", peer.address(), e);
             end(End.RESET);
         }
     }

@@ -27,7 +27,7 @@ final class BoundedCall<Q, A> extends SimpleForwardingServerCall<Q, A> {
     private static final Status BUSY = Status.RESOURCE_EXHAUSTED.withDescription(Connections.BUSY);
     private static final Status UNSENT = Status.RESOURCE_EXHAUSTED
             .withDescription(
-                    "too many unread answers on this connection; the call was carried out, and its answer dropped");
+                    "too many unread responses on this connection; the call was executed, and its response dropped");
 
     private final Connection connection;
     private final int streamId;

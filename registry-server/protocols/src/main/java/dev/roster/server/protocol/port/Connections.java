@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class Connections {
 
     /** The error for a connection that may start no more requests. */
-    static final String BUSY = "too many requests and unread answers on this connection; nothing was done";
+    static final String BUSY = "too many requests and unread responses on this connection; nothing was done";
 
     /** A connection holds much at (memory / this) or more. */
     private static final int MUCH = 64;

@@ -156,7 +156,7 @@ final class HttpConnection extends ChannelDuplexHandler {
             try {
                 exchange = exchange(context, request.head, request.body.toByteArray());
             } catch (IllegalArgumentException e) {
-                refuse(context, 400, "The path has a % without two hexadecimal digits behind it");
+                refuse(context, 400, "The path has a % without two hexadecimal digits after it");
                 return;
             }
             add(new Turn(exchange, handler, request.headBytes + request.body.size()));

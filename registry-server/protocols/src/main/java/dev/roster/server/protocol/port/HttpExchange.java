@@ -330,7 +330,7 @@ public final class HttpExchange implements Peer {
                 transmit(piece, bytes);
             } catch (RuntimeException e) {
                 // Close on any failure, so that the client does not wait for a response that cannot be built.
-                log.error("An answer could not be sent", e);
+                log.error("A response could not be sent", e);
                 connection.cut();
             }
         });

@@ -35,7 +35,8 @@ class CipherKeyTest {
 
     @Test
     void refusesPemThatIsNoKey() {
-        assertThatThrownBy(() -> new CipherKey(pem(new byte[30]), SALT)).hasMessageContaining("no private RSA key")
+        assertThatThrownBy(() -> new CipherKey(pem(new byte[30]), SALT))
+                .hasMessageContaining("not an unencrypted RSA private key")
                 .hasNoCause();
     }
 

@@ -271,11 +271,11 @@ public final class AtomixReplicator implements Replicator {
     }
 
     private void handOver() {
-        LOG.warn("This member leads and has little room on its disk: it asks the others to take over");
+        LOG.warn("This member is the leader and is low on disk space: transferring leadership");
         var _ = members.handOver().handle((took, error) -> error == null && took).thenAccept(took -> {
             metrics.recordHandOver(took);
             if (!took) {
-                LOG.warn("No other voter that has room on its disk took over");
+                LOG.warn("No other voter with enough disk space took over");
             }
         });
     }

@@ -102,10 +102,11 @@ final class Bootstrap {
 
     private void sayForWhat() {
         if (isStranger) {
-            LOG.warn("This member, {}, is not one of the cluster. Waiting until it is added: bin/roster members add {}",
+            LOG.warn(
+                    "This member, {}, is not part of the cluster. Waiting until it is added: bin/roster members add {}",
                     self.id(), self.id());
         } else {
-            LOG.warn("This member has no data. Waiting for {}: only all members together begin a new cluster",
+            LOG.warn("This member has no data. Waiting for {}: bootstrapping a new cluster needs all members",
                     others.stream().filter(other -> !withoutData.containsKey(other)).toList());
         }
     }

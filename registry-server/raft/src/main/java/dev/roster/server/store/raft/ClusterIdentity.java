@@ -44,7 +44,7 @@ final class ClusterIdentity {
         if (!Files.exists(file)) {
             if (hasData) {
                 throw new MemberStartException(
-                        "The file " + file + ", which says of which cluster this data is, is gone.",
+                        "The file " + file + ", which holds the cluster id, is missing.",
                         MemberStartException.TAKE_STATE_ANEW);
             }
             ClusterIdentity made = new ClusterIdentity(file, random.get(), null);
@@ -70,7 +70,7 @@ final class ClusterIdentity {
     }
 
     private static MemberStartException damaged(Path file, @Nullable Throwable cause) {
-        return new MemberStartException("The file " + file + ", which says of which cluster this data is, is damaged.",
+        return new MemberStartException("The file " + file + ", which holds the cluster id, is damaged.",
                 MemberStartException.TAKE_STATE_ANEW, cause);
     }
 

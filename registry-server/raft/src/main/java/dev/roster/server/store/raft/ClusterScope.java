@@ -102,7 +102,7 @@ final class ClusterScope implements ClusterCommunicationService {
 
     /** Treats a member without a handler as unreachable: only then do Atomix clients try another member. */
     private static ConnectException notConnected(MemberId to) {
-        return new ConnectException(to + " is of another cluster, or not ready yet");
+        return new ConnectException(to + " belongs to another cluster, or is not ready yet");
     }
 
     private static <R> CompletableFuture<R> notYet() {

@@ -85,7 +85,7 @@ public final class DiskWatch {
         if (!low && usable < LOW_BYTES) {
             low = true;
             LOG.error(
-                    "The disk of {} is nearly full: {} MiB are left, {} MiB are needed. New data is refused, reads go on",
+                    "The disk of {} is nearly full: {} MiB are left, {} MiB are needed. New data is rejected; reads continue",
                     directory, usable >> 20, LOW_BYTES >> 20);
         } else if (low && usable >= ENOUGH_BYTES) {
             low = false;

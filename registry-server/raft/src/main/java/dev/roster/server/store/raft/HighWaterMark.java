@@ -73,7 +73,7 @@ final class HighWaterMark implements AutoCloseable {
 
     private static MemberStartException unusable(String how, Path file) {
         return new MemberStartException(
-                "The file " + file + ", which says how far the log goes, " + how + ": the log may have lost its end.",
+                "The file " + file + ", which records the last log index, " + how + ": the log may have lost its end.",
                 MemberStartException.TAKE_STATE_ANEW);
     }
 

@@ -204,7 +204,7 @@ final class LeaseExpirer {
                 // They may expire at any moment, so a keep-alive must not succeed.
                 unresolved.add(expired);
             } else {
-                LOG.debug("{} expired leases could not be ended, trying again", expired.ids().size(), error);
+                LOG.debug("{} expired leases could not be revoked, retrying", expired.ids().size(), error);
                 deadlines.putBack(expired.ids());
                 holdBack.ended(-(int) expired.ids().stream().filter(id -> !replica.isPunctual(id)).count());
             }

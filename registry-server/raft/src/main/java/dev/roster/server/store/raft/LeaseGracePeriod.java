@@ -115,7 +115,7 @@ final class LeaseGracePeriod {
         if (still > LONGEST_UNNOTICED.toNanos()) {
             pausedNanos += still;
             pauseCountedUntil = now;
-            begin(now - still, "this process has stood still for " + Duration.ofNanos(still).toMillis() + " ms");
+            begin(now - still, "this process was paused for " + Duration.ofNanos(still).toMillis() + " ms");
         }
     }
 
@@ -162,13 +162,13 @@ final class LeaseGracePeriod {
         }
         if (!answer.isDone()) {
             if (nanoTime.getAsLong() - askedAt > LONGEST_UNNOTICED.toNanos()) {
-                begin(askedAt, "no majority of the members answers");
+                begin(askedAt, "no quorum is reachable");
             }
             return false;
         }
         asked = null;
         if (answer.isCompletedExceptionally()) {
-            begin(askedAt, "no majority of the members answers");
+            begin(askedAt, "no quorum is reachable");
             return false;
         }
         return true;

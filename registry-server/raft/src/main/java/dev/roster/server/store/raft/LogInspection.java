@@ -61,7 +61,7 @@ final class LogInspection {
             if (!unwritten) {
                 return;
             }
-            LOG.info("Removing {}, which was made just before this member was ended and never used", last.path());
+            LOG.info("Removing {}, which was created just before this member stopped and never used", last.path());
             try {
                 Files.delete(last.path());
             } catch (IOException e) {
@@ -89,7 +89,7 @@ final class LogInspection {
                 throw damaged(last, "entry " + (last.lastIndex() + 1) + " at byte " + last.end() + " can't be read");
             }
             LOG.warn(
-                    "Erasing the end of {} from byte {}: entry {} was being written when this member was ended, and was never "
+                    "Erasing the end of {} from byte {}: entry {} was being written when this member stopped, and was never "
                             + "acknowledged",
                     last.path(), last.end(), last.lastIndex() + 1);
             last.eraseAfter(last.lastIndex());

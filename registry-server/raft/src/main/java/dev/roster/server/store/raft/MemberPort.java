@@ -98,7 +98,7 @@ public final class MemberPort implements Shrinking.Calls, AutoCloseable {
         try {
             return Optional.of(messages.sendAndReceive(address, subject, question, timeout).join());
         } catch (CompletionException e) {
-            LOG.debug("{} does not answer {}", member, subject, e);
+            LOG.debug("{} does not respond to {}", member, subject, e);
             return Optional.empty();
         }
     }

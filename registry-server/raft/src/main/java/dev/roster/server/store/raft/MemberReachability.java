@@ -192,7 +192,7 @@ final class MemberReachability {
     private String consequence(List<Entry> all) {
         String count = answering(all) + " of " + voters(all) + " members";
         if (!hasMajority(all) || stalled.get().contains(self)) {
-            return "Writes are refused here: " + count;
+            return "Writes are rejected here: " + count;
         }
         return (leader.get() == null ? "Writes wait for a leader: " : "Writes go on: ") + count;
     }
@@ -203,14 +203,14 @@ final class MemberReachability {
         if (leads == null) {
             if (!toldOfNoLeader && isOver(without, hadLeader)) {
                 toldOfNoLeader = true;
-                LOG.error("{} has known no leader for {} s. Writes are refused here, reads may be old", self,
+                LOG.error("{} has known no leader for {} s. Writes are rejected here, reads may be stale", self,
                         without.toSeconds());
             }
             return;
         }
         if (toldOfNoLeader) {
             toldOfNoLeader = false;
-            LOG.info("{} leads, after {} had known no leader for {} s. Writes are taken again", leads, self,
+            LOG.info("{} leads, after {} had known no leader for {} s. Writes are accepted again", leads, self,
                     without.toSeconds());
         }
         hadLeader = true;

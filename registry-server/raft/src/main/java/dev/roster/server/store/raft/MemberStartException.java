@@ -7,7 +7,7 @@ public final class MemberStartException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /** The remedy for incomplete or corrupt member data. */
-    static final String TAKE_STATE_ANEW = "Remove this member's data directory and let it take its state anew from the other "
+    static final String TAKE_STATE_ANEW = "Remove this member's data directory and let it resync from the other "
             + "members; standalone, restore a backup.";
 
     private final String reason;

@@ -81,7 +81,7 @@ final class Membership {
             return refused(Reason.NOT_CAUGHT_UP, change.member() + " still lacks " + missing + " entries of the log");
         }
         if (!reachable.test(member.get().memberId())) {
-            return refused(Reason.MAJORITY_AT_RISK, change.member() + " does not answer");
+            return refused(Reason.MAJORITY_AT_RISK, change.member() + " does not respond");
         }
         return make(change, leader -> leader.onReconfigure(ReconfigureRequest.builder()
                 .withIndex(raft.getCluster().getConfiguration().index())
@@ -106,7 +106,7 @@ final class Membership {
             }
             if (answering <= (voters - 1) / 2) {
                 return refused(Reason.MAJORITY_AT_RISK, "of the " + (voters - 1) + " voters without " + change.member()
-                        + " only " + answering + " answer, which is no majority");
+                        + " only " + answering + " respond, which is not a quorum");
             }
         }
         return make(change, leader -> leader.onLeave(LeaveRequest.builder().withMember(member.get()).build()));
@@ -151,7 +151,7 @@ final class Membership {
             return refused(Reason.LEADER_CHANGED, "the leader has changed; try again");
         }
         if (changing == leader) {
-            return refused(Reason.BUSY, "another change is under way; try again");
+            return refused(Reason.BUSY, "another change is in progress; try again");
         }
         changing = leader;
         return request.apply(leader).whenComplete((response, error) -> {
@@ -164,9 +164,9 @@ final class Membership {
                 return CompletableFuture.completedFuture(null);
             }
             return raft.getRole() == RaftServer.Role.LEADER
-                    ? refused(Reason.BUSY, "another change is under way, or the leader is new; try again")
+                    ? refused(Reason.BUSY, "another change is in progress, or the leader is new; try again")
                     : refused(Reason.LEADER_CHANGED,
-                            "the leader has changed; look at the members, it may have been made");
+                            "the leader has changed; check the member list, the change may have been applied");
         });
     }
 }

@@ -113,7 +113,7 @@ final class MembershipRelay {
     private CompletableFuture<Void> leaveOffice() {
         List<MemberId> successors = membership.successors();
         return successors.isEmpty()
-                ? refused(Reason.MAJORITY_AT_RISK, "this member leads, and no other voter answers")
+                ? refused(Reason.MAJORITY_AT_RISK, "this member is the leader, and no other voter is reachable")
                 : handOver(successors.getFirst()).thenComposeAsync(done -> refused(Reason.LEADER_CHANGED,
                         "it was the leader and has handed over to " + successors.getFirst().id()), raftThread);
     }
@@ -175,7 +175,7 @@ final class MembershipRelay {
                 Function.identity(), to, TIMEOUT).handle((done, error) -> {
                     if (error != null) {
                         throw new CompletionException(new MembershipRefusedException(Reason.LEADER_CHANGED,
-                                to.id() + " did not become the leader: it does not answer, or another was elected"));
+                                to.id() + " did not become the leader: it does not respond, or another was elected"));
                     }
                     return null;
                 });

@@ -41,7 +41,7 @@ final class NonVotingRecovery {
     void begin() {
         MemberDirectory.writeSynced(file, new byte[0]);
         abstains = true;
-        LOG.warn("This member has no data, and others have: it takes their state, and votes when it has all of it");
+        LOG.warn("This member has no data, but others do: it resyncs from them, and votes once it has caught up");
     }
 
     /** Returns whether this member must neither vote nor count toward a quorum. */
@@ -68,6 +68,6 @@ final class NonVotingRecovery {
         }
         MemberDirectory.syncDirectory(file.toAbsolutePath().getParent());
         abstains = false;
-        LOG.info("This member has the state of the others and votes");
+        LOG.info("This member has resynced and is voting");
     }
 }

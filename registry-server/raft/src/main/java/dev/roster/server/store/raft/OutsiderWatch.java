@@ -98,20 +98,21 @@ final class OutsiderWatch {
             strangers.remove(other);
             if (status.hasData() && status.asker() == PeerStatus.Role.UNKNOWN
                     && status.configuration() > 0 && status.configuration() >= configuration.getAsLong()) {
-                stop("This member was removed from the cluster. To take part again it is added anew and started with an"
+                stop("This member was removed from the cluster. To rejoin, add it again and start it with an"
                         + " empty data directory.", true);
             }
         } else if (left.contains(theirs)) {
             if (same.add(other)) {
                 LOG.warn(
-                        "{} has data of the cluster that there was before; this member does not talk to it. Stop it, and"
+                        "{} has data of the previous cluster; this member does not talk to it. Stop it, and"
                                 + " start it with an empty data directory once it is added",
                         other);
             }
         } else if (strangers.add(other)) {
-            LOG.error("The data of {} is of another cluster, {}; this member does not talk to it", other, theirs);
+            LOG.error("The data of {} belongs to another cluster, {}; this member does not talk to it", other, theirs);
             if (strangers.size() * 2 > others.get().size()) {
-                stop("The data of this member is of another cluster, " + cluster.get() + ", than that of " + strangers
+                stop("The data of this member belongs to another cluster, " + cluster.get() + ", than that of "
+                        + strangers
                         + ". Give it its own data directory with roster.data-dir, or correct roster.cluster.members.",
                         false);
             }

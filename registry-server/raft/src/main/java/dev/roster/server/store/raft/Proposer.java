@@ -373,7 +373,7 @@ final class Proposer implements AutoCloseable {
             } else {
                 metrics.recordCommand(now - pending.since);
                 if (!next.hasNext()) {
-                    pending.fail(new OutcomeUnknownException("the outcome was forgotten before it could be told"));
+                    pending.fail(new OutcomeUnknownException("the outcome was discarded before it could be returned"));
                     continue;
                 }
                 switch (next.next()) {

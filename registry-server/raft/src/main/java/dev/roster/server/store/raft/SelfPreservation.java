@@ -75,7 +75,7 @@ final class SelfPreservation {
                 if (!unusual) {
                     letGo(Phase.WATCHING, "enough leases are kept alive again");
                 } else if (now - holdingSince >= rules.maxHold().toNanos()) {
-                    letGo(Phase.LET_GO, "the longest time for it is over");
+                    letGo(Phase.LET_GO, "its maximum duration has passed");
                 }
             }
             case LET_GO -> {
@@ -111,7 +111,7 @@ final class SelfPreservation {
         phase = Phase.HOLDING;
         holdingSince = now;
         LOG.warn(
-                "Expiry is held back: {} of {} leases have not been kept alive within {}, more than the {} % that may end"
+                "Self-preservation suspends expiry: {} of {} leases have not been kept alive within {}, more than the {} % that may expire"
                         + " at once. They stay until most are kept alive again, an operator releases them"
                         + " (POST /api/v1/cluster/leases/release), or {} are over.",
                 overdue + recentlyEnded,
@@ -120,7 +120,7 @@ final class SelfPreservation {
 
     private void letGo(Phase next, String why) {
         phase = next;
-        LOG.warn("Expiry is no longer held back: {}. {} of {} leases are overdue and will be ended.", why, overdue,
+        LOG.warn("Self-preservation has ended: {}. {} of {} leases are overdue and will expire.", why, overdue,
                 leases);
     }
 

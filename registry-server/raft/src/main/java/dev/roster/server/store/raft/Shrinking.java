@@ -82,7 +82,8 @@ public final class Shrinking {
         if (answering.isEmpty()) {
             return going.stream().anyMatch(calls::exists)
                     ? new Step.Waits(
-                            "none of " + staying + " answers. See that they run, and that the certificate is theirs")
+                            "none of " + staying
+                                    + " responds. Check that they are running, and that the certificate is theirs")
                     : new Step.NoCluster();
         }
         List<MemberAddress> listed = going.stream().filter(member -> mayBeListed(member, answering)).toList();
@@ -94,7 +95,7 @@ public final class Shrinking {
             Optional<Standing> standing = calls.standing(member, member.id());
             if (standing.filter(Standing::voter).isEmpty()) {
                 return new Step.Waits(member.id() + " is to stay, but "
-                        + (standing.isEmpty() ? "does not answer or has no data" : "has no vote")
+                        + (standing.isEmpty() ? "does not respond or has no data" : "has no vote")
                         + ". Repair it first");
             }
             voters.add(standing.get());

@@ -154,7 +154,7 @@ final class SnapshotTaker {
 
     private void failed(Throwable error) {
         if (stopped) {
-            LOG.debug("A snapshot of the state was given up", error);
+            LOG.debug("A snapshot was aborted", error);
             return;
         }
         notBefore = nanoTime.getAsLong() + RETRY_DELAY.toNanos();

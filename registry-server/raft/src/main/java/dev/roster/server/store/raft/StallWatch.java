@@ -159,7 +159,7 @@ final class StallWatch {
         } else if (!selfStalled && leader != null && (behind || cutOff)) {
             // Without a leader the member is not ready anyway, and has logged that.
             selfStalled = true;
-            LOG.error("{} is stalled and not ready: {} for {} s. Reads here may be old", self, behind
+            LOG.error("{} is stalled and not ready: {} for {} s. Reads here may be stale", self, behind
                     ? "the leader " + leader + " has committed entry " + leaderCommitIndex + ", and it has stayed at "
                             + state.commitIndex()
                     : "it has heard nothing from the leader " + leader, STALLED_AFTER.toSeconds());

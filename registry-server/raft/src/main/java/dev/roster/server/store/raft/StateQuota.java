@@ -119,7 +119,7 @@ final class StateQuota {
         if (!full && size >= limit) {
             full = true;
             LOG.error(
-                    "The store is full: it holds {} MiB, {} MiB are allowed. New data is refused, reads and deletions go on",
+                    "The store is full: it holds {} MiB, {} MiB are allowed. New data is rejected; reads and deletions continue",
                     size >> 20, limit >> 20);
         } else if (full && size < limit - reserve) {
             full = false;

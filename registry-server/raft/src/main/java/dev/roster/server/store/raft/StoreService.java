@@ -55,8 +55,8 @@ final class StoreService implements PrimitiveService {
         } catch (RuntimeException | Error e) {
             fatal.fatal("Log entry " + commit.index()
                     + " can't be applied: this program does not know it, or it is damaged. "
-                    + "Start the version that wrote it, or remove this member's data directory and let it take its state "
-                    + "anew from the other members.", e);
+                    + "Start the version that wrote it, or remove this member's data directory and let it resync"
+                    + " from the other members.", e);
             throw e;
         }
     }

@@ -117,8 +117,8 @@ final class VersionAgreement {
                         .failedFuture(new DataVersionUnknownException(version, List.copyOf(unknowing)));
             }
             LOG.info(
-                    "All members know data version {}, and something of it is to be written: they agree on it, and older"
-                            + " programs can't join any more",
+                    "All members support data version {}, and a write needs it: they agree on it, and older"
+                            + " versions can no longer join",
                     version);
             return propose.apply(new RaiseDataVersion(version)).thenAccept(_ -> {});
         });

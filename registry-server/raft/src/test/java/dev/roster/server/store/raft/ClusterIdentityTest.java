@@ -46,7 +46,7 @@ class ClusterIdentityTest {
     @Test
     void isMissedWhenThereIsData() {
         assertThatExceptionOfType(MemberStartException.class).isThrownBy(() -> open(true))
-                .withMessageContaining("is gone");
+                .withMessageContaining("is missing");
         assertThat(file).doesNotExist();
     }
 

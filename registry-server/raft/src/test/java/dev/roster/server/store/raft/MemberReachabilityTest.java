@@ -97,10 +97,10 @@ class MemberReachabilityTest {
 
         assertThat(gauge("roster.cluster.leaderless")).isZero();
         assertThat(said()).containsExactly(
-                "a has not reached b for 4 s. Writes are refused here: 1 of 3 members",
-                "a has not reached c for 4 s. Writes are refused here: 1 of 3 members",
-                "a has known no leader for 4 s. Writes are refused here, reads may be old",
-                "b leads, after a had known no leader for 61 s. Writes are taken again",
+                "a has not reached b for 4 s. Writes are rejected here: 1 of 3 members",
+                "a has not reached c for 4 s. Writes are rejected here: 1 of 3 members",
+                "a has known no leader for 4 s. Writes are rejected here, reads may be stale",
+                "b leads, after a had known no leader for 61 s. Writes are accepted again",
                 "a reaches b again, after 67 s. Writes go on: 2 of 3 members");
     }
 
@@ -112,7 +112,7 @@ class MemberReachabilityTest {
         pass(Duration.ofSeconds(10));
 
         assertThat(said())
-                .containsExactly("a has not reached c for 4 s. Writes are refused here: 1 of 3 members");
+                .containsExactly("a has not reached c for 4 s. Writes are rejected here: 1 of 3 members");
     }
 
     @Test

@@ -280,7 +280,7 @@ class MembershipTest {
 
         put("m2", "after");
         await("it says so").atMost(LONG).until(() -> group.fatalities().stream()
-                .anyMatch(why -> why.startsWith("m1: The data of this member is of another cluster")));
+                .anyMatch(why -> why.startsWith("m1: The data of this member belongs to another cluster")));
         assertThat(has("m2", "first")).isTrue();
         assertThat(has("m2", "alien1")).isFalse();
     }

@@ -92,7 +92,7 @@ class ShrinkingTest {
         members.remove("m2").close();
 
         assertThat(shrinking(2).step())
-                .isEqualTo(new Step.Waits("m2 is to stay, but does not answer or has no data. Repair it first"));
+                .isEqualTo(new Step.Waits("m2 is to stay, but does not respond or has no data. Repair it first"));
 
         assertThat(progress).isEmpty();
         awaitVoters("m1", "m2", "m3");

@@ -106,7 +106,7 @@ class StateQuotaTest {
     @Test
     void saysThatItIsFullOnceUntilThereIsSomeRoom(CapturedOutput output) {
         lookAt(LIMIT);
-        assertThat(output).contains("The store is full: it holds 16 MiB, 16 MiB are allowed. New data is refused");
+        assertThat(output).contains("The store is full: it holds 16 MiB, 16 MiB are allowed. New data is rejected");
 
         lookAt(LIMIT - RESERVE);
         expectTaken(Txn.of(PUT));

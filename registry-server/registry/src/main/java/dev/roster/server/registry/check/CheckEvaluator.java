@@ -118,7 +118,7 @@ public final class CheckEvaluator implements AutoCloseable {
             prober.tick(own);
             carryOut(judge(own));
         } catch (StoreException e) {
-            log.debug("Checks are not judged now, trying again", e);
+            log.debug("Could not evaluate health checks, retrying", e);
         }
     }
 
@@ -149,7 +149,7 @@ public final class CheckEvaluator implements AutoCloseable {
         try {
             runners.leave();
         } catch (StoreException e) {
-            log.debug("The others find out by themselves that this member judges no longer", e);
+            log.debug("Other members will detect that this member has stopped evaluating checks", e);
         }
     }
 
@@ -203,7 +203,7 @@ public final class CheckEvaluator implements AutoCloseable {
 
     private void settle(InstanceKey instance) {
         if (health.settle(instance)) {
-            log.info("Instance {} has flapped and is steady now", instance);
+            log.info("Instance {} has stopped flapping", instance);
         }
     }
 

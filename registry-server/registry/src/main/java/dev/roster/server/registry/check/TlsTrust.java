@@ -57,7 +57,7 @@ final class TlsTrust {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init(authorities);
         return Arrays.stream(factory.getTrustManagers()).filter(X509ExtendedTrustManager.class::isInstance).findFirst()
-                .orElseThrow(() -> new GeneralSecurityException("Java has no judge of certificates"));
+                .orElseThrow(() -> new GeneralSecurityException("Java has no X.509 trust manager"));
     }
 
     private static KeyStore store(CheckTls.Authorities authorities) throws GeneralSecurityException, IOException {

@@ -102,7 +102,7 @@ public final class Canaries {
                             samples.gather(List.of(state)).values().getFirst(), clock.instant(), caller.name());
             AuditContext.note("canary " + service, state.share().text(), next.share().text());
             return replace(view, service, next) ? Optional.of(store.view().revision().value()) : Optional.<Long>empty();
-        }).orElseThrow(() -> conflict("The canary of " + service + " is being changed by others. Try again"));
+        }).orElseThrow(() -> conflict("The canary of " + service + " is being changed concurrently. Try again"));
     }
 
     /**

@@ -38,7 +38,7 @@ public record EnvironmentQuery(List<String> applications, List<String> profiles,
     private static List<String> checked(String field, List<String> names, int most, Pattern form, String expected) {
         if (names.isEmpty() || names.size() > most) {
             throw new InvalidArgumentException(field, names.size() + " names",
-                    "1 to " + most + " names, parted by commas");
+                    "1 to " + most + " names, separated by commas");
         }
         for (String name : names) {
             if (!form.matcher(name).matches() || name.contains("..")) {

@@ -54,7 +54,7 @@ public record Target(NamespaceName namespace, String application, List<String> p
         }
         for (String profile : profiles) {
             if (!PROFILE.matcher(profile).matches() || !isItemName(application + "-" + profile)) {
-                throw new InvalidArgumentException("profiles", profile, "names of profiles, parted by commas");
+                throw new InvalidArgumentException("profiles", profile, "names of profiles, separated by commas");
             }
         }
         profiles = List.copyOf(new LinkedHashSet<>(profiles));

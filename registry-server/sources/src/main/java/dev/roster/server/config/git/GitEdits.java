@@ -100,7 +100,7 @@ public final class GitEdits implements Upstream {
                 || !applied.commit().id().equals(branch.head().id())) {
             requestFetch(namespace);
             throw new FollowsGitException(namespace, "its commit " + branch.head().id()
-                    + " is not published. Try again in a moment; if that commit is refused, mend it in the repository first");
+                    + " is not published. Try again in a moment; if that commit is rejected, fix it in the repository first");
         }
         List<Compare> unchanged = GitKeys.unchanged(view, GitKeys.applied(namespace));
         EditedFiles files = new EditedFiles(namespace, TrackedFile.all(view, namespace), branch, versions);

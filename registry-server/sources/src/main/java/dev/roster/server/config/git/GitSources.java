@@ -102,7 +102,7 @@ public final class GitSources {
                 ? fetch
                 : new Fetch(fetch.at(), fetch.asOf(),
                         new Failure(failure.cause(), bare(failure.commit()),
-                                "Those who may read all items are told why", List.of()));
+                                "The reason is shown only to users who may read all items", List.of()));
     }
 
     private static Commit bare(Commit commit) {
@@ -181,7 +181,7 @@ public final class GitSources {
         }
         if (NamespaceRules.read(view, namespace).reviewRequired()) {
             throw new InvalidArgumentException("namespace", namespace,
-                    "one that does not ask for review, which pushes would pass by: change its rules, and protect the branch");
+                    "one that does not require review, which pushes would bypass: change its rules, and protect the branch");
         }
         requireNoGrayRelease(view, namespace);
         return List.of(NamespaceRules.unchanged(view, namespace),
@@ -232,7 +232,7 @@ public final class GitSources {
         if (OptimisticChange.byThePresent(store,
                 view -> Optional.of(Outcome.await(store.commit(decision.apply(view)))).filter(TxnResult::succeeded))
                 .isEmpty()) {
-            throw new GitUnavailableException(namespace, "Others change it at the same time");
+            throw new GitUnavailableException(namespace, "It is being changed concurrently");
         }
     }
 

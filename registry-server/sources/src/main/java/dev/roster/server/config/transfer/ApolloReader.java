@@ -42,7 +42,7 @@ final class ApolloReader implements SourceReader {
                 findings.ignore(entry.place(), "hidden");
             } else if (!isNamespace(entry)) {
                 findings.addFlaw(entry.place(), null,
-                        ImportError.of("is no namespace of Apollo", "a name of appId+cluster+namespace"));
+                        ImportError.of("is not an Apollo namespace", "a name of appId+cluster+namespace"));
             } else if (!Objects.equals(environment, environmentOf(entry))) {
                 findings.ignore(entry.place(), "of the environment " + environmentOf(entry));
             } else {

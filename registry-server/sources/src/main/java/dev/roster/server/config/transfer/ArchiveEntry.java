@@ -84,7 +84,7 @@ record ArchiveEntry(String place, String path, Content content, @Nullable Import
         } catch (MalformedTextException e) {
             String examples = e.line() == null ? "encoding=UTF-16LE" : "encoding=windows-1252 or encoding=GBK";
             throw new MalformedEntryException(new ImportError(e.line(), e.column(), e.problem(),
-                    "text in UTF-8, or its encoding to be said, such as " + examples));
+                    "text in UTF-8, or an explicit encoding, such as " + examples));
         }
     }
 

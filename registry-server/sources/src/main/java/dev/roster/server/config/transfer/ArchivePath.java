@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates archive paths, so that they are safe wherever they would be unpacked. */
 public final class ArchivePath {
-    private static final String EXPECTED = "names parted by slashes, relative to the archive, without . and ..";
+    private static final String EXPECTED = "names separated by slashes, relative to the archive, without . and ..";
     private static final int DELETE = 0x7F;
 
     private ArchivePath() {}

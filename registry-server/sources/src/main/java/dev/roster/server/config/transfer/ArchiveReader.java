@@ -86,19 +86,19 @@ final class ArchiveReader {
             }
         });
         if (said.source() != null && said.source() != ImportSource.CONSUL) {
-            throw new UnusableArchiveException("", "is no zip file", "a zip file, as the source "
-                    + said.source().name().toLowerCase(Locale.ROOT) + " was said");
+            throw new UnusableArchiveException("", "is not a zip file", "a zip file, as the source "
+                    + said.source().name().toLowerCase(Locale.ROOT) + " was specified");
         }
         DecodedText text;
         try {
             text = ArchiveEntry.decode(archive, said.encoding());
         } catch (MalformedEntryException e) {
-            throw new UnusableArchiveException("", said.source() == null ? "is no zip file" : e.flaw().problem(),
+            throw new UnusableArchiveException("", said.source() == null ? "is not a zip file" : e.flaw().problem(),
                     said.source() == null ? EXPECTED : e.flaw().expected());
         }
         if (said.source() == null
                 && text.text().chars().filter(c -> !Character.isWhitespace(c)).findFirst().orElse(0) != '[') {
-            throw new UnusableArchiveException("", "is no zip file",
+            throw new UnusableArchiveException("", "is not a zip file",
                     EXPECTED + "; a single document is published, or packed as a zip");
         }
         ConsulReader.read(text.text(), said, findings);
@@ -114,7 +114,7 @@ final class ArchiveReader {
             case APOLLO -> new ApolloReader();
             case FILES -> new FilesReader();
             case CONSUL -> throw new UnusableArchiveException("", "is a zip file",
-                    "the JSON of consul kv export, not packed, as the source consul was said");
+                    "the JSON of consul kv export, not packed, as the source consul was specified");
         };
     }
 

@@ -40,12 +40,12 @@ final class ConsulReader {
         DocumentError flaw = rows.flaw();
         if (flaw != null) {
             throw new UnusableArchiveException("",
-                    "is no export of Consul: line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem(),
+                    "is not a Consul export: line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem(),
                     flaw.expected());
         }
         if (!rows.rows().isEmpty() && rows.rows().stream().allMatch(ApolloItems::isItem)) {
             throw new UnusableArchiveException("",
-                    "is a single namespace of Apollo, of which only the name of its file says what it is",
+                    "is a single Apollo namespace, which only its file name identifies",
                     "a zip with that file in it");
         }
         ConsulReader reader = new ConsulReader(options, findings);
@@ -120,7 +120,7 @@ final class ConsulReader {
         DocumentFormat format = said == null ? UnnamedFormat.of(text.text()) : said;
         if (format == null) {
             findings.addFlaw(key, application, ImportError.of("may be YAML or properties",
-                    "format to be said, as in spring.cloud.consul.config.format"));
+                    "an explicit format, as in spring.cloud.consul.config.format"));
             return;
         }
         findings.add(key, application, text.charset(),

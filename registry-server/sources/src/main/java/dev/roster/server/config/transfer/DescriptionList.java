@@ -38,7 +38,7 @@ final class DescriptionList {
         String text = entry.description(ImportLimits.MAX_DESCRIPTION_BYTES);
         DocumentFormat.YAML.check(text).ifPresent(flaw -> {
             throw new UnusableArchiveException(entry.place(),
-                    "is no YAML: line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem(),
+                    "is not valid YAML: line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem(),
                     flaw.expected());
         });
         DocumentProperties read = DocumentProperties.read(DocumentFormat.YAML, text);

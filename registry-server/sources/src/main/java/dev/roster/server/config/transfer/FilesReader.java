@@ -142,7 +142,8 @@ final class FilesReader implements SourceReader {
             if (isOf(SHARED, stem)) {
                 name = application + stem.substring(SHARED.length());
             } else if (!isOf(application, stem)) {
-                return new Place(null, "read by nobody: in the folder of " + application + ", but called otherwise");
+                return new Place(null,
+                        "not read by any application: in the folder of " + application + ", but named differently");
             }
         }
         return new Place(withProfile(name, found.profile()),

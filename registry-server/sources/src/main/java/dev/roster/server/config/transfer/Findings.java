@@ -74,7 +74,7 @@ final class Findings {
             Candidate other = candidates.putIfAbsent(candidate.name(), candidate);
             if (other != null) {
                 addFlaw(entry, name, ImportError.of("has the name of " + other.entry(),
-                        "each item once: rename one, or say keepExtensions if only the extensions differ"));
+                        "each item once: rename one, or set keepExtensions if only the extensions differ"));
                 return;
             }
             if (candidates.size() > ImportLimits.MAX_ITEMS) {
@@ -101,7 +101,7 @@ final class Findings {
             whyNoResource(text.text()).ifPresentOrElse(reason -> ignore(entry.place(), reason), () -> add(entry.place(),
                     name, text.charset(), new Found(DocumentFormat.TEXT, text.text(), "plain text resource")));
         } catch (InvalidArgumentException e) {
-            ignore(entry.place(), "its path is no item name: expected " + e.expected());
+            ignore(entry.place(), "its path is not a valid item name: expected " + e.expected());
         } catch (MalformedEntryException e) {
             ignore(entry.place(), e.flaw().problem());
         }

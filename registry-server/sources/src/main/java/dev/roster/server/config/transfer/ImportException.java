@@ -13,7 +13,7 @@ public abstract sealed class ImportException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         ImportBusyException() {
-            super("another import is under way on this member");
+            super("another import is in progress on this member");
         }
     }
 
@@ -24,7 +24,7 @@ public abstract sealed class ImportException extends RuntimeException {
         private final transient ImportReport report;
 
         ImportConflictException(ImportReport report, long count) {
-            super(count + " items are there with other content");
+            super(count + " items already exist with different content");
             this.report = report;
         }
 

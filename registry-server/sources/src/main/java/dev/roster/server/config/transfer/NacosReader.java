@@ -69,7 +69,7 @@ final class NacosReader implements SourceReader {
             findings.ignore(entry.place(), "in no group, and no document by its name");
         } else {
             findings.addFlaw(entry.place(), null, ImportError.of("is in no group",
-                    "a path of group/dataId, or source=files if this is no export of Nacos"));
+                    "a path of group/dataId, or source=files if this is not a Nacos export"));
         }
     }
 

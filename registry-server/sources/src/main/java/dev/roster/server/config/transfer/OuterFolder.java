@@ -64,8 +64,8 @@ final class OuterFolder {
                 .anyMatch(entry -> !entry.folder().isEmpty() || !(isOf(SHARED, entry) || isOf(folder, entry)));
         if (!others && documents.stream().anyMatch(entry -> isOf(SHARED, entry))) {
             throw new UnusableArchiveException("", "has all documents in the folder " + folder
-                    + ", which may be that of an application, or just be around everything",
-                    "keepFolder to say it: true for the item " + folder + ", false for the item " + SHARED);
+                    + ", which may be an application's folder or just an enclosing one",
+                    "keepFolder to be set: true for the item " + folder + ", false for the item " + SHARED);
         }
         return others;
     }

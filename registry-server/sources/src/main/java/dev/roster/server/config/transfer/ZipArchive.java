@@ -39,7 +39,7 @@ final class ZipArchive {
     private static final int TYPE_FILE = 0x8000;
     private static final int TYPE_LINK = 0xA000;
 
-    private static final String WHOLE = "a zip file that is whole";
+    private static final String WHOLE = "a complete zip file";
 
     private final ByteBuffer bytes;
     private final ZipNames names;
@@ -117,7 +117,7 @@ final class ZipArchive {
                 return at;
             }
         }
-        throw new UnusableArchiveException("", "is no zip file, or was cut short", WHOLE);
+        throw new UnusableArchiveException("", "is not a zip file, or was cut short", WHOLE);
     }
 
     private record Entry(int method, int checksum, long packed, long size, int local) {}

@@ -283,7 +283,7 @@ class ConfigImportsTest extends ImportFixture {
                 ImportOptions.DEFAULT.asPreview());
 
         assertThat(report.items().getLast().flaw()).isEqualTo(ImportError.of("has the name of a.yml",
-                "each item once: rename one, or say keepExtensions if only the extensions differ"));
+                "each item once: rename one, or set keepExtensions if only the extensions differ"));
     }
 
     @Test
@@ -474,7 +474,7 @@ class ConfigImportsTest extends ImportFixture {
         assertThatThrownBy(() -> bring(files(".roster.yml", "version: 2\n")))
                 .isInstanceOf(UnusableArchiveException.class).hasMessageContaining(".roster.yml is of another version");
         assertThatThrownBy(() -> bring(files(".roster.yml", "version: 1\nversion: 2\n")))
-                .hasMessageContaining(".roster.yml is no YAML: line 2, column 1");
+                .hasMessageContaining(".roster.yml is not valid YAML: line 2, column 1");
         assertThat(outcomes(bring(Zips.of(files("a.yaml", "a: 1", ".roster.yml",
                 "version: 1\nitems:\n  - {file: b.yaml, name: b, format: yaml}\n")),
                 ImportOptions.DEFAULT.asPreview())))

@@ -208,7 +208,7 @@ class NacosExportTest extends ImportFixture {
         assertThat(item(report, "G/gone").flaw().problem()).isEqualTo("is described, but missing");
         assertThat(item(report, "G/long.yaml").flaw().problem()).startsWith("has the description xxx");
         assertThatThrownBy(() -> bring(files(".metadata.yml", "metadata:\n\t- a"))).isInstanceOf(
-                UnusableArchiveException.class).hasMessageContaining(".metadata.yml is no YAML: line 2");
+                UnusableArchiveException.class).hasMessageContaining(".metadata.yml is not valid YAML: line 2");
     }
 
     private ImportReport preview(Map<String, String> files) {

@@ -87,7 +87,7 @@ class PeoplesArchivesTest extends ImportFixture {
 
         assertThat(state(SHOP)).isEqualTo(Map.of("orders", "PROPERTIES a=1\n"));
         assertThatThrownBy(() -> bring(list.getBytes(StandardCharsets.UTF_8), ImportOptions.DEFAULT))
-                .hasMessageContaining("is a single namespace of Apollo").hasMessageContaining("a zip with that file");
+                .hasMessageContaining("is a single Apollo namespace").hasMessageContaining("a zip with that file");
         assertThat(outcomes(bring(Zips.of(files("cut.properties", list.substring(0, 40))),
                 ImportOptions.DEFAULT.asPreview()))).containsExactly("cut.properties MALFORMED");
     }
@@ -159,7 +159,7 @@ class PeoplesArchivesTest extends ImportFixture {
         Map<String, String> files = files("orders/application.yml", "a: 1\n", "orders/application-prod.yml", "a: 2\n");
 
         assertThatThrownBy(() -> bring(files)).isInstanceOf(UnusableArchiveException.class)
-                .hasMessageContaining("in the folder orders, which may be that of an application")
+                .hasMessageContaining("in the folder orders, which may be an application's folder")
                 .hasMessageContaining("keepFolder");
         assertThat(bring(Zips.of(files), said("keepFolder", true)).items()).extracting(ImportedItem::name)
                 .containsExactly("orders", "orders-prod");
@@ -180,7 +180,7 @@ class PeoplesArchivesTest extends ImportFixture {
                 said("searchPaths", SearchPaths.of("{application}, {application}/{profile}/")));
 
         assertThat(state(SHOP)).containsOnlyKeys("application", "orders", "orders-prod", "orders-test");
-        assertThat(item(report, "orders/stock.yml").takenFor()).startsWith("read by nobody");
+        assertThat(item(report, "orders/stock.yml").takenFor()).startsWith("not read by any application");
         assertThat(item(report, "docs/x/y/z.yml").takenFor()).isEqualTo("on none of the search paths");
         assertThat(bring(Zips.of(tree), said("label", "v2")).items()).extracting(ImportedItem::name)
                 .contains("billing", "orders.stock");
@@ -284,7 +284,7 @@ class PeoplesArchivesTest extends ImportFixture {
             assertThat(flaw.column()).isEqualTo(10);
         });
         assertThat(item(report, "config/y2/data").flaw().line()).isEqualTo(4);
-        assertThat(item(report, "config/o2/data").flaw().expected()).startsWith("format to be said");
+        assertThat(item(report, "config/o2/data").flaw().expected()).startsWith("an explicit format");
         assertThat(state(SHOP)).isEqualTo(Map.of("o1", "PROPERTIES greeting=Hello: world\n"));
         assertThat(bring(archive, said("format", DocumentFormat.PROPERTIES)).count(Outcome.CREATED)).isEqualTo(3);
     }
@@ -365,7 +365,7 @@ class PeoplesArchivesTest extends ImportFixture {
         assertThatThrownBy(() -> bring("a: 1".getBytes(StandardCharsets.UTF_8), ImportOptions.DEFAULT))
                 .hasMessageContaining("a single document is published, or packed as a zip");
         assertThatThrownBy(() -> bring("[]".getBytes(StandardCharsets.UTF_8), said("source", ImportSource.NACOS)))
-                .hasMessageContaining("is no zip file").hasMessageContaining("nacos");
+                .hasMessageContaining("is not a zip file").hasMessageContaining("nacos");
         assertThatThrownBy(() -> bring(Zips.of(files()), said("source", ImportSource.CONSUL)))
                 .hasMessageContaining("is a zip file");
     }

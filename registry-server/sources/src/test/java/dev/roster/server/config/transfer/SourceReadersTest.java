@@ -110,13 +110,13 @@ class SourceReadersTest extends ImportFixture {
         for (String json : List.of("[{]", "[1]", "[{\"key\": \"a\"} 2]", "[{\"a\": 1, \"a\": 2}]", "[", "[] []")) {
             assertThatThrownBy(() -> bring(json.getBytes(StandardCharsets.UTF_8), ImportOptions.DEFAULT)).as(json)
                     .isInstanceOf(UnusableArchiveException.class)
-                    .hasMessageContaining("is no export of Consul: line 1, column");
+                    .hasMessageContaining("is not a Consul export: line 1, column");
         }
         assertThat(outcomes(bring("[{\"flags\": 0}, {\"key\": \"config/alone\", \"value\": \"\"}]"
                 .getBytes(StandardCharsets.UTF_8), ImportOptions.DEFAULT.asPreview()))).containsExactly(" MALFORMED",
                         "config/alone MALFORMED");
         assertThatThrownBy(() -> bring("a: 1".getBytes(StandardCharsets.UTF_8), ImportOptions.DEFAULT))
-                .hasMessageContaining("is no zip file");
+                .hasMessageContaining("is not a zip file");
         assertThatThrownBy(() -> bring(new byte[]{(byte) 0xFF},
                 ImportOptions.DEFAULT.with(SourceOptions.DEFAULT.with(ImportSource.CONSUL))))
                 .hasMessageContaining("is not UTF-8");

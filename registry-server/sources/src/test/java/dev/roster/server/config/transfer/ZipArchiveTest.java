@@ -149,8 +149,8 @@ class ZipArchiveTest {
 
     @Test
     void refusesWhatIsNoZip() {
-        refuses(new byte[0], "is no zip file");
-        refuses("a: 1\n".getBytes(StandardCharsets.UTF_8), "is no zip file");
+        refuses(new byte[0], "is not a zip file");
+        refuses("a: 1\n".getBytes(StandardCharsets.UTF_8), "is not a zip file");
         for (int length = 0; length < GOOD.length; length++) {
             byte[] cut = Arrays.copyOf(GOOD, length);
             assertThatThrownBy(() -> read(cut)).as("cut at %d", length).isInstanceOfAny(UnusableArchiveException.class,

@@ -87,7 +87,7 @@ public final class ResponseMemory {
                 return;
             }
             if (released) {
-                throw new CancellationException("the client has gone");
+                throw new CancellationException("the client has disconnected");
             }
             if (bytes > Integer.MAX_VALUE) {
                 // The most that a message of Protocol Buffers can have.

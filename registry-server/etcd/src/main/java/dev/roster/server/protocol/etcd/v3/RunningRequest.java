@@ -191,7 +191,7 @@ abstract sealed class RunningRequest<Q extends Message> extends RunningCall<Q> {
             CompletableFuture<Boolean> next = new CompletableFuture<>();
             taken = next;
             if (ended) {
-                throw new CancellationException("the client has gone");
+                throw new CancellationException("the client has disconnected");
             }
             execute(() -> {
                 transport.send(response);

@@ -35,7 +35,7 @@ public final class Statuses {
     static final Status TOO_LARGE = etcd(Status.INVALID_ARGUMENT, "request is too large");
     static final Status BUSY = etcd(Status.RESOURCE_EXHAUSTED, "too many requests");
     static final Status ANSWER_DROPPED = roster(Status.RESOURCE_EXHAUSTED,
-            "too many large answers at once; the call was carried out, and its answer dropped");
+            "too many large responses at once; the call was executed, and its response dropped");
     static final Status NO_LEADER = etcd(Status.UNAVAILABLE, "no leader");
     static final Status NO_CREDENTIALS = etcd(Status.INVALID_ARGUMENT, "user name is empty");
     static final Status WRONG_PASSWORD = etcd(Status.INVALID_ARGUMENT,

@@ -17,7 +17,7 @@ class PathPatternsTest {
     @ParameterizedTest
     @CsvSource({"/a, /a*", "/a/b*, /a*", "/a*, /b", "/*, *"})
     void neverWidensWritingToReading(String read, String write) {
-        assertThatThrownBy(patterns(read, write)::toPermissions).hasMessageContaining("may read them too");
+        assertThatThrownBy(patterns(read, write)::toPermissions).hasMessageContaining("includes read permission");
     }
 
     @Test

@@ -114,7 +114,7 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
         } catch (InvalidArgumentException e) {
             // Omit the value: it may be a secret, and every reader sees the output.
             return new DeclaredCheck.Fixed(CheckStatus.CRITICAL,
-                    "Roster cannot make this check. For " + e.field() + " it expects " + e.expected(), false);
+                    "Roster cannot run this check. For " + e.field() + " it expects " + e.expected(), false);
         }
     }
 

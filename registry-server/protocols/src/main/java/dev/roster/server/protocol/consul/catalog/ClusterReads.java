@@ -36,7 +36,7 @@ public final class ClusterReads {
                     "health/connect/", "catalog/connect/"),
             "Use 'bin/roster members'", List.of("operator/", "agent/join/", "agent/leave", "agent/force-leave/"),
             "Use 'bin/roster backup'", List.of("snapshot"),
-            "The folder of definitions is read again by itself", List.of("agent/reload"),
+            "The definitions folder is reloaded automatically", List.of("agent/reload"),
             "Roster has no network coordinates", List.of("coordinate/"));
 
     private final ClusterView cluster;

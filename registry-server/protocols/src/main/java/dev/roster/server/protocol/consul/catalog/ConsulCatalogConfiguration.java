@@ -93,7 +93,7 @@ class ConsulCatalogConfiguration {
         }
         DefinitionFolder folder = catalog.definitions(path);
         if (!Files.isDirectory(path)) {
-            throw new StartRefusedException("Consul's service definitions cannot be read: " + path + " is no folder",
+            throw new StartRefusedException("Consul's service definitions cannot be read: " + path + " is not a folder",
                     "Correct that, or change roster.protocol.consul.definitions.");
         }
         return Job.every("consul-definitions", Duration.ofSeconds(5), folder::apply).leaderOnly()

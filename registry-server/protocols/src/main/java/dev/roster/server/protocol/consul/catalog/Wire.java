@@ -123,7 +123,7 @@ final class Wire {
         @Override
         public synchronized void write(byte[] piece, int from, int length) {
             if (size() + length > MAX_MEBIBYTES << 20) {
-                throw new ConsulError(400, "The answer would exceed " + MAX_MEBIBYTES + " MiB: ask with a filter");
+                throw new ConsulError(400, "The response would exceed " + MAX_MEBIBYTES + " MiB: ask with a filter");
             }
             super.write(piece, from, length);
         }

@@ -101,7 +101,7 @@ final class FuzzyWatch {
 
     private void fail(RuntimeException failure) {
         if (connection.isOpen()) {
-            log.warn("A fuzzy watch of the client of Nacos at {} has failed; it will connect again",
+            log.warn("A fuzzy watch of the Nacos client at {} has failed; it will connect again",
                     connection.peer().address(), failure);
             connection.reset();
         }

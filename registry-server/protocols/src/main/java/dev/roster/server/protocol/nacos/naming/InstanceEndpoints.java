@@ -114,7 +114,7 @@ public final class InstanceEndpoints implements Calls {
                 return;
             }
             throw new NacosError(ProblemKind.INSTANCE_NOT_FOUND, INSTANCE_NOT_FOUND,
-                    "No client of Nacos has registered " + key);
+                    "No Nacos client has registered " + key);
         }
     }
 

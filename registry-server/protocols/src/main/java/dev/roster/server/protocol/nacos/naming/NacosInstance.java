@@ -134,7 +134,8 @@ record NacosInstance(GroupedName service, Address address, String id, double wei
         Origin origin = present.origin(PROTOCOL);
         if (origin == null) {
             throw new ProblemException(ProblemReport.of(ProblemKind.CONFLICT,
-                    "Instance " + present.key() + " is not of Nacos; override it in Roster's console or API"));
+                    "Instance " + present.key()
+                            + " was not registered through Nacos; override it in Roster's console or API"));
         }
         NacosInstance before = registered(present);
         Map<String, String> details = new HashMap<>(origin.details());

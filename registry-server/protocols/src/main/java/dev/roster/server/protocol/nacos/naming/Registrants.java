@@ -61,7 +61,7 @@ public final class Registrants {
             renewedAtNanos = nanoTime.getAsLong();
             missing.stream().takeWhile(_ -> !hasPassed(RESTORING)).forEach(this::restore);
         } else if (hasPassed(GIVE_UP)) {
-            log.warn("Instances of Nacos cannot be renewed here, so {} clients are sent to another member", all.size());
+            log.warn("Nacos instances cannot be renewed here, so {} clients are sent to another member", all.size());
             all.forEach(registrant -> registrant.connection().reset());
         }
     }
@@ -109,7 +109,7 @@ public final class Registrants {
             });
         } catch (RuntimeException e) {
             // The next round or the TTL makes up for any failure. The pipeline logs unexpected ones.
-            log.debug("Instances of Nacos are not {} now: {}", verb, gate.problem(e).detail());
+            log.debug("Nacos instances are not {} now: {}", verb, gate.problem(e).detail());
             return false;
         }
     }

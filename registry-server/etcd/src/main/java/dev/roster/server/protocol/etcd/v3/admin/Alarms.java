@@ -49,7 +49,7 @@ public final class Alarms {
         }
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         if (request.getAction() != AlarmRequest.Action.DEACTIVATE) {
-            throw AdminException.unsupported("alarms tell what members measure, and cannot be raised by hand");
+            throw AdminException.unsupported("alarms reflect the state of members, and cannot be raised manually");
         }
         if (raised(request.getAlarm()).stream().anyMatch(alarm -> alarm.getMemberID() == request.getMemberID())) {
             throw AdminException.unsupported(

@@ -163,7 +163,7 @@ public final class AuthService implements EtcdService {
 
     private static void refuseHash(String hash) {
         if (!hash.isEmpty()) {
-            throw AdminException.unsupported("hashes of bcrypt cannot be taken over; send the password");
+            throw AdminException.unsupported("bcrypt hashes cannot be imported; send the password");
         }
     }
 

@@ -50,7 +50,7 @@ class AlarmsTest {
         start("b", false);
         assertThat(ask(ADMIN, Action.DEACTIVATE, Cause.NOSPACE)).isEmpty();
         assertThatThrownBy(() -> ask(ADMIN, Action.ACTIVATE, Cause.NOSPACE))
-                .hasMessageContaining("cannot be raised by hand");
+                .hasMessageContaining("cannot be raised manually");
         assertThatThrownBy(() -> ask(Callers.of(Role.EDITOR), Action.DEACTIVATE, Cause.NOSPACE))
                 .isInstanceOf(ForbiddenException.class);
     }
