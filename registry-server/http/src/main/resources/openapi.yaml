@@ -5,19 +5,19 @@ info:
   summary: Service registry and configuration center
   license: {name: Apache License 2.0, identifier: Apache-2.0}
   description: |
-    Every answer carries `Roster-Revision`, a revision of the store that it shows or has made, and `Request-Id`. Every
-    request that is not carried out is answered by a problem document, whatever it accepts; beside the problems listed
-    with an operation any request may meet `malformed-request` (400), `invalid-argument` (400, for a query parameter that the
-    operation does not have, or that is given twice), `cross-site-request` (403, for what a browser sends for a page of another
-    site), `not-found` (404), `method-not-allowed` (405, with `Allow`), `not-acceptable` (406), `body-too-slow` (408),
+    Every response carries `Roster-Revision`, a revision of the store that it shows or has made, and `Request-Id`. A failed request returns
+    a problem document, regardless of `Accept`; besides the problems listed
+    with an operation any request may return `malformed-request` (400), `invalid-argument` (400, for a query parameter that the
+    operation does not have, or that is given twice), `cross-site-request` (403, for cross-site browser requests), `not-found` (404),
+    `method-not-allowed` (405, with `Allow`), `not-acceptable` (406), `body-too-slow` (408),
     `uri-too-long` (414) and `headers-too-large` (431).
 
-    Reads show what the member that answers has. A change is acknowledged once that member shows it, so whoever talks to
-    one member reads their own writes. `consistency=linearizable` shows every change acknowledged to anybody before;
+    Reads return the responding member's state. A change is acknowledged once that member shows it, so a client that uses one member reads
+    its own writes. `consistency=linearizable` shows every change acknowledged to any client before;
     `Roster-Min-Revision` shows at least the given revision. Lists are pinned to one revision: all pages show the same.
 
-    JSON is strict: unknown and duplicate fields, values of another type and text after the object are refused. Times are
-    RFC 3339 in UTC, durations ISO 8601. Fields without a value are left out of answers; in requests they may be null.
+    JSON is strict: unknown and duplicate fields, values of another type and text after the object are rejected. Times are
+    RFC 3339 in UTC, durations ISO 8601. Fields without a value are left out of responses; in requests they may be null.
 servers:
   - url: /
 security:
@@ -97,13 +97,13 @@ paths:
       tags: [registry]
       summary: Get the health report of all services
       description: |
-        Of each service the worst that is to be said of it, beside its versions, zones and subscribers. The present state is
-        shown on every page: a cursor tells a place in the order, not a revision. Role reader.
+        The most severe issue of each service, with its versions, zones and subscribers. The current state is
+        shown on every page: a cursor marks a position in the order, not a revision. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
-        - {name: contains, in: query, description: 'What the name, the owner or a version contains, whatever the case', schema: {type: string, maxLength: 200}}
-        - {name: need, in: query, description: 'How much they need somebody: `on_purpose` is what somebody wanted so, such as maintenance', schema: {type: string, enum: [attention, on_purpose, well]}}
-        - {name: owner, in: query, description: Who answers for them, schema: {type: string, maxLength: 200}}
+        - {name: contains, in: query, description: 'What the name, the owner or a version contains, ignoring case', schema: {type: string, maxLength: 200}}
+        - {name: need, in: query, description: 'Whether they need attention: `on_purpose` is an intended state, such as maintenance', schema: {type: string, enum: [attention, on_purpose, well]}}
+        - {name: owner, in: query, description: Their owner, schema: {type: string, maxLength: 200}}
         - {name: sort, in: query, description: 'The worst first, or by name', schema: {type: string, enum: [need, name], default: need}}
         - $ref: '#/components/parameters/limit'
         - $ref: '#/components/parameters/cursor'
@@ -159,8 +159,8 @@ paths:
       tags: [registry]
       summary: Look up a service and its instances
       description: |
-        All of them, or those that the parameters choose. With `If-None-Match` and `wait` the answer comes when the service has
-        changed, or is 304 when the time is over; 2,000 requests may wait at a member. Role reader.
+        All of them, or those that the parameters choose. With `If-None-Match` and `wait` the response comes when the service has
+        changed, or is 304 when the wait times out; 2,000 requests may wait at a member. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
@@ -182,7 +182,7 @@ paths:
           description: The instances
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
-            ETag: {description: What tells this state of the service from others, required: true, schema: {type: string}}
+            ETag: {description: The entity tag of the service, required: true, schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ServiceInstances'}
@@ -213,7 +213,7 @@ paths:
                     registeredAt: '2026-01-31T12:00:00Z'
                     revision: 41
         '304':
-          description: The service is as the caller has seen it
+          description: The service has not changed
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
         '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -282,14 +282,14 @@ paths:
       tags: [registry]
       summary: Get the traffic shares of a service
       description: |
-        All that may be called with their weights of the moment, for callers in a zone. An instance that has become healthy
-        comes to its weight in tenths, over the slow start of the service. With `zone` the instances of that zone are preferred
+        All callable instances with their current weights, for callers in a zone. An instance that has become healthy
+        reaches its weight in ten steps, over the slow start of the service. With `zone` the instances of that zone are preferred
         as long as they carry half of the weight of those that are meant to serve there; others then have weight 0. With
-        `If-None-Match` and `wait` the answer comes when the table has changed, or is 304 when the time is over. Role reader.
+        `If-None-Match` and `wait` the response comes when the table has changed, or is 304 when the wait times out. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
-        - {name: zone, in: query, description: Where the callers are, schema: {type: string, minLength: 1, maxLength: 63}}
+        - {name: zone, in: query, description: The zone of the callers, schema: {type: string, minLength: 1, maxLength: 63}}
         - $ref: '#/components/parameters/wait'
         - $ref: '#/components/parameters/ifNoneMatch'
         - $ref: '#/components/parameters/consistency'
@@ -299,7 +299,7 @@ paths:
           description: The table
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
-            ETag: {description: What tells this table from others for the same zone, required: true, schema: {type: string}}
+            ETag: {description: The entity tag of the table for this zone, required: true, schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/LoadBalancingTable'}
@@ -315,7 +315,7 @@ paths:
                   - {id: 'inventory-0:8081', host: 10.0.0.7, port: 8081, secure: false, ports: {}, status: up, zone: eu-1a, weight: 0.5, slowStart: true}
                   - {id: 'inventory-1:8081', host: 10.0.1.7, port: 8081, secure: false, ports: {}, status: up, zone: eu-1b, weight: 0, slowStart: false}
         '304':
-          description: The table is as the caller has seen it
+          description: The table has not changed
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
         '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -332,8 +332,8 @@ paths:
       tags: [registry]
       summary: Get the instance history of a service
       description: |
-        Who came, left, or got another status or weight. Each member keeps this in its memory, a moment after it happens; `since`
-        says how far back the answer is whole. Role reader.
+        Instances that were added, removed, or changed their status or weight. Each member keeps this in its memory, a moment after it happens; `since`
+        says how far back the response is complete. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
@@ -368,11 +368,11 @@ paths:
         count for their caller. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
-        - {name: service, in: query, description: 'Only who follows this service, and whom it follows', schema: {type: string}}
-        - {name: limit, in: query, description: 'Most dependencies', schema: {type: integer, format: int32, minimum: 1, maximum: 10000, default: 1000}}
+        - {name: service, in: query, description: 'Only the subscribers and subscriptions of this service', schema: {type: string}}
+        - {name: limit, in: query, description: 'Maximum dependencies', schema: {type: integer, format: int32, minimum: 1, maximum: 10000, default: 1000}}
       responses:
         '200':
-          description: Who follows which service
+          description: The subscriptions between services
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
           content:
             application/json:
@@ -427,12 +427,12 @@ paths:
       tags: [registry]
       summary: List the streams and protocol clients that subscribe to a service
       description: |
-        At any member, whether or not the service exists yet; and up to which revision each says to have taken everything in.
-        All members are asked; those that do not answer within two seconds are named. Role reader.
+        At any member, whether or not the service exists yet; and up to which revision each has acknowledged.
+        All members are asked; those that do not respond within two seconds are named. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
-        - {name: limit, in: query, description: 'Most subscribers; those that are furthest behind come first', schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: limit, in: query, description: 'Maximum subscribers; those that are furthest behind come first', schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
       responses:
         '200':
           description: The subscribers
@@ -461,7 +461,7 @@ paths:
       operationId: renewInstances
       tags: [registry]
       summary: Send heartbeats for many instances
-      description: Gives each its full time to live again, for the price of little more than one. Role application.
+      description: Renews the TTL of many instances in one request. Role application.
       requestBody:
         required: true
         content:
@@ -470,7 +470,7 @@ paths:
             example: {instances: [{service: inventory, id: 'inventory-0:8081'}, {namespace: test, service: inventory, id: i1}]}
       responses:
         '200':
-          description: Those that are not among the missing live on
+          description: All instances not listed as missing were renewed
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
           content:
             application/json:
@@ -718,7 +718,7 @@ paths:
       operationId: overrideInstance
       tags: [registry]
       summary: Set an operator override on an instance
-      description: Counts in place of what the instance and its checks say, and of what was said before, until it is taken back or the instance is gone. Role editor.
+      description: Overrides what the instance and its checks report, and replaces an earlier override, until it is removed or the instance is gone. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
@@ -750,7 +750,7 @@ paths:
       operationId: releaseInstance
       tags: [registry]
       summary: Remove the override of an instance
-      description: Nothing happens when nothing was said. Role editor.
+      description: Does nothing if there is no override. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
@@ -777,8 +777,7 @@ paths:
       tags: [registry]
       summary: Report the status of an instance
       description: |
-        Replaces the status of its registration, such as `starting` by `up` when it is ready. What operators and checks say counts
-        as before. Role application.
+        Replaces the status of its registration, such as `starting` by `up` when it is ready. Overrides and checks still apply. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
@@ -1167,17 +1166,17 @@ paths:
       tags: [registry]
       summary: Drain an instance and wait for its subscribers
       description: |
-        The instance is `draining` from now on. The answer comes when everybody who follows the service by a stream and
-        acknowledges has acknowledged that, at whichever member, or when the time is over; the instance stays draining in
+        The instance is `draining` from now on. The response comes when all acknowledging subscribers on all members have confirmed that, or
+        when the wait times out; the instance stays draining in
         either case, and the request may be repeated to wait on. By the instance itself it replaces the status of its registration, and
-        its next registration ends it; with `override`, which needs role editor, it counts over whatever the instance says, until that is taken
-        back. 200 requests may wait at a member. Role application.
+        its next registration ends it; with `override`, which needs role editor, it overrides the instance's own status until the override
+        is removed. 200 requests may wait at a member. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
         - $ref: '#/components/parameters/id'
         - {name: wait, in: query, description: 'How long to wait at most, PT0S to PT25S', schema: {type: string, format: duration, default: PT10S}}
-        - {name: override, in: query, description: Whether an operator says so, schema: {type: boolean, default: false}}
+        - {name: override, in: query, description: Whether to drain with an operator override, schema: {type: boolean, default: false}}
         - {name: reason, in: query, description: 'Why; with `override` only', schema: {type: string, maxLength: 200}}
       responses:
         '200':
@@ -1201,11 +1200,11 @@ paths:
       tags: [registry]
       summary: Apply a bulk action to instances
       description: |
-        `amend` adds to what an operator has said before; `override` replaces it. So who amends the weight of an instance leaves it draining.
+        `amend` adds to an existing override; `override` replaces it. So amending the weight of an instance leaves it draining.
 
         A filter consists of comparisons, joined by `and`, `or`, `not` and parentheses: `zone == "a"`, `zone != "a"`, `version like "1.*"`
         of service, id, host, port, status, zone, cluster, version, `metadata.name` or `metadata["a name"]`; `"canary" in tags`; `healthy`,
-        `secure`, `persistent`. It may choose 10,000 instances. They are changed in parts of up to 250, each wholly or not at all. Role editor.
+        `secure`, `persistent`. It may choose 10,000 instances. They are changed in parts of up to 250, each atomically. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
       requestBody:
@@ -1441,10 +1440,11 @@ paths:
       tags: [configuration]
       summary: Publish a document as the next version of an item
       description: |
-        An item that exists is changed only by who names its current version with `If-Match`; without it the answer is 428,
+        Changing an existing item requires its current version in `If-Match`; without it the response is 428,
         with another version 412, both with `currentVersion`. A new item needs no header; `If-None-Match: *` makes sure that
-        it is new. A document that its format does not allow, or with which no Spring Boot application starts, is refused with line
-        and column; `hints` tell what applications take otherwise than it looks. After a deletion the version numbers go on. The last 100 versions of an item are kept, or as many as the history policy says. Role editor.
+        it is new. A document that its format does not allow, or with which no Spring Boot application starts, is rejected with line
+        and column; `hints` list text that applications may interpret unexpectedly. After a deletion the version numbers go on. The last 100
+        versions of an item are kept, or as many as the history policy says. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/item'
@@ -1525,7 +1525,7 @@ paths:
         - $ref: '#/components/parameters/instance'
         - name: address
           in: query
-          description: 'Its IP address, by default where the request comes from, if it says anything of itself'
+          description: 'Its IP address, by default where the request comes from, if the client identifies itself'
           schema: {type: string}
           example: 10.0.0.7
         - $ref: '#/components/parameters/label'
@@ -1590,7 +1590,7 @@ paths:
       operationId: rollBackConfig
       tags: [configuration]
       summary: Roll an item back to an earlier version
-      description: Needs `If-Match`. Makes a new version. Role editor.
+      description: Needs `If-Match`. Creates a new version. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/item'
@@ -1724,7 +1724,7 @@ paths:
       tags: [configuration]
       summary: Restore a deleted item
       description: |
-        Needs `If-Match` with the version that records the deletion, which is the newest of its history. Makes a new version. Role
+        Needs `If-Match` with the version that records the deletion, which is the newest of its history. Creates a new version. Role
         editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -1775,8 +1775,8 @@ paths:
       tags: [configuration]
       summary: Change many items atomically
       description: |
-        All changes are made at one revision, and whoever watches is told of them at once. Each names the version that its author
-        has seen: `expectedVersion`, where 0 says that the item must not exist. If one is refused nothing is changed. At most 200
+        All changes are made at one revision, and watchers receive them together. Each names the version that its author
+        has seen: `expectedVersion`, where 0 says that the item must not exist. If one is rejected nothing is changed. At most 200
         changes, each of another item, with at most 1.5 MiB of content together. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -1830,9 +1830,9 @@ paths:
       description: |
         The body is a zip that Roster, Nacos or Apollo has exported, a zip of a folder such as a Git working tree, or the JSON of
         `consul kv export`. It is read wholly first; then all changes are made by one transaction, at one revision. With `preview`
-        nothing is changed, and the answer says what would be. At most 32 MiB packed and 64 MiB unpacked, 20,000 entries, 10,000
+        nothing is changed, and the response says what would be. At most 32 MiB packed and 64 MiB unpacked, 20,000 entries, 10,000
         items with 32 MiB of content together that change. An entry that could do harm (a path that leads out of the archive, a
-        symbolic link, one that unpacks to more than it declares, a path twice) is malformed. The answer says what each entry was
+        symbolic link, one that unpacks to more than it declares, a path twice) is malformed. The response says what each entry was
         taken for, and in which encoding; what cannot be found out is asked for (400). One at a time on each member (409). Role
         editor.
       parameters:
@@ -1843,26 +1843,26 @@ paths:
           schema: {type: string, maxLength: 64}
         - name: source
           in: query
-          description: What the archive is an export of; found out if it is not said
+          description: The system that exported the archive; detected if omitted
           schema: {type: string, enum: [roster, nacos, apollo, consul, files]}
         - name: format
           in: query
-          description: Format of documents of which neither a name nor a description says it, as the values of Consul
+          description: Format of documents without an extension or a description, such as Consul values
           schema: {type: string, enum: [yaml, properties, json, toml, xml, text]}
         - name: encoding
           in: query
-          description: What texts are in that have no byte-order mark and are not UTF-8; without it such are malformed
+          description: The encoding of files that have no byte-order mark and are not UTF-8; without it they are malformed
           schema: {type: string, maxLength: 64}
           example: windows-1252
         - name: conflict
           in: query
           description: >-
-            What becomes of items that are there with other content: `fail` imports nothing (409), `skip` leaves them,
+            How to handle existing items with different content: `fail` imports nothing (409), `skip` leaves them,
             `new_version` publishes what is imported as the next version, `overwrite` does so and forgets the versions before
           schema: {type: string, enum: [fail, skip, new_version, overwrite], default: fail}
         - name: preview
           in: query
-          description: Whether only to tell what would be done
+          description: Whether to only preview the changes
           schema: {type: boolean, default: false}
         - name: documentsOf
           in: query
@@ -1878,7 +1878,7 @@ paths:
           schema: {type: boolean, default: false}
         - name: keepFolder
           in: query
-          description: Whether one folder that is around everything belongs to the names; found out if it is not said
+          description: Whether a single top-level folder is kept in item names; detected if omitted
           schema: {type: boolean}
         - name: environment
           in: query
@@ -1887,17 +1887,17 @@ paths:
           example: PRO
         - name: prefix
           in: query
-          description: Begins the keys of an export of Consul that are taken
+          description: The prefix of the keys to import from a Consul export
           schema: {type: string, default: config}
         - name: dataKey
           in: query
-          description: Ends the keys of an export of Consul that hold documents; `data` if it is not said
+          description: The last segment of Consul keys that hold documents; `data` if omitted
           schema: {type: string, maxLength: 128}
         - name: searchPaths
           in: query
           description: >-
             Where a tree of Spring Cloud Config has its files beside the top, as its property `search-paths` says it: folders
-            with `{application}`, `{profile}` and `{label}`, parted by commas
+            with `{application}`, `{profile}` and `{label}`, separated by commas
           schema: {type: string, maxLength: 512}
           example: '{application}'
         - name: label
@@ -1911,8 +1911,8 @@ paths:
         - name: changeSet
           in: query
           description: >-
-            Title of a change set. Nothing is published then: what would change becomes its drafts, also where the namespace asks
-            for review. The limits of a change set hold, details of items are left out, and `overwrite` is refused
+            Title of a change set. Nothing is published then: what would change becomes its drafts, also where the namespace requires
+            review. The limits of a change set hold, details of items are left out, and `overwrite` is rejected
           schema: {type: string, maxLength: 200}
       requestBody:
         required: true
@@ -1965,17 +1965,17 @@ paths:
       tags: [configuration]
       summary: Get the progress of an import
       description: |
-        Told by the member that makes it, of its last 100 imports that were given an id. Role reader.
+        Available from the member that runs it, for its last 100 imports that were given an id. Role reader.
       parameters:
         - name: id
           in: path
           required: true
-          description: What whoever makes the import calls it
+          description: The id that the caller gave the import
           schema: {type: string}
           example: move-from-nacos
       responses:
         '200':
-          description: What is being done, or what came of it
+          description: The progress or result
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
           content:
@@ -1997,7 +1997,7 @@ paths:
       summary: Upload the property metadata of an application
       description: |
         The body is a `spring-configuration-metadata.json`. From then on items of the application (`orders` and
-        `orders-production` of `orders`) are checked against it: properties that it does not have though others begin alike, values
+        `orders-production` of `orders`) are checked against it: unknown properties under a known prefix, values
         of the wrong type, deprecated and removed properties. At most 2 MiB, and 20,000 properties of an application. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -2013,7 +2013,7 @@ paths:
           schema: {type: boolean, default: false}
         - name: refuse
           in: query
-          description: Whether documents with faults are refused; otherwise only the check tells of them
+          description: Whether documents with faults are rejected; otherwise only the check reports them
           schema: {type: boolean, default: false}
       requestBody:
         required: true
@@ -2244,7 +2244,7 @@ paths:
         - $ref: '#/components/parameters/item'
       responses:
         '200':
-          description: What is said of the item
+          description: The details of the item
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
           content:
@@ -2261,7 +2261,7 @@ paths:
       operationId: setConfigDetails
       tags: [configuration]
       summary: Set labels, owner and description of an item
-      description: Makes no version; what is left out is not said any more. Role editor.
+      description: Creates no version; omitted details are removed. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/item'
@@ -2278,7 +2278,7 @@ paths:
             example: {labels: {team: shop}, owner: team-shop@example.com, description: Where orders go}
       responses:
         '200':
-          description: What is said of the item now
+          description: The details of the item now
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
           content:
@@ -2342,7 +2342,7 @@ paths:
             example: {maxVersions: 200, maxAge: P365D}
       responses:
         '200':
-          description: The policy that holds now
+          description: The policy now in effect
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
           content:
@@ -2464,8 +2464,8 @@ paths:
       tags: [configuration]
       summary: Validate a document without publishing it
       description: |
-        Publishes nothing. Tells what does not fit the schema of the item and what its application says of its properties. A
-        document that its format does not allow is refused as when it is published. Role reader.
+        Publishes nothing. Reports violations of the item's schema and of its application's property metadata. A
+        document that its format does not allow is rejected as when it is published. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/item'
@@ -2477,7 +2477,7 @@ paths:
             example: {format: yaml, content: "server:\n  prot: 8080\n"}
       responses:
         '200':
-          description: The findings, none if all is well
+          description: The findings, none if the document is valid
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
           content:
@@ -2812,8 +2812,8 @@ paths:
       summary: Copy all items of another namespace here
       description: |
         As they are now, without their history, by one transaction. Items that the other namespace does not have stay. The limits
-        of an import hold. Secrets are encrypted anew for this namespace; if there are any the caller needs the right to read those of
-        the other one, or is refused with the name of the item. Role editor.
+        of an import hold. Secrets are re-encrypted for this namespace; if there are any the caller needs the right to read those of
+        the other one, or is rejected with the name of the item. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - name: documentsOf
@@ -2897,7 +2897,7 @@ paths:
         - {name: q, in: query, description: 'Part of the set, key, owner or description', schema: {type: string}, example: checkout}
         - {name: stale, in: query, description: Only stale flags, schema: {type: boolean, default: false}}
         - {name: offset, in: query, description: Flags to skip, schema: {type: integer, minimum: 0, default: 0}}
-        - {name: limit, in: query, description: Most flags to return, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
+        - {name: limit, in: query, description: Maximum flags to return, schema: {type: integer, minimum: 1, maximum: 1000, default: 100}}
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
       responses:
@@ -2981,8 +2981,8 @@ paths:
       tags: [configuration]
       summary: List emergency publications that await review
       description: |
-        Where the namespace asks for review, its admins may publish at once and say in `emergency` why. Each such version is here until
-        somebody else has looked at it. All are in one answer, 1,000 at most. Role reader.
+        Where the namespace requires review, its admins may publish at once and say in `emergency` why. Each such version is here until
+        another user has reviewed it. All are in one response, 1,000 at most. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/consistency'
@@ -3011,8 +3011,7 @@ paths:
       tags: [configuration]
       summary: Review an emergency publication
       description: |
-        It leaves the list of those that wait. Not for whoever has published it. Whoever does not agree publishes another version
-        besides. Role editor.
+        It leaves the list of those that wait. Denied to its publisher. To undo the change, publish another version. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/item'
@@ -3095,7 +3094,7 @@ paths:
               {reviewRequired: true, approvals: 1, ownApproval: false}
       responses:
         '200':
-          description: The rules that hold now
+          description: The rules now in effect
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
             ETag: {$ref: '#/components/headers/ETag'}
@@ -3121,14 +3120,14 @@ paths:
       tags: [configuration]
       summary: Get the Git source and its status
       description: |
-        Tells no secret. Files, authors and messages are told to those who may read all items. Role reader.
+        Returns no secrets. Files, authors and messages are returned to callers who may read all items. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
       responses:
         '200':
-          description: What the namespace follows, and how far it has come
+          description: The Git source and its sync status
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
           content:
@@ -3165,7 +3164,7 @@ paths:
             example: {url: 'https://git.example.com/shop/config.git', branch: main, searchPaths: ['{application}'], password: the-token}
       responses:
         '200':
-          description: What the namespace follows, and how far it has come
+          description: The Git source and its sync status
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
           content:
@@ -3211,14 +3210,14 @@ paths:
       tags: [configuration]
       summary: Fetch from Git and publish now
       description: |
-        Answers when it is done. Look at `failure`: a broken commit and a repository that does not answer are states of the namespace.
+        Answers when it is done. Look at `failure`: a broken commit and a repository that does not respond are states of the namespace.
         Role editor; with `confirm`, admin of the namespace.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - {name: confirm, in: query, description: 'Id of a first commit that may replace and delete items', schema: {type: string}}
       responses:
         '200':
-          description: What the namespace follows, and how far it has come
+          description: The Git source and its sync status
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
           content:
@@ -3408,7 +3407,7 @@ paths:
       summary: Save a draft in a change set
       description: |
         In place of what was saved before. `If-Match` names the number of the change set, which must be open. A document that would
-        not be published, because of its format, the schema of the item or what its application says, is refused with line and
+        not be published, because of its format, the schema of the item or what its application says, is rejected with line and
         column. At most 200 items with 1.5 MiB of content together; a comment
         counts four times. Role editor.
       parameters:
@@ -3548,12 +3547,12 @@ paths:
         
         - `request_review`: open, with a draft → in review. With `publishAt` the last approval schedules it, in the name of this
           caller; if that time has passed by then, it is only approved and `failure` says so
-        - `approve`: in review → approved, once as many agree as the namespace asks for; not by those who wrote it, unless the
+        - `approve`: in review → approved, once as many agree as the namespace requires; not by its authors, unless the
           namespace allows that
         - `reject`: in review or approved → rejected
         - `reopen`: in review, approved, rejected or scheduled → open; verdicts no longer count
         - `publish`: open or approved → published, by one transaction at one revision; with `items` only those, and it stays as it
-          is until nothing is left. Where the namespace asks for review it must be approved, unless `emergency` says why that cannot
+          is until nothing is left. Where the namespace requires review it must be approved, unless `emergency` says why that cannot
           wait
         - `schedule`: the same at `publishAt`, in the name of the caller. If it cannot be published then, `failure` says why and it
           is what it was before. One in review stays there, and keeps the time
@@ -3686,7 +3685,7 @@ paths:
           example: orders
         - name: profiles
           in: query
-          description: Active profiles, parted by commas, at most 20
+          description: Active profiles, separated by commas, at most 20
           schema: {type: string}
           example: production
         - name: prefix
@@ -3750,7 +3749,7 @@ paths:
       summary: Compare effective configurations
       description: |
         In another namespace, with other profiles, for another instance, or all of that. Either side that names no instance, address
-        or label is what most have: so with `instance` alone the answer is what gray releases change for that instance. A secret that
+        or label is what most have: so with `instance` alone the response is what gray releases change for that instance. A secret that
         the caller may not read differs if it was encrypted another time, whatever it says. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -3762,7 +3761,7 @@ paths:
           example: orders
         - name: profiles
           in: query
-          description: Active profiles, parted by commas, at most 20
+          description: Active profiles, separated by commas, at most 20
           schema: {type: string}
           example: production
         - name: toNamespace
@@ -3771,7 +3770,7 @@ paths:
           schema: {type: string}
         - name: order
           in: query
-          description: Whose rules the first side follows. With config-server, the answer is what changes when the application moves to the starter
+          description: Whose rules the first side follows. With config-server, the response is what changes when the application moves to the starter
           schema: {type: string, enum: [starter, config-server], default: starter}
         - name: toProfiles
           in: query
@@ -3782,7 +3781,7 @@ paths:
         - $ref: '#/components/parameters/label'
         - name: toInstance
           in: query
-          description: The other instance; not the same unless said
+          description: The other instance; not the same unless given
           schema: {type: string, minLength: 1, maxLength: 128}
           example: orders-2:8080
         - name: toAddress
@@ -3791,7 +3790,7 @@ paths:
           schema: {type: string}
         - name: toLabel
           in: query
-          description: 'A label of the other instance, name=value; several times for several, 20 at most'
+          description: 'A label of the other instance, name=value; repeatable, 20 at most'
           schema: {type: array, maxItems: 20, items: {type: string}}
         - $ref: '#/components/parameters/secrets'
         - $ref: '#/components/parameters/consistency'
@@ -3825,13 +3824,13 @@ paths:
       tags: [overview]
       summary: Search names, addresses, properties and values
       description: |
-        Looks at services, instances, items and current documents that the caller may read; never into secrets. One answer reads a
-        bounded amount of documents. If some are left, `nextCursor` leads to an answer that has and counts their properties only.
+        Looks at services, instances, items and current documents that the caller may read; never into secrets. One response reads a
+        bounded amount of documents. If some are left, `nextCursor` leads to a response that has and counts their properties only.
         Role reader.
       parameters:
-        - {name: text, in: query, required: true, example: redis, description: 'What is looked for anywhere in a name or value, whatever the case; `*` stands for one part of the path of a property', schema: {type: string, minLength: 1, maxLength: 200}}
+        - {name: text, in: query, required: true, example: redis, description: 'What is looked for anywhere in a name or value, ignoring case; `*` stands for one part of the path of a property', schema: {type: string, minLength: 1, maxLength: 200}}
         - {name: namespace, in: query, description: 'Where to search; everywhere if absent', schema: {type: string}}
-        - {name: limit, in: query, description: 'Most hits of each list', schema: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 20}}
+        - {name: limit, in: query, description: 'Maximum hits of each list', schema: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 20}}
         - {name: offset, in: query, description: 'How many hits of each list to leave out first', schema: {type: integer, format: int32, minimum: 0, default: 0}}
         - $ref: '#/components/parameters/cursor'
         - $ref: '#/components/parameters/consistency'
@@ -3871,8 +3870,8 @@ paths:
         - {name: contains, in: query, description: 'Only namespaces whose name contains this', schema: {type: string, maxLength: 63}}
         - {name: order, in: query, description: 'Order of the namespaces: the worst first, or by name', schema: {type: string, enum: [need, name], default: need}}
         - {name: offset, in: query, description: 'Namespaces to skip', schema: {type: integer, format: int32, minimum: 0, default: 0}}
-        - {name: limit, in: query, description: 'Most namespaces to list', schema: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 100}}
-        - {name: findings, in: query, description: 'Most findings to list', schema: {type: integer, format: int32, minimum: 0, maximum: 200, default: 50}}
+        - {name: limit, in: query, description: 'Maximum namespaces to list', schema: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 100}}
+        - {name: findings, in: query, description: 'Maximum findings to list', schema: {type: integer, format: int32, minimum: 0, maximum: 200, default: 50}}
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
       responses:
@@ -3909,17 +3908,17 @@ paths:
       tags: [overview]
       summary: Get the overview of a namespace
       description: |
-        Lists and counts only what the caller may read. With `limit=0` it tells the numbers alone, and no other member is asked.
+        Lists and counts only what the caller may read. With `limit=0` it returns only the counts, and no other member is asked.
         Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - {name: owner, in: query, description: 'Only services and items of this owner, changes of those items, and change sets and locks of the user of this name', schema: {type: string, maxLength: 200}}
-        - {name: limit, in: query, description: 'Most entries of each list', schema: {type: integer, format: int32, minimum: 0, maximum: 200, default: 20}}
+        - {name: limit, in: query, description: 'Maximum entries of each list', schema: {type: integer, format: int32, minimum: 0, maximum: 200, default: 20}}
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
       responses:
         '200':
-          description: What needs attention, and what is under way
+          description: What needs attention, and what is in progress
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
           content:
             application/json:
@@ -3951,10 +3950,10 @@ paths:
       summary: List recent changes
       description: |
         Versions, events of gray releases, published change sets, maintenance that still lasts, and changes of instances: those
-        that the caller may read. It is not the audit log, and tells no refusals. Role reader.
+        that the caller may read. It is not the audit log, and omits denied requests. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
-        - {name: limit, in: query, description: 'Most changes', schema: {type: integer, format: int32, minimum: 1, maximum: 100, default: 20}}
+        - {name: limit, in: query, description: 'Maximum changes', schema: {type: integer, format: int32, minimum: 1, maximum: 100, default: 20}}
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
       responses:
@@ -3986,9 +3985,9 @@ paths:
       tags: [configuration]
       summary: Search configuration
       description: |
-        In the current versions of all items. `text`: lines that contain it, upper and lower case being the same. `path`: properties
-        with that path or below it, in which `*` stands for one part; together with `text` those whose value contains it. `label`: in
-        items of whose details that is said; alone, those items by their first line. A page
+        In the current versions of all items. `text`: lines that contain it, ignoring case. `path`: properties
+        with that path or below it, in which `*` stands for one part; together with `text` those whose value contains it. `label`: in items
+        with that label; alone, those items by their first line. A page
         reads a bounded amount of documents: it may hold few or no hits and yet have a `nextCursor`. Role reader.
       parameters:
         - name: text
@@ -4006,7 +4005,7 @@ paths:
           schema: {type: string}
         - name: label
           in: query
-          description: 'A label of the item, name=value; several times for several, 32 at most'
+          description: 'A label of the item, name=value; repeatable, 32 at most'
           schema: {type: array, maxItems: 32, items: {type: string}}
           example: [team=shop]
         - $ref: '#/components/parameters/limit'
@@ -4089,11 +4088,11 @@ paths:
       tags: [configuration]
       summary: Start a gray release
       description: |
-        `If-Match` names the current version that the caller has seen. The document gets the next number, and whoever the first step
-        chooses has it at once; everybody else has the current version. When a step has baked the next one is made, and after the
-        last one the document is published for everybody. It is rolled back by itself when more of those that have fetched it report
-        errors than `maxErrorPercentage` allows, or more of those that run with it are not well than `maxUnhealthyPercentage` does.
-        While it runs nothing else is changed of the item (409 `gray-release-running`). Where the namespace asks for review it begins
+        `If-Match` names the current version that the caller has seen. The document gets the next number, and clients selected by the first
+        step get it at once; all others keep the current version. When a step has baked the next one is made, and after the
+        last one the document is published for all clients. It is rolled back by itself when more of those that have fetched it report
+        errors than `maxErrorPercentage` allows, or more of those that use it are unhealthy than `maxUnhealthyPercentage` does.
+        While it runs nothing else is changed of the item (409 `gray-release-running`). Where the namespace requires review it begins
         with a change set that was approved. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -4220,10 +4219,10 @@ paths:
         `If-Match` names the number of the gray release that the caller has seen.
 
         - `pause`: it stays at its step; it is still rolled back if need be
-        - `resume`: it goes on, and its step bakes anew
+        - `resume`: it goes on, and its step bakes again
         - `advance`: the next step is made now
-        - `promote`: the document is published for everybody, as the next version
-        - `abort`: everybody has the version before again
+        - `promote`: the document is published for all clients, as the next version
+        - `abort`: all clients return to the previous version
 
         Role editor.
       parameters:
@@ -4285,7 +4284,7 @@ paths:
       tags: [configuration]
       summary: Get the adoption of the current version of an item
       description: |
-        As applications say, whichever member they talk to; what they say to other members is a second old at most, and these
+        As applications report, whichever member they talk to; what they report to other members is a second old at most, and these
         name 30 applications each. Applications whose last report is older than three minutes do not count. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -4332,26 +4331,26 @@ paths:
       tags: [configuration]
       summary: List the adoption of all items, problems first
       description: |
-        As applications say, whichever member they talk to. `failed` to `unused` count the items that `contains` and `label` ask for,
+        As applications report, whichever member they talk to. `failed` to `unused` count the items that `contains` and `label` ask for,
         whatever their status. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - name: contains
           in: query
-          description: 'What the name, the owner, a label (key=value) or the comment of the current version contains; upper and lower case are the same'
+          description: 'What the name, the owner, a label (key=value) or the comment of the current version contains; case is ignored'
           schema: {type: string, maxLength: 200}
         - name: label
           in: query
-          description: 'A label of the item, name=value; several times for several, 32 at most'
+          description: 'A label of the item, name=value; repeatable, 32 at most'
           schema: {type: array, maxItems: 32, items: {type: string}}
           example: [team=shop]
         - name: status
           in: query
-          description: What is to be said of the items
+          description: The status of the items
           schema: {$ref: '#/components/schemas/AdoptionStatus'}
         - name: order
           in: query
-          description: 'What comes first: what needs somebody, the first by name, what was published last, or what most applications follow'
+          description: 'What comes first: what needs attention, the first by name, what was published last, or what most applications follow'
           schema: {type: string, enum: [need, name, published, clients], default: need}
         - name: offset
           in: query
@@ -4443,18 +4442,18 @@ paths:
       tags: [configuration]
       summary: List the clients of an item with their versions
       description: |
-        Those that are well too. All that report to the answering member are named, and 30 of those that talk to each other one.
+        Includes healthy clients. All that report to the answering member are named, and 30 of those that talk to each other one.
         Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/item'
         - name: contains
           in: query
-          description: What the registry id, or the name of the service, client or application contains; upper and lower case are the same
+          description: What the registry id, or the name of the service, client or application contains; case is ignored
           schema: {type: string}
         - name: version
           in: query
-          description: The version that they run with, 0 for none
+          description: The version that they use, 0 for none
           schema: {type: integer, format: int64}
         - $ref: '#/components/parameters/limit'
         - $ref: '#/components/parameters/consistency'
@@ -4525,7 +4524,7 @@ paths:
       description: |
         Of all items of the namespace that the application follows, in place of its report before. A report counts for three
         minutes: repeat it every minute, and at once after a change. Kept in memory by the member that gets it, which takes 5,000
-        of them in a second and refuses more with 503. Role application.
+        of them in a second and rejects more with 503. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/client'
@@ -4609,7 +4608,7 @@ paths:
         - $ref: '#/components/parameters/valueBytes'
         - $ref: '#/components/parameters/keyRevision'
         - $ref: '#/components/parameters/limit'
-        - {name: cursor, in: query, description: 'The `nextCursor` of the page before; opaque', schema: {type: string}}
+        - {name: cursor, in: query, description: 'The `nextCursor` of the previous page; opaque', schema: {type: string}}
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
       responses:
@@ -4667,7 +4666,7 @@ paths:
         - $ref: '#/components/parameters/keyPath'
         - $ref: '#/components/parameters/key'
         - $ref: '#/components/parameters/tree'
-        - {name: raw, in: query, description: 'Whether the answer is the whole value and nothing else', schema: {type: boolean, default: false}}
+        - {name: raw, in: query, description: 'Whether the response is the whole value and nothing else', schema: {type: boolean, default: false}}
         - $ref: '#/components/parameters/valueBytes'
         - $ref: '#/components/parameters/keyRevision'
         - $ref: '#/components/parameters/keyIfNoneMatch'
@@ -4839,7 +4838,7 @@ paths:
       tags: [keys]
       summary: Run a transaction on keys
       description: |
-        Conditions that do not hold are no failure: the answer says which operations were carried out. Role reader for what is
+        Conditions that do not hold are no failure: the response says which operations were executed. Role reader for what is
         compared or read, and application for what either branch would change.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -4854,7 +4853,7 @@ paths:
               otherwise: [{action: get, key: schema/version}]
       responses:
         '200':
-          description: What came of it
+          description: The result
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
           content:
             application/json:
@@ -4980,10 +4979,10 @@ paths:
         Server-sent events, each with its revision as `id` and one line of JSON as `data`. First, unless `since` is given, a
         `snapshot` (WatchSnapshot); then a `change` (WatchChange) for each revision that touched what is watched, in order
         and without gaps; and `progress` (WatchProgress) at least every 10 s. When the stream ends, for whatever reason,
-        resume with the last id as `since`; when the changes since then are no longer kept the answer is 410, and a new
+        resume with the last id as `since`; when the changes since then are no longer kept the response is 410, and a new
         snapshot is due. A reader that leaves too much unread is cut off. A stream ends after an hour at the latest, and as
-        soon as the reader may no longer do what it might. A reader that gives itself a name (`subscriber`) acknowledges what
-        it has taken in, and is waited for when an instance is drained. Role reader.
+        soon as the reader's permissions are reduced. A reader that gives itself a name (`subscriber`) acknowledges what
+        it has applied, and is waited for when an instance is drained. Role reader.
       parameters:
         - {name: Roster-Log-Levels-For, in: header, description: 'An instance, as `namespace/service/id`. If the caller may register it, the stream also has events `log-levels` (InstanceLogLevels, without `id`): one at the start and one after each change. The body may then be empty.', schema: {type: string}, example: default/inventory/inventory-0:8081}
         - {name: Roster-Snapshot-For, in: header, description: 'For a request without `subscriber`: get the gray versions of this subscriber, without replacing its stream. Agents send it.', schema: {type: string}}
@@ -5092,8 +5091,8 @@ paths:
       tags: [configuration]
       summary: Rotate the data key of a namespace
       description: |
-        From then on the new key encrypts. What older ones have encrypted, history and drafts included, is encrypted anew in the
-        background; meanwhile everything decrypts as before, and no watch is told of it. `409 conflict` if the namespace has no
+        From then on the new key encrypts. What older ones have encrypted, history and drafts included, is re-encrypted in the
+        background; meanwhile everything decrypts as before, and watches are not notified. `409 conflict` if the namespace has no
         secret. Role admin.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -5125,8 +5124,8 @@ paths:
       tags: [configuration]
       summary: Rewrap all data keys with the current master key
       description: |
-        A member on its own that was given no master key makes a new one first. Otherwise whoever keeps the master keys has
-        put the new one in front on all members before. Wraps 500 data keys at most: call again while `remaining` is not 0.
+        A member on its own that was given no master key makes a new one first. Otherwise first put the new master key in front on all
+        members. Wraps 500 data keys at most: call again while `remaining` is not 0.
         Role admin.
       responses:
         '200':
@@ -5152,10 +5151,10 @@ paths:
         second may be missing. Role admin.
       parameters:
         - {name: user, in: query, description: Name of the user, schema: {type: string, maxLength: 200}}
-        - {name: action, in: query, description: 'What the action begins with, such as `config.`; several beginnings have commas between them', schema: {type: string, maxLength: 200}}
+        - {name: action, in: query, description: 'What the action begins with, such as `config.`; separate several prefixes with commas', schema: {type: string, maxLength: 200}}
         - {name: outcome, in: query, description: '`done`, the code of a problem, or `refused` for any problem', schema: {type: string, maxLength: 200}}
         - {name: namespace, in: query, description: The namespace of the target or the source of a promotion or copy, schema: {type: string, maxLength: 200}}
-        - {name: target, in: query, description: 'What a name of the target has, upper and lower case being the same', schema: {type: string, maxLength: 200}}
+        - {name: target, in: query, description: 'What a name of the target has, ignoring case', schema: {type: string, maxLength: 200}}
         - {name: from, in: query, description: No earlier, schema: {type: string, format: date-time}}
         - {name: to, in: query, description: Earlier than this, schema: {type: string, format: date-time}}
         - $ref: '#/components/parameters/limit'
@@ -5203,7 +5202,7 @@ paths:
         Computes the hash of every entry that is kept and compares it, and its link to the one before. Role admin.
       responses:
         '200':
-          description: What came of it; also if an entry does not fit
+          description: The result; also if an entry does not fit
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
           content:
             application/json:
@@ -5281,7 +5280,7 @@ paths:
       tags: [access]
       summary: Create or update a user
       description: |
-        Role admin; everybody may change their own password, with `role` left out, by name and present password: no token changes
+        Role admin; all users may change their own password, with `role` left out, by name and current password: no token changes
         that of its user. A new password ends the user's sessions in the console; tokens of programs go on until they are
         revoked. The last admin keeps the role.
       parameters:
@@ -5455,7 +5454,7 @@ paths:
       summary: Renew an application token
       description: |
         Any role, for a token that an admin has made renewable. The successor may do the same and is valid for as long as the first one was,
-        but never beyond `renewableUntil`. The present token goes on until its own end; revoking one of them ends
+        but never beyond `renewableUntil`. The current token goes on until its own end; revoking one of them ends
         all.
       responses:
         '201':
@@ -5834,7 +5833,7 @@ paths:
       operationId: putGrants
       tags: [access]
       summary: Set the grants of a user, group or application
-      description: Role admin in the namespace. What is said replaces what was granted before.
+      description: Role admin in the namespace. The request replaces what was granted before.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/holder'
@@ -5900,7 +5899,7 @@ paths:
         - name: role
           in: query
           required: true
-          description: What they may do at least
+          description: The minimum role
           schema: {type: string, enum: [reader, application, editor, admin]}
           example: editor
         - name: kind
@@ -6067,7 +6066,7 @@ paths:
       operationId: issueApplicationToken
       tags: [access]
       summary: Issue an application token
-      description: Role admin in the namespace. The token depends on no user. Only somebody who shows a password makes one that can be renewed.
+      description: Role admin in the namespace. The token depends on no user. Creating a renewable token requires password authentication.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/application'
@@ -6165,9 +6164,9 @@ paths:
       tags: [cluster]
       summary: Remove a member
       description: >-
-        Refused when the members that answer would be no majority any more. One that leads hands over first. It answers what
-        it has begun before it is taken out, which takes some seconds, and its process ends. Asked of the member itself, the
-        answer comes at the beginning. Role admin.
+        Rejected when the reachable members would no longer be a quorum. A leader transfers leadership first. The member finishes its
+        requests before it is removed, which takes some seconds, and its process ends. Asked of the member itself, the
+        response comes at the beginning. Role admin.
       parameters:
         - {name: member, in: path, required: true, schema: {type: string}, description: Name of the member}
       responses:
@@ -6193,7 +6192,7 @@ paths:
       tags: [cluster]
       summary: Promote a learner to voter
       description: >-
-        Refused while it lacks more than 1,024 entries of the log, or does not answer. Role admin.
+        Rejected while it lacks more than 1,024 entries of the log, or does not respond. Role admin.
       parameters:
         - {name: member, in: path, required: true, schema: {type: string}, description: Name of the member}
       responses:
@@ -6219,7 +6218,7 @@ paths:
       tags: [cluster]
       summary: Transfer leadership
       description: >-
-        The present leader commits everything first. Role admin.
+        The current leader commits everything first. Role admin.
       requestBody:
         required: true
         content:
@@ -6251,11 +6250,11 @@ paths:
       tags: [cluster]
       summary: Get the status of leases and self-preservation
       description: >-
-        Asks the leader, whichever member is called. When very many leases are overdue at once their end is held back:
-        it is more likely that the way to their holders is cut than that all of them are gone. Role reader.
+        Asks the leader, whichever member is called. When very many leases are overdue at once self-preservation suspends expiry: a network
+        partition is more likely than the failure of all holders. Role reader.
       responses:
         '200':
-          description: Numbers, and whether expiry is held back
+          description: Numbers, and whether self-preservation is active
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
           content:
             application/json:
@@ -6273,11 +6272,11 @@ paths:
       tags: [cluster]
       summary: Expire the leases kept by self-preservation
       description: >-
-        They end within a second, and with them the instances that live by them. Those that lapse afterwards are not held
-        back again before the share that lapses is a usual one. Nothing happens when none are held back. Role admin.
+        They end within a second, and with them the instances that live by them. Self-preservation does not start again until the expiry
+        rate has returned to normal. Does nothing if it is not active. Role admin.
       responses:
         '200':
-          description: How the leader judges leases now
+          description: The current lease status
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
           content:
             application/json:
@@ -6295,7 +6294,7 @@ paths:
       tags: [cluster]
       summary: Get the status of notification receivers
       description: >-
-        Asks the leader, which sends. If it cannot be asked, the member that is called tells what it holds itself. Addresses and
+        Asks the leader, which sends. If it cannot be asked, the member that is called returns its own state. Addresses and
         secrets of receivers are never shown. Role admin.
       responses:
         '200':
@@ -6317,12 +6316,12 @@ paths:
       tags: [cluster]
       summary: Send a test message to receivers
       description: >-
-        The member that is called sends it, past whatever waits, and waits for the answers. The message is not repeated. Role admin.
+        The member that is called sends it, bypassing the queue, and waits for the responses. The message is not repeated. Role admin.
       parameters:
         - {name: receiver, in: query, description: Name of one receiver; by default all get it, schema: {type: string}}
       responses:
         '200':
-          description: What each receiver made of it
+          description: The result for each receiver
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
           content:
             application/json:
@@ -6395,8 +6394,8 @@ paths:
       tags: [cluster]
       summary: Run the scheduled backup now
       description: >-
-        Answers before it is taken: `running` says when it is over, and `lastRun` what came of it. Requests that come before it
-        begins are answered by the same backup. Refused as a conflict unless `roster.backup.to` is set. Role admin.
+        Answers before it is taken: `running` says when it is over, and `lastRun` has the result. Requests that come before it
+        begins are answered by the same backup. Rejected as a conflict unless `roster.backup.to` is set. Role admin.
       responses:
         '202':
           description: The leader will take it
@@ -6418,7 +6417,7 @@ paths:
       tags: [cluster]
       summary: Get the resource usage of the members
       description: >-
-        Asks all members, for two seconds at most, and needs no leader. Members that are away or run release d517db3 are left out. Role reader.
+        Asks all members, for two seconds at most, and needs no leader. Members that are unreachable or run release d517db3 are left out. Role reader.
       responses:
         '200':
           description: What each member uses
@@ -6447,7 +6446,7 @@ paths:
         - {name: protocol, in: query, description: 'Only the clients of this protocol', schema: {type: string}}
         - {name: contains, in: query, description: 'Only clients whose address or user contains this', schema: {type: string, maxLength: 200}}
         - {name: offset, in: query, description: 'Entries to skip', schema: {type: integer, format: int32, minimum: 0, default: 0}}
-        - {name: limit, in: query, description: 'Most entries to list', schema: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 100}}
+        - {name: limit, in: query, description: 'Maximum entries to list', schema: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 100}}
       responses:
         '200':
           description: The protocols, and a page of clients
@@ -6479,7 +6478,7 @@ paths:
       parameters:
         - {name: contains, in: query, description: 'Only agents whose host, address, user or version contains this', schema: {type: string, maxLength: 200}}
         - {name: offset, in: query, description: 'Entries to skip', schema: {type: integer, format: int32, minimum: 0, default: 0}}
-        - {name: limit, in: query, description: 'Most entries to list', schema: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 100}}
+        - {name: limit, in: query, description: 'Maximum entries to list', schema: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 100}}
       responses:
         '200':
           description: A page of agents
@@ -6633,8 +6632,8 @@ paths:
       tags: [cluster]
       summary: Fetch changes for another data center
       description: >-
-        Clusters ask this of one another. It waits for up to a second if nothing has changed. Where the changes since the position cannot be
-        told, a snapshot begins. The caller must be the one that `roster.federation.followers` names for the follower. Any role;
+        Clusters ask this of one another. It waits for up to a second if nothing has changed. Where the changes since the position are
+        unavailable, a snapshot begins. The caller must be the one that `roster.federation.followers` names for the follower. Any role;
         namespaces that it may not read are left out, and named in `refused`.
       requestBody:
         required: true
@@ -6701,7 +6700,7 @@ paths:
       summary: Restore a backup, replacing all data
       description: >-
         The file is checked from end to end first; then it replaces the state of all members at one moment, or not at all.
-        Streams end and clients read anew; users, passwords and tokens are those of the backup; leases get a full period. Role
+        Streams end and clients read again; users, passwords and tokens are those of the backup; leases get a full period. Role
         admin.
       parameters:
         - name: confirm
@@ -6811,7 +6810,7 @@ paths:
       summary: Open a session
       description: |
         What is claimed is held by a session, and ends with it. A session ends when it is not kept alive for its time to live, or
-        by request; then everything that it holds is given up at one revision. A namespace has 10,000 at most. Role application.
+        by request; then everything that it holds is released at one revision. A namespace has 10,000 at most. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
       requestBody:
@@ -6844,7 +6843,7 @@ paths:
       tags: [coordination]
       summary: End a session
       description: |
-        Everything that it holds is given up at once. Role application for sessions of the same user, editor for those of others,
+        Everything that it holds is released at once. Role application for sessions of the same user, editor for those of others,
         which goes to the audit log.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -6921,8 +6920,8 @@ paths:
       tags: [coordination]
       summary: Get the holder and waiters of a lock
       description: |
-        Without claims when nobody has any. With `If-None-Match` and `wait` the answer comes when that has changed, or is 304 when the
-        time is over. Role reader.
+        The list of claims may be empty. With `If-None-Match` and `wait` the response comes when that has changed, or is 304 when the wait
+        times out. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
@@ -6935,13 +6934,13 @@ paths:
           description: The claims in their order
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
-            ETag: {description: What tells these claims from others, required: true, schema: {type: string}}
+            ETag: {description: The entity tag of the claims, required: true, schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ClaimQueue'}
               example: {namespace: default, name: nightly, revision: 43, limit: 1, available: 0, claims: [{claim: job-1, session: 5f1d0c7b9a3e2d44, sessionName: 'orders-0:8080', owner: orders, held: true, position: 0, fencingToken: 42, permits: 1, value: '', since: '2026-01-31T12:00:00Z', revision: 42}, {claim: job-2, session: 0123456789abcdef, sessionName: '', owner: orders, held: false, position: 1, permits: 1, value: '', since: '2026-01-31T12:00:01Z', revision: 43}]}
         '304':
-          description: The claims are as the caller has seen them
+          description: The claims have not changed
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
@@ -6956,11 +6955,12 @@ paths:
       tags: [coordination]
       summary: Acquire a lock
       description: |
-        A lock is held by one session at a time. Whoever claims gets a place in the queue, by the order in which claims were stored, and holds when
-        it is at the head. With `wait` the answer comes when it holds, or when the time is over; the claim keeps its place, and the
-        same request asks on. With `queue: false` a claim that cannot be granted at once is refused with `already-held`.
+        A lock is held by one session at a time. Each claim gets a place in the queue, by the order in which claims were stored, and holds when
+        it is at the head. With `wait` the response comes when it holds, or when the wait times out; the claim keeps its place, and
+        repeating the request continues the wait. With `queue: false` a claim that cannot be granted at once is rejected with
+        `already-held`.
         
-        The fencing token is greater than those of all who held before. Sent again, the request is the same claim. A name has 1,000
+        The fencing token is greater than those of all earlier holders. Sent again, the request is the same claim. A name has 1,000
         claims at most; 4,000 requests may wait at a member. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -7058,8 +7058,8 @@ paths:
       tags: [coordination]
       summary: Get the leader and candidates of an election
       description: |
-        Without claims when nobody has any. With `If-None-Match` and `wait` the answer comes when that has changed, or is 304 when the
-        time is over. Role reader.
+        The list of claims may be empty. With `If-None-Match` and `wait` the response comes when that has changed, or is 304 when the wait
+        times out. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
@@ -7072,13 +7072,13 @@ paths:
           description: The claims in their order
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
-            ETag: {description: What tells these claims from others, required: true, schema: {type: string}}
+            ETag: {description: The entity tag of the claims, required: true, schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ClaimQueue'}
               example: {namespace: default, name: nightly, revision: 43, limit: 1, available: 0, claims: [{claim: job-1, session: 5f1d0c7b9a3e2d44, sessionName: 'orders-0:8080', owner: orders, held: true, position: 0, fencingToken: 42, permits: 1, value: '10.0.0.7:8080', since: '2026-01-31T12:00:00Z', revision: 42}, {claim: job-2, session: 0123456789abcdef, sessionName: '', owner: orders, held: false, position: 1, permits: 1, value: '', since: '2026-01-31T12:00:01Z', revision: 43}]}
         '304':
-          description: The claims are as the caller has seen them
+          description: The claims have not changed
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
@@ -7093,11 +7093,12 @@ paths:
       tags: [coordination]
       summary: Stand for election
       description: |
-        An election has one leader at a time. Whoever claims gets a place in the queue, by the order in which claims were stored, and holds when
-        it is at the head. With `wait` the answer comes when it holds, or when the time is over; the claim keeps its place, and the
-        same request asks on. With `queue: false` a claim that cannot be granted at once is refused with `already-held`.
+        An election has one leader at a time. Each claim gets a place in the queue, by the order in which claims were stored, and holds when
+        it is at the head. With `wait` the response comes when it holds, or when the wait times out; the claim keeps its place, and
+        repeating the request continues the wait. With `queue: false` a claim that cannot be granted at once is rejected with
+        `already-held`.
         
-        The fencing token is greater than those of all who held before. Sent again, the request is the same claim. A name has 1,000
+        The fencing token is greater than those of all earlier holders. Sent again, the request is the same claim. A name has 1,000
         claims at most; 4,000 requests may wait at a member. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -7231,8 +7232,8 @@ paths:
       tags: [coordination]
       summary: Get the holders and waiters of a semaphore
       description: |
-        Without claims when nobody has any. With `If-None-Match` and `wait` the answer comes when that has changed, or is 304 when the
-        time is over. Role reader.
+        The list of claims may be empty. With `If-None-Match` and `wait` the response comes when that has changed, or is 304 when the wait
+        times out. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
@@ -7245,13 +7246,13 @@ paths:
           description: The claims in their order
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
-            ETag: {description: What tells these claims from others, required: true, schema: {type: string}}
+            ETag: {description: The entity tag of the claims, required: true, schema: {type: string}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/ClaimQueue'}
               example: {namespace: default, name: nightly, revision: 43, limit: 3, available: 2, claims: [{claim: job-1, session: 5f1d0c7b9a3e2d44, sessionName: 'orders-0:8080', owner: orders, held: true, position: 0, fencingToken: 42, permits: 1, value: '', since: '2026-01-31T12:00:00Z', revision: 42}]}
         '304':
-          description: The claims are as the caller has seen them
+          description: The claims have not changed
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
@@ -7264,7 +7265,7 @@ paths:
       tags: [coordination]
       summary: Set the number of permits
       description: |
-        Makes it if it is not there. Refused when more are held, or somebody waits for more. Role editor.
+        Creates it if it does not exist. Rejected when more are held, or a claim waits for more. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
@@ -7276,7 +7277,7 @@ paths:
             example: {limit: 3}
       responses:
         '200':
-          description: So many there are
+          description: The number of permits
           headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
           content:
             application/json:
@@ -7296,7 +7297,7 @@ paths:
       tags: [coordination]
       summary: Remove a semaphore
       description: |
-        Refused while it is claimed. Role editor.
+        Rejected while it is claimed. Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
@@ -7319,11 +7320,12 @@ paths:
       tags: [coordination]
       summary: Acquire permits of a semaphore
       description: |
-        As many permits are held as there are. Whoever claims gets a place in the queue, by the order in which claims were stored, and holds when
-        it is at the head. With `wait` the answer comes when it holds, or when the time is over; the claim keeps its place, and the
-        same request asks on. With `queue: false` a claim that cannot be granted at once is refused with `already-held`.
+        The held permits never exceed the limit. Each claim gets a place in the queue, by the order in which claims were stored, and holds when
+        it is at the head. With `wait` the response comes when it holds, or when the wait times out; the claim keeps its place, and
+        repeating the request continues the wait. With `queue: false` a claim that cannot be granted at once is rejected with
+        `already-held`.
         
-        The fencing token is greater than those of all who held before. Sent again, the request is the same claim. A name has 1,000
+        The fencing token is greater than those of all earlier holders. Sent again, the request is the same claim. A name has 1,000
         claims at most; 4,000 requests may wait at a member. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -7423,7 +7425,7 @@ paths:
       tags: [coordination]
       summary: Get a counter
       description: |
-        0 when nobody has changed it. Role reader.
+        0 if it was never changed. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
@@ -7448,7 +7450,7 @@ paths:
       tags: [coordination]
       summary: Set a counter
       description: |
-        With `expected` only if it says that, otherwise `counter-mismatch`. Role application.
+        With `expected` only if it has that value, otherwise `counter-mismatch`. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
@@ -7502,7 +7504,7 @@ paths:
       tags: [coordination]
       summary: Add to a counter
       description: |
-        A sum that does not fit into 64 bits is refused. A request whose outcome is unknown may have been carried out: read before
+        A sum that does not fit into 64 bits is rejected. A request whose outcome is unknown may have been executed: read before
         repeating it. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -7569,7 +7571,7 @@ paths:
       tags: [coordination]
       summary: Get the size of a queue
       description: |
-        One that nobody has made is empty, and has capacity 0. Role reader.
+        A queue that does not exist is empty, and has capacity 0. Role reader.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
@@ -7615,7 +7617,7 @@ paths:
       tags: [coordination]
       summary: Put an item at the end of a queue
       description: |
-        An item has 65,536 characters at most. A request whose outcome is unknown may have been carried out; sent again it makes a
+        An item has 65,536 characters at most. A request whose outcome is unknown may have been executed; sent again it makes a
         second item. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -7651,8 +7653,8 @@ paths:
       summary: Take the next item of a queue
       description: |
         By a session, until it is acknowledged: when the session ends before, the item is at its place again, so it is delivered at
-        least once. Without a session it leaves the queue at once, so it is delivered at most once. With `wait` the answer comes when
-        there is one, or without one when the time is over. Role application.
+        least once. Without a session it leaves the queue at once, so it is delivered at most once. With `wait` the response comes when
+        there is one, or without one when the wait times out. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
@@ -7688,7 +7690,7 @@ paths:
       tags: [coordination]
       summary: Acknowledge an item
       description: |
-        Removes it from the queue. Refused with `claim-not-found` when the session does not have it any more: it may be delivered
+        Removes it from the queue. Rejected with `claim-not-found` when the session does not have it any more: it may be delivered
         to another one. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
@@ -7793,7 +7795,7 @@ paths:
       tags: [coordination]
       summary: Remove a barrier
       description: |
-        Refused with `conflict` while somebody stands at it. Who comes afterwards makes another one. Role application.
+        Rejected with `conflict` while a party is at it. A later arrival creates a new one. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
@@ -7816,9 +7818,9 @@ paths:
       tags: [coordination]
       summary: Arrive at a barrier
       description: |
-        Makes the barrier if it is not there. It opens when as many stand at it as it has parties, and stays open: whoever comes later
-        passes. It is broken for good when one of them goes before that, because its session ends or it leaves. With `wait` the answer comes when
-        it opens or is broken, or with 202 when the time is over; the arrival stands on, and the same request waits on. Role application.
+        Creates the barrier if it does not exist. It opens when all parties have arrived, and stays open for later arrivals. It is
+        permanently broken when a party is lost before that, because its session ends or it leaves. With `wait` the response comes when
+        it opens or is broken, or with 202 when the wait times out; the arrival remains, and repeating the request continues the wait. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
@@ -7860,8 +7862,8 @@ paths:
       tags: [coordination]
       summary: Leave a barrier
       description: |
-        One that is open stays open. One that is not is broken by this; the answer says which. Role application; an editor may send those of other
-        users away, which goes to the audit log.
+        One that is open stays open. One that is not is broken by this; the response says which. Role application; an editor may remove the
+        arrivals of other users, which goes to the audit log.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/coordinationName'
@@ -7886,14 +7888,14 @@ paths:
 
 components:
   securitySchemes:
-    token: {type: http, scheme: bearer, description: 'A token made by POST /api/v1/tokens, or of a provider that the server is set to believe'}
+    token: {type: http, scheme: bearer, description: 'A token made by POST /api/v1/tokens, or of a provider that the server is configured to trust'}
     password: {type: http, scheme: basic, description: 'Name and password of a user, in UTF-8'}
 
   parameters:
     consoleSession:
       name: Roster-Session
       in: header
-      description: The handle of the session, 256 random bits in base64url; needed
+      description: The handle of the session, 256 random bits in base64url; required
       schema: {type: string}
       example: q3Jx0m9VtYb7cLw2Hn5sKd8fRz1uEa6gPo4iTj_BvXM
     instance:
@@ -7905,13 +7907,13 @@ components:
     clientAddress:
       name: address
       in: query
-      description: Its IP address; not known unless said
+      description: Its IP address; not known unless given
       schema: {type: string}
       example: 10.0.0.7
     label:
       name: label
       in: query
-      description: 'A label that it has, name=value; several times for several, 20 at most'
+      description: 'A label that it has, name=value; repeatable, 20 at most'
       schema: {type: array, maxItems: 20, items: {type: string}}
       example: [zone=eu-1a]
     keyPath:
@@ -7946,7 +7948,7 @@ components:
     valueBytes:
       name: valueBytes
       in: query
-      description: 'Most bytes of each value that are sent'
+      description: 'Maximum bytes of each value that are sent'
       schema: {type: integer, minimum: 0}
     keyTtl:
       name: ttl
@@ -7993,7 +7995,7 @@ components:
       name: claim
       in: path
       required: true
-      description: Tells the claims of one name apart. Chosen by who claims, best at random
+      description: Identifies the claim. Chosen by the client, best at random
       schema: {type: string, pattern: '^[A-Za-z0-9]([A-Za-z0-9.:_-]{0,126}[A-Za-z0-9])?$'}
       example: job-1
     session:
@@ -8006,7 +8008,7 @@ components:
       name: arrival
       in: path
       required: true
-      description: Tells the arrivals at one barrier apart. Chosen by who arrives, best at random
+      description: Identifies the arrival. Chosen by the client, best at random
       schema: {type: string, pattern: '^[A-Za-z0-9]([A-Za-z0-9.:_-]{0,126}[A-Za-z0-9])?$'}
       example: loader-1
     claimWait:
@@ -8018,7 +8020,7 @@ components:
     coordinationWait:
       name: wait
       in: query
-      description: How long to wait for a change, PT0S to PT25S; without `If-None-Match` the answer comes at once
+      description: How long to wait for a change, PT0S to PT25S; without `If-None-Match` the response comes at once
       schema: {type: string, format: duration, default: PT0S}
       example: PT20S
     secrets:
@@ -8091,7 +8093,7 @@ components:
       name: client
       in: path
       required: true
-      description: Tells one running application from others; usually the id of its instance
+      description: Identifies a running application; usually the id of its instance
       schema: {type: string, pattern: '^[A-Za-z0-9]([A-Za-z0-9.:_-]{0,126}[A-Za-z0-9])?$'}
       example: 'orders-2:8080'
     user:
@@ -8183,22 +8185,22 @@ components:
     limit:
       name: limit
       in: query
-      description: Most entries of the page
+      description: Maximum entries of the page
       schema: {type: integer, minimum: 1, maximum: 1000, default: 100}
     cursor:
       name: cursor
       in: query
-      description: The `nextCursor` of the page before; opaque
+      description: The `nextCursor` of the previous page; opaque
       schema: {type: string, maxLength: 1024}
     consistency:
       name: consistency
       in: query
-      description: How fresh the answer must be
+      description: How fresh the response must be
       schema: {type: string, enum: [local, linearizable], default: local}
     minRevision:
       name: Roster-Min-Revision
       in: header
-      description: A revision that the answer shows at least
+      description: A revision that the response shows at least
       schema: {type: integer, format: int64, minimum: 0}
     ifMatch:
       name: If-Match
@@ -8217,7 +8219,7 @@ components:
 
   headers:
     Roster-Revision:
-      description: A store revision that the answer shows, or that the change has made
+      description: A store revision that the response shows, or that the change has made
       required: true
       schema: {type: integer, format: int64, minimum: 0}
     ETag:
@@ -8293,7 +8295,7 @@ components:
       description: '`service-not-found`: it has no instance and is not defined'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     CounterConflict:
-      description: '`counter-mismatch`: the counter says something else; `conflict`: the sum does not fit, or there are too many counters. Nothing was changed'
+      description: '`counter-mismatch`: the counter has a different value; `conflict`: the sum does not fit, or there are too many counters. Nothing was changed'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     PropertyNotEditable:
       description: '`property-not-editable`. The violation `reason` has one of `unreadable`, `no_document`, `missing`, `exists`, `shared`, `inherited`, `list_gap`, `moves_secret`, `no_comment`, `separator`, `layout` and `too_many`; each violation `property` names another property that is in the way'
@@ -8305,16 +8307,16 @@ components:
       description: '`barrier-broken`: one has gone before all had arrived; `parties-mismatch`: the barrier is for another number of parties; or `conflict`. Nothing was changed'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     BarrierNotFound:
-      description: '`barrier-not-found`: it is not there, or not any more'
+      description: '`barrier-not-found`: it does not exist, or not any more'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     SessionNotFound:
-      description: '`session-not-found`: it has ended, or is of another user'
+      description: '`session-not-found`: it has ended, or belongs to another user'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     ClaimNotFound:
       description: '`claim-not-found`: the claim has ended or was taken away; or `session-not-found`'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     SemaphoreNotFound:
-      description: '`semaphore-not-found`: nobody has said how many permits there are; or `claim-not-found`, or `session-not-found`'
+      description: '`semaphore-not-found`: the number of permits is not set; or `claim-not-found`, or `session-not-found`'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     ClaimConflict:
       description: '`already-held`: others hold it; `limit-mismatch`: there are not as many permits; or `conflict`. Nothing was changed'
@@ -8329,7 +8331,7 @@ components:
       description: '`key-mismatch`: a condition does not hold, and nothing was changed. `ETag` is that of the key, if it exists'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     WatchNotFound:
-      description: '`watch-not-found`: the stream has ended, or is of another caller'
+      description: '`watch-not-found`: the stream has ended, or belongs to another caller'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     ConfigNotFound:
       description: '`config-not-found`: there is no such item, or not any more'
@@ -8347,10 +8349,10 @@ components:
       description: '`holder-not-found`: there is no such user, group or application, or it was granted nothing'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     TokenNotFound:
-      description: '`token-not-found`: there is none, or it belongs to somebody else'
+      description: '`token-not-found`: there is none, or it belongs to another user'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     Conflict:
-      description: '`conflict`: the change contradicts the present state; or `review-required`: the namespace asks for review; or `gray-release-running`: promote or abort it first; or `follows-git`: change it in the repository. Nothing was changed'
+      description: '`conflict`: the change contradicts the current state; or `review-required`: the namespace requires review; or `gray-release-running`: promote or abort it first; or `follows-git`: change it in the repository. Nothing was changed'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     GitSourceNotFound:
       description: '`git-source-not-found`: the namespace follows no Git repository'
@@ -8413,7 +8415,7 @@ components:
         namespace: {type: string}
         name: {type: string}
         value: {type: integer, format: int64}
-        revision: {type: integer, format: int64, description: 'That wrote it, 0 if nobody has'}
+        revision: {type: integer, format: int64, description: 'The revision that wrote it, 0 if it was never written'}
     CounterAddRequest:
       type: object
       additionalProperties: false
@@ -8424,13 +8426,13 @@ components:
       additionalProperties: false
       properties:
         value: {type: integer, format: int64}
-        expected: {type: integer, format: int64, description: 'What it has to say before'}
+        expected: {type: integer, format: int64, description: 'The expected current value'}
     QueueOfferRequest:
       type: object
       additionalProperties: false
       properties:
         value: {type: string, maxLength: 65536}
-        capacity: {type: integer, format: int32, description: 'How many items a queue may hold that is not there yet', minimum: 1, maximum: 10000, default: 1000}
+        capacity: {type: integer, format: int32, description: 'How many items a queue may hold that does not exist yet', minimum: 1, maximum: 10000, default: 1000}
     QueueTakeRequest:
       type: object
       additionalProperties: false
@@ -8468,7 +8470,7 @@ components:
       additionalProperties: false
       properties:
         session: {type: string, description: Id of the session}
-        parties: {type: integer, format: int32, description: 'How many have to arrive, by which the barrier is made if it is not there', minimum: 1, maximum: 1000}
+        parties: {type: integer, format: int32, description: 'How many have to arrive, by which the barrier is made if it does not exist', minimum: 1, maximum: 1000}
     BarrierPhase: {type: string, enum: [waiting, open, broken]}
     BarrierState:
       type: object
@@ -8530,16 +8532,16 @@ components:
       additionalProperties: false
       properties:
         session: {type: string, description: Id of the session}
-        queue: {type: boolean, description: Whether to stand in the queue when others hold it, default: true}
+        queue: {type: boolean, description: Whether to wait in the queue when others hold it, default: true}
         value: {type: string, description: What others are shown, maxLength: 4096}
     PermitRequest:
       type: object
       additionalProperties: false
       properties:
         session: {type: string, description: Id of the session}
-        queue: {type: boolean, description: Whether to stand in the queue when there are too few, default: true}
+        queue: {type: boolean, description: Whether to wait in the queue when there are too few, default: true}
         permits: {type: integer, format: int32, description: 'How many, all or none', minimum: 1, maximum: 10000, default: 1}
-        limit: {type: integer, format: int32, description: 'How many there are in all, by which the semaphore is made if it is not there', minimum: 1, maximum: 10000}
+        limit: {type: integer, format: int32, description: 'How many there are in all, by which the semaphore is made if it does not exist', minimum: 1, maximum: 10000}
         value: {type: string, description: What others are shown, maxLength: 4096}
     ValueRequest:
       type: object
@@ -8561,7 +8563,7 @@ components:
         owner: {type: string, description: Name of the user}
         held: {type: boolean}
         position: {type: integer, format: int32, description: '0 if it is held, otherwise the place in the queue, from 1'}
-        fencingToken: {type: integer, format: int64, description: 'Greater than those of all who held before; absent unless it is held'}
+        fencingToken: {type: integer, format: int64, description: 'Greater than those of all earlier holders; absent unless it is held'}
         permits: {type: integer, format: int32}
         value: {type: string}
         since: {type: string, format: date-time}
@@ -8585,7 +8587,7 @@ components:
         limit: {type: integer, format: int32}
         held: {type: integer, format: int32}
         waiting: {type: integer, format: int32}
-        claims: {type: array, items: {$ref: '#/components/schemas/Claim'}, description: 'The first five claims, those that are held first; absent in answers of older members'}
+        claims: {type: array, items: {$ref: '#/components/schemas/Claim'}, description: 'The first five claims, those that are held first; absent in responses of older members'}
     CoordinationSessionPage:
       type: object
       required: [revision, items]
@@ -8611,7 +8613,7 @@ components:
       properties:
         role: {$ref: '#/components/schemas/Role', description: Admin on a whole namespace only}
         kind: {$ref: '#/components/schemas/GrantKind', description: On which things; left out for the whole namespace}
-        name: {type: string, minLength: 1, maxLength: 513, description: 'On which of them: a name, or the beginning of names and `*`; left out for all. 128 characters at most; for `kv` 512, and `%2A` is a byte'}
+        name: {type: string, minLength: 1, maxLength: 513, description: 'On which of them: a name, or a prefix followed by `*`; left out for all. 128 characters at most; for `kv` 512, and `%2A` is a byte'}
     NamespaceGrants:
       type: object
       required: [namespace, grants]
@@ -8622,7 +8624,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        grants: {type: array, minItems: 1, maxItems: 200, items: {$ref: '#/components/schemas/Grant'}, description: All of them; needed}
+        grants: {type: array, minItems: 1, maxItems: 200, items: {$ref: '#/components/schemas/Grant'}, description: All of them; required}
         revision: {type: integer, format: int64, minimum: 0, description: 'That of the grants that the caller has seen, 0 for none: others are not replaced then'}
     HolderGrants:
       type: object
@@ -8637,12 +8639,12 @@ components:
     Quota:
       type: object
       properties:
-        instances: {type: integer, format: int32, minimum: 1, description: 'Most instances of all its services together, counted now and then'}
-        items: {type: integer, format: int32, minimum: 1, description: Most items of configuration}
-        streams: {type: integer, format: int32, minimum: 1, description: 'Most streams that follow something in it, at each member'}
-        requests: {type: integer, format: int32, minimum: 1, description: 'Most requests for something in it that are worked on at the same time, at each member'}
-        keys: {type: integer, format: int32, minimum: 1, description: Most keys of all its trees together}
-        keyBytes: {type: integer, format: int64, minimum: 1, description: Most bytes of these keys and their values}
+        instances: {type: integer, format: int32, minimum: 1, description: 'Maximum instances of all its services together, counted now and then'}
+        items: {type: integer, format: int32, minimum: 1, description: Maximum items of configuration}
+        streams: {type: integer, format: int32, minimum: 1, description: 'Maximum streams that follow something in it, at each member'}
+        requests: {type: integer, format: int32, minimum: 1, description: 'Maximum requests for something in it that are worked on at the same time, at each member'}
+        keys: {type: integer, format: int32, minimum: 1, description: Maximum keys of all its trees together}
+        keyBytes: {type: integer, format: int64, minimum: 1, description: Maximum bytes of these keys and their values}
     AccessReport:
       type: object
       required: [namespace, role, holders, more]
@@ -8663,8 +8665,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        role: {$ref: '#/components/schemas/Role', description: 'What its members may do everywhere; none for a new group, otherwise the present one stays'}
-        members: {type: array, maxItems: 300, items: {type: string}, description: All members; otherwise the present ones stay}
+        role: {$ref: '#/components/schemas/Role', description: 'What its members may do everywhere; none for a new group, otherwise the current one stays'}
+        members: {type: array, maxItems: 300, items: {type: string}, description: All members; otherwise the current ones stay}
         revision: {type: integer, format: int64, minimum: 0, description: 'That of the group that the caller has seen, 0 for none: another one is not replaced then'}
     Group:
       type: object
@@ -8679,7 +8681,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        profiles: {type: array, maxItems: 20, items: {type: string, minLength: 1, maxLength: 63}, description: Under which it runs; otherwise the present ones stay}
+        profiles: {type: array, maxItems: 20, items: {type: string, minLength: 1, maxLength: 63}, description: Under which it runs; otherwise the current ones stay}
     Application:
       type: object
       required: [namespace, name, profiles, createdBy, createdAt, revision]
@@ -8694,7 +8696,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        description: {type: string, minLength: 1, maxLength: 200, description: What it is for; needed}
+        description: {type: string, minLength: 1, maxLength: 200, description: What it is for; required}
         ttl: {type: string, format: duration, default: PT12H, description: PT1M to P366D}
         secrets: {type: boolean, default: false, description: 'Whether it may read the secrets of its namespace; for callers who may, and admins of everything'}
         renewableFor: {type: string, format: duration, description: 'For how long the application gets successors of it, to P3660D; left out for never'}
@@ -8709,8 +8711,8 @@ components:
       type: object
       additionalProperties: false
       properties:
-        host: {type: string, minLength: 1, maxLength: 253, description: IP address or DNS name; needed}
-        port: {type: integer, format: int32, minimum: 1, maximum: 65535, description: Main TCP port; needed}
+        host: {type: string, minLength: 1, maxLength: 253, description: IP address or DNS name; required}
+        port: {type: integer, format: int32, minimum: 1, maximum: 65535, description: Main TCP port; required}
         secure: {type: boolean, default: false, description: Whether consumers use TLS on the main port}
         ports:
           type: object
@@ -8753,17 +8755,17 @@ components:
         tls: {$ref: '#/components/schemas/ProbeTls'}
     ProbeTls:
       type: object
-      description: 'The member speaks TLS, 1.2 or newer, and makes sure whom it speaks to'
+      description: 'The member speaks TLS, 1.2 or newer, and verifies the certificate'
       properties:
-        ca: {type: string, maxLength: 8192, description: 'Authorities that the member believes, as PEM: 1 to 4 certificates; without, those that its Java believes'}
+        ca: {type: string, maxLength: 8192, description: 'Authorities that the member trusts, as PEM: 1 to 4 certificates; without, those that its Java trusts'}
         serverName: {type: string, minLength: 1, maxLength: 253, description: 'The name that is asked for and that the certificate must be for; without, the host of the instance'}
-        verify: {type: boolean, default: true, description: 'False makes sure of nothing; refused unless the operators allow it'}
+        verify: {type: boolean, default: true, description: 'False disables verification; rejected unless the operators allow it'}
     CheckRegistration:
       type: object
       additionalProperties: false
       description: Just one of ttl, tcp, http and grpc. A member only ever calls the host of the instance.
       properties:
-        id: {type: string, pattern: '^[A-Za-z0-9]([A-Za-z0-9.:_-]{0,126}[A-Za-z0-9])?$', description: Unique within the instance; needed}
+        id: {type: string, pattern: '^[A-Za-z0-9]([A-Za-z0-9.:_-]{0,126}[A-Za-z0-9])?$', description: Unique within the instance; required}
         ttl: {type: string, format: duration, description: 'For how long a report of the instance holds, PT1S to P1D'}
         tcp: {$ref: '#/components/schemas/TcpProbe'}
         http: {$ref: '#/components/schemas/HttpProbe'}
@@ -8789,14 +8791,14 @@ components:
         failures: {type: integer, format: int32}
         deregisterAfter: {type: string, format: duration}
         status: {$ref: '#/components/schemas/CheckStatus'}
-        output: {type: string, description: What was said when it got this status}
+        output: {type: string, description: The output when it got this status}
         since: {type: string, format: date-time}
     CheckReportRequest:
       type: object
       additionalProperties: false
       properties:
         status: {$ref: '#/components/schemas/CheckStatus', description: Needed}
-        output: {type: string, maxLength: 4096, description: 'What to tell people; 512 characters are kept'}
+        output: {type: string, maxLength: 4096, description: 'A message for operators; 512 characters are kept'}
     HeartbeatRequest:
       type: object
       additionalProperties: false
@@ -8834,7 +8836,7 @@ components:
         ports: {type: object, additionalProperties: {type: integer, format: int32}}
         ttl: {type: string, format: duration, description: Absent of a persistent instance}
         status: {$ref: '#/components/schemas/InstanceStatus'}
-        statusSource: {$ref: '#/components/schemas/StatusSource', description: Who says so}
+        statusSource: {$ref: '#/components/schemas/StatusSource', description: The reporting member}
         statusSince: {type: string, format: date-time}
         flapping: {type: boolean, description: 'Whether it stays out because it changes too often, until it is steady'}
         statusChanges: {type: integer, format: int32, description: How often it became healthy or ceased to be within the window that ended with the last change}
@@ -8845,8 +8847,8 @@ components:
         weight: {type: number, format: double}
         metadata: {type: object, additionalProperties: {type: string}}
         checks: {type: array, items: {$ref: '#/components/schemas/Check'}}
-        override: {$ref: '#/components/schemas/InstanceOverride', description: What an operator says of it}
-        maintenance: {$ref: '#/components/schemas/HostMaintenance', description: While its host is being worked on}
+        override: {$ref: '#/components/schemas/InstanceOverride', description: The operator override}
+        maintenance: {$ref: '#/components/schemas/HostMaintenance', description: While its host is in maintenance}
         registeredAt: {type: string, format: date-time}
         revision: {type: integer, format: int64, description: Store revision of the last change of the instance}
         origin: {$ref: '#/components/schemas/InstanceOrigin', description: Absent if it was registered by this API}
@@ -9095,11 +9097,11 @@ components:
       properties:
         filter: {type: string, maxLength: 1024, description: 'Which instances; needed without ids, and beside them what must hold, too'}
         service: {type: string, minLength: 1, maxLength: 128, description: 'The service that has the instances of ids; needed with them, and for nothing else'}
-        ids: {type: array, maxItems: 10000, items: {type: string, minLength: 1, maxLength: 128}, description: 'Which instances of the service; those that are not registered any more are passed over'}
+        ids: {type: array, maxItems: 10000, items: {type: string, minLength: 1, maxLength: 128}, description: 'Which instances of the service; those that are not registered any more are skipped'}
         action: {$ref: '#/components/schemas/BulkAction', description: Needed}
         override: {$ref: '#/components/schemas/OverrideRequest', description: 'Needed to override and to amend, and for nothing else'}
         reason: {type: string, maxLength: 200, description: 'Why instances are released or removed, for the audit log; an override has its own'}
-        preview: {type: boolean, default: false, description: Whether to tell what would be done and do nothing}
+        preview: {type: boolean, default: false, description: Whether to only preview the changes}
     BulkResult:
       type: object
       required: [revision, preview, changes]
@@ -9132,7 +9134,7 @@ components:
         threshold: {type: number, format: double, description: Share of healthy instances below which it is so}
         healthy: {type: integer, format: int32}
         serving: {type: integer, format: int32, description: 'Instances that are meant to serve, healthy or not'}
-        expiryHeld: {type: boolean, description: Whether very many instances of all services fell silent at once and are therefore kept; absent where that is not told}
+        expiryHeld: {type: boolean, description: Whether self-preservation is active; absent if not reported}
     InstancePage:
       type: object
       required: [revision, items]
@@ -9145,7 +9147,7 @@ components:
       additionalProperties: false
       properties:
         protectionThreshold: {type: number, format: double, minimum: 0, maximum: 1, default: 0, description: 'Share of healthy instances below which callers are given all; 0 means never'}
-        owner: {type: string, minLength: 1, maxLength: 200, description: Who answers for it}
+        owner: {type: string, minLength: 1, maxLength: 200, description: Its owner}
         persistent: {type: boolean, default: false, description: 'Whether it stays however long it has no instance; otherwise it is removed after roster.registry.keep-empty-services'}
         metadata:
           type: object
@@ -9158,7 +9160,7 @@ components:
           maxProperties: 16
           propertyNames: {pattern: '^[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?$'}
           additionalProperties: {type: string, maxLength: 1024}
-        slowStart: {type: string, format: duration, default: PT0S, description: 'Within which an instance that has become healthy comes to its whole share of the traffic: PT0S, or PT1S to PT1H'}
+        slowStart: {type: string, format: duration, default: PT0S, description: 'The time in which a newly healthy instance reaches its full share of the traffic: PT0S, or PT1S to PT1H'}
         flapping: {$ref: '#/components/schemas/FlapRules', description: 'When its instances are taken to flap; without, as for a service that is not defined'}
     FlapRules:
       type: object
@@ -9188,7 +9190,7 @@ components:
       additionalProperties: false
       properties:
         status: {$ref: '#/components/schemas/InstanceStatus', description: Needed}
-    DrainOutcome: {type: string, enum: [acknowledged, deadline], description: 'What came first: everybody has acknowledged, or the time was over'}
+    DrainOutcome: {type: string, enum: [acknowledged, deadline], description: 'What came first: all subscribers acknowledged, or the wait timed out'}
     DrainResult:
       type: object
       required: [revision, outcome, instance, subscribers, silent, lagging, pending, unheardMembers]
@@ -9200,7 +9202,7 @@ components:
         silent: {type: integer, format: int32, description: 'Streams that follow it and do not acknowledge, which were not waited for'}
         lagging: {type: integer, format: int32, description: How many have not acknowledged the revision}
         pending: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/Subscriber'}, description: 'Who they are, those that are furthest behind first'}
-        unheardMembers: {type: array, items: {type: string}, description: 'Members that did not answer: who follows the service by them is not known'}
+        unheardMembers: {type: array, items: {type: string}, description: 'Members that did not respond: their subscribers are unknown'}
     Subscriber:
       type: object
       required: [member, caller, address, since, connected, acknowledged]
@@ -9211,7 +9213,7 @@ components:
         address: {type: string}
         since: {type: string, format: date-time}
         connected: {type: boolean, description: 'One that has just ended is remembered for some seconds. For a protocol client, whether it has a watch open'}
-        acknowledged: {type: integer, format: int64, description: 'Revision up to which everything is taken in, 0 for none'}
+        acknowledged: {type: integer, format: int64, description: 'Revision up to which everything is applied, 0 for none'}
         protocol: {type: string, description: 'The protocol of the client, absent for a stream of Roster''s API'}
         application: {type: string, description: 'The name that a protocol client declares, or absent'}
         lastSeen: {type: string, format: date-time, description: 'When a protocol client last asked for the service; absent for a stream'}
@@ -9253,7 +9255,7 @@ components:
         acknowledging: {type: integer, format: int32}
         silent: {type: integer, format: int32, description: 'How many do not acknowledge, including all protocol clients'}
         subscribers: {type: array, items: {$ref: '#/components/schemas/Subscriber'}, description: Those that are furthest behind first}
-        unheardMembers: {type: array, items: {type: string}, description: 'Members that did not answer: who follows the service by them is not known'}
+        unheardMembers: {type: array, items: {type: string}, description: 'Members that did not respond: their subscribers are unknown'}
         incomplete: {type: boolean, description: True if a member may have left protocol clients out for lack of room}
     WeightedInstance:
       type: object
@@ -9275,10 +9277,10 @@ components:
         namespace: {type: string}
         service: {type: string}
         revision: {type: integer, format: int64}
-        zone: {type: string, description: Where the callers are; absent if that was not said}
+        zone: {type: string, description: The zone of the callers; absent if not given}
         zonePreferred: {type: boolean, description: Whether only instances of that zone have a weight}
         protection: {$ref: '#/components/schemas/Protection'}
-        changesAt: {type: string, format: date-time, description: 'When the table becomes another one although nobody changes anything, by the clock of the member; absent if it does not'}
+        changesAt: {type: string, format: date-time, description: 'When the table next changes without a write, by the clock of the member; absent if it does not'}
         instances: {type: array, items: {$ref: '#/components/schemas/WeightedInstance'}, description: By id}
     ServiceReport:
       type: object
@@ -9292,7 +9294,7 @@ components:
         needs: {type: array, items: {$ref: '#/components/schemas/NeedCount'}, description: 'How many there would be for each need, whichever was asked for'}
         owners: {$ref: '#/components/schemas/ValueCounts'}
         similar: {type: array, items: {type: string}, description: Names that are nearly what was looked for when nothing contains it}
-        unheardMembers: {type: array, items: {type: string}, description: 'Members that did not answer: who follows services by them is not known'}
+        unheardMembers: {type: array, items: {type: string}, description: 'Members that did not respond: their subscribers are unknown'}
         nextCursor: {type: string, description: Absent on the last page}
     NeedCount:
       type: object
@@ -9303,7 +9305,7 @@ components:
     ServiceNeed:
       type: string
       enum: [attention, on_purpose, well]
-      description: Whether somebody should look, somebody wanted it so, or nothing is to be done
+      description: Whether it needs attention, is in an intended state, or is healthy
     ServiceHealth:
       type: object
       required: [name, need, instances, healthy, versions, zones, subscribers]
@@ -9315,8 +9317,8 @@ components:
         healthy: {type: integer, format: int32, description: How many take traffic}
         versions: {$ref: '#/components/schemas/ValueCounts'}
         zones: {$ref: '#/components/schemas/ValueCounts'}
-        subscribers: {type: integer, format: int32, description: 'Streams and protocol clients that subscribe to it, at the members that have answered'}
-        changedAt: {type: string, format: date-time, description: 'When something about it changed last, as far as what is there tells'}
+        subscribers: {type: integer, format: int32, description: 'Streams and protocol clients that subscribe to it, at the members that have responded'}
+        changedAt: {type: string, format: date-time, description: 'When something about it changed last, as far as the stored data shows'}
         owner: {type: string}
         originalName: {type: string, description: 'The service''s name in another protocol, absent unless it differs'}
     ServiceConcern:
@@ -9336,7 +9338,7 @@ components:
     ConcernKind:
       type: string
       enum: [none_up, protected, down, flapping, starting, warning, no_instance, maintenance, out_of_service, draining, overridden]
-      description: What is not simply well about a service, the worst first. Since `maintenance` somebody wanted it so
+      description: The issues of a service, the worst first. Those from `maintenance` on are intended
     SharedTrait:
       type: object
       required: [kind, value]
@@ -9368,7 +9370,7 @@ components:
         instances: {type: array, items: {$ref: '#/components/schemas/InstanceHit'}, description: 'Whose id or `host:port` has it, by namespace, service and id'}
         items: {type: array, items: {$ref: '#/components/schemas/ConfigSummary'}, description: 'Whose name has it, ordered as services are'}
         properties: {type: array, items: {$ref: '#/components/schemas/ConfigHit'}, description: 'Whose path or value has it, and lines of documents without properties; by namespace, item and line'}
-        searchedItems: {type: integer, format: int32, description: 'How many documents were read for this answer'}
+        searchedItems: {type: integer, format: int32, description: 'How many documents were read for this response'}
         nextCursor: {type: string, description: 'Leads to the properties of the documents that were not read yet, absent if all were'}
     HitCount:
       type: object
@@ -9378,7 +9380,7 @@ components:
         services: {type: integer, format: int32, description: 'How many services'}
         instances: {type: integer, format: int32, description: 'How many instances'}
         items: {type: integer, format: int32, description: 'How many items'}
-        properties: {type: integer, format: int32, description: 'How many properties and lines, in the documents that were read for this answer'}
+        properties: {type: integer, format: int32, description: 'How many properties and lines, in the documents that were read for this response'}
     ServiceHit:
       type: object
       required: [namespace, name, need, instances, healthy]
@@ -9388,7 +9390,7 @@ components:
         need: {$ref: '#/components/schemas/ServiceNeed'}
         instances: {type: integer, format: int32, description: 'How many instances are registered'}
         healthy: {type: integer, format: int32, description: 'How many of them take traffic'}
-        owner: {type: string, description: 'Who answers for it, absent if that was not said'}
+        owner: {type: string, description: 'Its owner, absent if not given'}
         originalName: {type: string, description: 'The service''s name in another protocol, absent unless it differs'}
     InstanceHit:
       type: object
@@ -9414,7 +9416,7 @@ components:
         approvals: {type: integer, format: int32, description: 'How many approvals end a review in this namespace; 0 for callers who may read no items'}
         grayReleases: {type: array, items: {$ref: '#/components/schemas/GrayRelease'}, description: 'Those that run or are paused, by item'}
         locks: {type: array, items: {$ref: '#/components/schemas/ClaimSummary'}, description: 'Those that were claimed over 15 minutes ago by their holder while others wait, the oldest first'}
-        maintenance: {type: array, items: {$ref: '#/components/schemas/HostMaintenance'}, description: 'Hosts that are being worked on, by host'}
+        maintenance: {type: array, items: {$ref: '#/components/schemas/HostMaintenance'}, description: 'Hosts that are in maintenance, by host'}
         owners: {$ref: '#/components/schemas/ValueCounts'}
         ineffectiveItems: {type: array, items: {$ref: '#/components/schemas/AdoptionSummary'}, description: 'Items without errors of which a client reports a property that is not known to be in effect, first the untried ones'}
     GlobalOverview:
@@ -9462,7 +9464,7 @@ components:
         grayReleases: {type: integer, format: int32, description: 'Gray releases that run or are paused'}
         longHeldLocks: {type: integer, format: int32, description: 'Locks that are held for long while others wait'}
         emergencies: {type: integer, format: int32, description: 'Versions that were published without review and still wait for one'}
-        hostsInMaintenance: {type: integer, format: int32, description: 'Hosts that are being worked on, whichever owner was asked for'}
+        hostsInMaintenance: {type: integer, format: int32, description: 'Hosts that are in maintenance, whichever owner was asked for'}
         ineffectiveItems: {type: integer, format: int32, description: 'Items without errors of which a client reports a property that is not known to be in effect'}
         untriedItems: {type: integer, format: int32, description: 'Those of them for which a client waits for a restart, or overrides a property that the version changed'}
     RecentChanges:
@@ -9470,7 +9472,7 @@ components:
       required: [revision, instancesSince, changes]
       properties:
         revision: {type: integer, format: int64, description: 'The store revision that this shows at least'}
-        instancesSince: {type: string, format: date-time, description: 'Since when the member that answers follows the changes of instances'}
+        instancesSince: {type: string, format: date-time, description: 'Since when the responding member follows the changes of instances'}
         changes: {type: array, items: {$ref: '#/components/schemas/RecentChange'}, description: 'The newest first'}
     RecentChangeKind:
       type: string
@@ -9495,7 +9497,7 @@ components:
       type: object
       required: [at, id, kind, status, source, weight, detail, revision]
       properties:
-        at: {type: string, format: date-time, description: 'When; of one that left, when the member that answers learned of it'}
+        at: {type: string, format: date-time, description: 'When; of one that left, when the responding member learned of it'}
         id: {type: string, description: 'Id of the instance'}
         kind: {$ref: '#/components/schemas/InstanceChangeKind'}
         before: {$ref: '#/components/schemas/InstanceStatus'}
@@ -9505,7 +9507,7 @@ components:
         version: {type: string, description: 'What it runs, absent if it does not say'}
         check: {type: string, description: 'The check that it does not pass, absent if that is not the reason'}
         detail: {type: string, description: 'What the check or the operator said, possibly empty'}
-        by: {type: string, description: 'The operator who has decided so, absent if nobody has'}
+        by: {type: string, description: 'The operator who has decided so, absent if there is none'}
         revision: {type: integer, format: int64, description: 'Store revision of the change'}
         cause: {$ref: '#/components/schemas/InstanceChangeCause'}
     InstanceChangeCause:
@@ -9527,7 +9529,7 @@ components:
         namespace: {type: string, description: 'The namespace'}
         dependencies: {type: array, items: {$ref: '#/components/schemas/ServiceDependency'}, description: 'By service and follower'}
         complete: {type: boolean, description: 'False if there are more than are listed'}
-        unheardMembers: {type: array, items: {type: string}, description: 'Members that did not answer: who follows services by them is not known'}
+        unheardMembers: {type: array, items: {type: string}, description: 'Members that did not respond: their subscribers are unknown'}
     ServiceDependency:
       type: object
       required: [follower, registered, service, streams]
@@ -9585,16 +9587,16 @@ components:
       additionalProperties: false
       properties:
         format: {$ref: '#/components/schemas/ConfigFormat', description: Needed}
-        content: {type: string, description: 'The whole document, to 1 MiB of UTF-8; needed'}
+        content: {type: string, description: 'The whole document, to 1 MiB of UTF-8; required'}
         comment: {type: string, maxLength: 500, description: Why}
-        emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace asks for, in one line; for its admins'}
+        emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace requires, in one line; for its admins'}
     RollbackRequest:
       type: object
       additionalProperties: false
       properties:
-        toVersion: {type: integer, format: int64, minimum: 1, description: The version whose document is wanted; needed}
+        toVersion: {type: integer, format: int64, minimum: 1, description: The version whose document is wanted; required}
         comment: {type: string, maxLength: 500, description: Why}
-        emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace asks for, in one line; for its admins'}
+        emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace requires, in one line; for its admins'}
     ConfigItem:
       type: object
       required: [namespace, name, format, content, version, contentHash, publishedAt, publishedBy, revision]
@@ -9623,7 +9625,7 @@ components:
         publishedAt: {type: string, format: date-time}
         publishedBy: {type: string}
         revision: {type: integer, format: int64, description: Store revision of this version}
-        hints: {type: array, items: {$ref: '#/components/schemas/ConfigHint'}, description: What Spring applications take otherwise than it looks; absent if nothing is}
+        hints: {type: array, items: {$ref: '#/components/schemas/ConfigHint'}, description: Text that Spring applications may interpret unexpectedly; absent if there is none}
     ConfigSummary:
       type: object
       required: [namespace, name, format, version, contentHash, publishedAt, publishedBy]
@@ -9700,7 +9702,7 @@ components:
         changeSet: {type: integer, format: int64, description: The change set that it is from}
         reviewedBy: {type: string, description: Who has looked at it afterwards; not there while it waits for that}
         reviewedAt: {type: string, format: date-time}
-        comment: {type: string, description: What they say of it}
+        comment: {type: string, description: The review comment}
     EmergencyPublicationPage:
       type: object
       required: [revision, items]
@@ -9712,7 +9714,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        comment: {type: string, maxLength: 500, description: What there is to say of it}
+        comment: {type: string, maxLength: 500, description: A comment}
 
     UndeleteRequest:
       type: object
@@ -9724,7 +9726,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        name: {type: string, description: Name of the item; needed}
+        name: {type: string, description: Name of the item; required}
         action: {$ref: '#/components/schemas/ChangeAction', description: Needed}
         expectedVersion: {type: integer, format: int64, minimum: 0, description: 'The version that the author has seen; 0: none may exist'}
         format: {$ref: '#/components/schemas/ConfigFormat', description: Needed to publish}
@@ -9736,7 +9738,7 @@ components:
       additionalProperties: false
       properties:
         changes: {type: array, minItems: 1, maxItems: 200, items: {$ref: '#/components/schemas/ConfigChangeRequest'}, description: Needed}
-        emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace asks for, in one line; for its admins'}
+        emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace requires, in one line; for its admins'}
     ChangedConfig:
       type: object
       required: [name, version]
@@ -9754,7 +9756,7 @@ components:
       additionalProperties: false
       properties:
         labels: {type: object, additionalProperties: {type: string}, description: 'At most 32, keys to 63 and values to 128 characters'}
-        owner: {type: string, maxLength: 200, description: Who answers for it}
+        owner: {type: string, maxLength: 200, description: Its owner}
         description: {type: string, maxLength: 2000, description: What it is for}
     ConfigDetails:
       type: object
@@ -9763,12 +9765,12 @@ components:
         labels: {type: object, additionalProperties: {type: string}}
         owner: {type: string}
         description: {type: string}
-        number: {type: integer, format: int64, description: One more for each time that it was set; 0 if it never was}
+        number: {type: integer, format: int64, description: Incremented each time it was set; 0 if it never was}
     ConfigHistoryPolicyRequest:
       type: object
       additionalProperties: false
       properties:
-        maxVersions: {type: integer, format: int32, minimum: 2, maximum: 1000, description: Most versions of an item; needed}
+        maxVersions: {type: integer, format: int32, minimum: 2, maximum: 1000, description: Maximum versions of an item; required}
         maxAge: {type: string, format: duration, description: 'Versions that were published longer ago go, save for the last two; 1 to 3,650 days'}
     ConfigHistoryPolicy:
       type: object
@@ -9776,13 +9778,13 @@ components:
       properties:
         maxVersions: {type: integer, format: int32}
         maxAge: {type: string, format: duration}
-        number: {type: integer, format: int64, description: One more for each time that it is set}
+        number: {type: integer, format: int64, description: Incremented each time it is set}
     ConfigMetadata:
       type: object
       required: [application, number, properties, refuse]
       properties:
         application: {type: string}
-        number: {type: integer, format: int64, description: One more for each upload; 0 if no metadata is uploaded}
+        number: {type: integer, format: int64, description: Incremented with each upload; 0 if no metadata is uploaded}
         properties: {type: integer, format: int32, description: How many properties are uploaded}
         refuse: {type: boolean, description: Whether documents that violate the uploaded metadata are rejected}
         supplied: {$ref: '#/components/schemas/SuppliedMetadata'}
@@ -9835,13 +9837,13 @@ components:
       type: object
       additionalProperties: false
       properties:
-        schema: {type: string, maxLength: 262144, description: The JSON Schema; empty for none; needed}
+        schema: {type: string, maxLength: 262144, description: The JSON Schema; empty for none; required}
     ConfigSchema:
       type: object
       required: [schema, number]
       properties:
         schema: {type: string, description: The JSON Schema; empty if there is none}
-        number: {type: integer, format: int64, description: One more for each time that it was set; 0 if it never was}
+        number: {type: integer, format: int64, description: Incremented each time it was set; 0 if it never was}
     ConfigFindingKind: {type: string, enum: [unknown, wrong_type, deprecated, removed, schema]}
     ConfigFinding:
       type: object
@@ -9895,7 +9897,7 @@ components:
       type: object
       required: [publishable, findings, hints, overrides, uncertainLines, forecasts]
       properties:
-        publishable: {type: boolean, description: Whether it would be taken}
+        publishable: {type: boolean, description: Whether it would be accepted}
         findings: {type: array, items: {$ref: '#/components/schemas/ConfigFinding'}}
         hints: {type: array, items: {$ref: '#/components/schemas/ConfigHint'}}
         comparison: {$ref: '#/components/schemas/ConfigComparison'}
@@ -9925,13 +9927,13 @@ components:
         names: {type: array, description: 'A name that ends in `.*` stands for all properties below it', items: {type: string}}
     ConfigHint:
       type: object
-      description: What Spring applications take otherwise than it looks; it can be published all the same
+      description: Text that Spring applications may interpret unexpectedly; it can be published all the same
       required: [line, column, problem, expected]
       properties:
         line: {type: integer, format: int32, description: From 1}
         column: {type: integer, format: int32, description: From 1}
         problem: {type: string, description: What is surprising}
-        expected: {type: string, description: How it would be written to mean what it looks like}
+        expected: {type: string, description: How to write it unambiguously}
     ConfigImportReportSource: {type: string, enum: [roster, nacos, apollo, consul, files]}
     ConfigImportReport:
       type: object
@@ -9939,8 +9941,8 @@ components:
       properties:
         namespace: {type: string}
         source: {$ref: '#/components/schemas/ConfigImportReportSource'}
-        recognizedBy: {type: string, description: 'How that is known, in words for people'}
-        outerFolder: {type: string, description: 'The folder around everything, which was left out of the names'}
+        recognizedBy: {type: string, description: 'How that is known, as readable text'}
+        outerFolder: {type: string, description: 'The top-level folder, which was left out of the names'}
         preview: {type: boolean, description: Whether nothing was done}
         revision: {type: integer, format: int64, description: Store revision of all changes; of what was looked at if there are none}
         created: {type: integer, format: int32, description: How many items are new}
@@ -9962,7 +9964,7 @@ components:
         outcome: {$ref: '#/components/schemas/ConfigImportItemOutcome'}
         format: {$ref: '#/components/schemas/ConfigFormat'}
         encoding: {type: string, description: What its bytes were read as}
-        takenFor: {type: string, description: 'What it was taken for, or why it is ignored, in words for people'}
+        takenFor: {type: string, description: 'What it was taken for, or why it is ignored, as readable text'}
         version: {type: integer, format: int64, description: The version that is current then}
         problem: {type: string, description: Why it is malformed}
         expected: {type: string, description: What would be accepted instead}
@@ -9986,9 +9988,9 @@ components:
       type: object
       additionalProperties: false
       properties:
-        from: {type: string, description: The namespace to copy; needed}
+        from: {type: string, description: The namespace to copy; required}
         conflict: {$ref: '#/components/schemas/ConfigCopyRequestConflict'}
-        preview: {type: boolean, default: false, description: Whether only to tell what would be done}
+        preview: {type: boolean, default: false, description: Whether to only preview the changes}
         comment: {type: string, maxLength: 500}
         changeSet: {type: string, maxLength: 200, description: 'Title of a change set to make instead of publishing, as for an import'}
     ItemPropertyChange: {type: string, enum: [added, changed, commented, deleted]}
@@ -10053,9 +10055,9 @@ components:
       type: object
       additionalProperties: false
       properties:
-        reviewRequired: {type: boolean, description: Whether changes are only published from an approved change set; needed}
+        reviewRequired: {type: boolean, description: Whether changes are only published from an approved change set; required}
         approvals: {type: integer, format: int32, minimum: 1, maximum: 5, default: 1, description: How many a review needs}
-        ownApproval: {type: boolean, default: false, description: Whether those who wrote a change set may approve it}
+        ownApproval: {type: boolean, default: false, description: Whether the authors of a change set may approve it}
     PublishRules:
       type: object
       required: [reviewRequired, approvals, ownApproval, number]
@@ -10063,7 +10065,7 @@ components:
         reviewRequired: {type: boolean}
         approvals: {type: integer, format: int32}
         ownApproval: {type: boolean}
-        number: {type: integer, format: int64, description: One more for each time that rules are set}
+        number: {type: integer, format: int64, description: Incremented each time rules are set}
 
     GitSourceRequest:
       type: object
@@ -10100,7 +10102,7 @@ components:
         publicKey: {type: string, description: 'Of the deploy key, absent without SSH'}
         hostKeys: {type: array, items: {type: string}, description: 'Fingerprints of the keys that the host may show'}
         hasWebhook: {type: boolean, description: 'Whether the webhook has a secret'}
-        number: {type: integer, format: int64, description: 'One more for each time that all this is set; what `If-Match` names'}
+        number: {type: integer, format: int64, description: 'Incremented each time all this is set; what `If-Match` names'}
         commit: {$ref: '#/components/schemas/GitCommit'}
         publishedAt: {type: string, format: date-time, description: 'When that was published'}
         files: {type: integer, format: int64, description: 'How many of its files are items'}
@@ -10117,7 +10119,7 @@ components:
       required: [id, author, subject]
       properties:
         id: {type: string, description: '40 hexadecimal digits'}
-        author: {type: string, description: 'The name that the commit gives; nobody has checked it'}
+        author: {type: string, description: 'The name that the commit gives; it is not verified'}
         subject: {type: string, description: 'The first line of its message'}
     GitRemark:
       type: object
@@ -10142,7 +10144,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        title: {type: string, minLength: 1, maxLength: 200, description: What it is about; needed}
+        title: {type: string, minLength: 1, maxLength: 200, description: What it is about; required}
         description: {type: string, maxLength: 4000}
     ChangeSetStatus: {type: string, enum: [open, in_review, approved, rejected, scheduled, published, abandoned]}
     ChangeSetSummary:
@@ -10151,15 +10153,15 @@ components:
       properties:
         namespace: {type: string}
         id: {type: integer, format: int64}
-        number: {type: integer, format: int64, description: One more for each change of the change set; its entity tag}
+        number: {type: integer, format: int64, description: Incremented with each change of the change set; its entity tag}
         title: {type: string}
         status: {$ref: '#/components/schemas/ChangeSetStatus'}
         author: {type: string}
         updatedAt: {type: string, format: date-time}
         drafts: {type: integer, format: int32, description: How many items are to be changed}
         publishAt: {type: string, format: date-time}
-        items: {type: array, items: {type: string}, description: 'Names of the items that it is to change or has changed; absent in answers of older members'}
-        approvals: {type: integer, format: int32, description: 'How many reviewers agree; absent in answers of older members'}
+        items: {type: array, items: {type: string}, description: 'Names of the items that it is to change or has changed; absent in responses of older members'}
+        approvals: {type: integer, format: int32, description: 'How many reviewers agree; absent in responses of older members'}
         failure: {type: string, description: 'Why it was not published at its time, absent if that did not happen since it was changed'}
     ChangeSetSummaryPage:
       type: object
@@ -10174,7 +10176,7 @@ components:
       properties:
         namespace: {type: string}
         id: {type: integer, format: int64}
-        number: {type: integer, format: int64, description: One more for each change of the change set; its entity tag}
+        number: {type: integer, format: int64, description: Incremented with each change of the change set; its entity tag}
         title: {type: string}
         description: {type: string}
         status: {$ref: '#/components/schemas/ChangeSetStatus'}
@@ -10234,7 +10236,7 @@ components:
         comment: {type: string, maxLength: 500, description: 'Why; to approve or reject'}
         publishAt: {type: string, format: date-time, description: 'At most 366 days ahead; to schedule, or to request a review'}
         items: {type: array, minItems: 1, items: {type: string}, description: 'Names of the items to publish, by default all'}
-        emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace asks for, in one line; to publish, for admins of the namespace'}
+        emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace requires, in one line; to publish, for admins of the namespace'}
 
     PropertyOrigin:
       type: object
@@ -10450,9 +10452,9 @@ components:
       type: object
       additionalProperties: false
       properties:
-        name: {type: string, description: Name of the item; needed}
+        name: {type: string, description: Name of the item; required}
         fetchedVersion: {type: integer, format: int64, minimum: 0, default: 0, description: The version that it has fetched last}
-        appliedVersion: {type: integer, format: int64, minimum: 0, default: 0, description: The version that it runs with}
+        appliedVersion: {type: integer, format: int64, minimum: 0, default: 0, description: The version that it uses}
         errors: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/BindingError'}}
         properties:
           type: array
@@ -10466,7 +10468,7 @@ components:
       additionalProperties: false
       properties:
         application: {type: string, minLength: 1, maxLength: 128}
-        healthy: {type: boolean, default: true, description: 'Whether the application is well, as far as it knows'}
+        healthy: {type: boolean, default: true, description: 'Whether the application is healthy, as far as it knows'}
         items: {type: array, minItems: 1, maxItems: 100, items: {$ref: '#/components/schemas/ItemDeliveryRequest'}, description: Needed}
         service: {type: string, maxLength: 128, description: The service that it is registered as in this namespace. Ignored unless the caller may register it}
         instance: {type: string, maxLength: 128, description: Its id in the registry}
@@ -10475,10 +10477,10 @@ components:
       required: [version, clients, fetched, failed, unhealthy]
       properties:
         version: {type: integer, format: int64, description: 0 for none}
-        clients: {type: integer, format: int32, description: How many run with it}
+        clients: {type: integer, format: int32, description: How many use it}
         fetched: {type: integer, format: int32, description: Of how many it is the version that they have fetched last}
         failed: {type: integer, format: int32, description: How many of these report errors}
-        unhealthy: {type: integer, format: int32, description: How many of those that run with it are not well, by their own word or as the registry knows}
+        unhealthy: {type: integer, format: int32, description: How many of those that use it are unhealthy, by their own word or as the registry knows}
         applied: {type: integer, format: int32, description: 'Those that use it without errors, do not wait for a restart, and override no property that it changed'}
         states: {$ref: '#/components/schemas/ClientStates', description: Absent in a timeline}
     PendingClient:
@@ -10507,7 +10509,7 @@ components:
         client: {type: string}
         application: {type: string}
         fetchedVersion: {type: integer, format: int64, description: 0 for none}
-        appliedVersion: {type: integer, format: int64, description: 'The version that it runs with, 0 for none'}
+        appliedVersion: {type: integer, format: int64, description: 'The version that it uses, 0 for none'}
         errors: {type: array, items: {$ref: '#/components/schemas/BindingError'}}
         reportedAt: {type: string, format: date-time, description: Since when it says so}
         profiles:
@@ -10558,8 +10560,8 @@ components:
     AdoptionStatus:
       type: string
       description: |
-        `failed`: an application reports errors. `changing`: a gray release runs, or an application does not run with the current version
-        yet. `applied`: all that follow the item run with it. `unused`: none follows it.
+        `failed`: an application reports errors. `changing`: a gray release runs, or an application does not use the current version
+        yet. `applied`: all that follow the item use it. `unused`: none follows it.
       enum: [failed, changing, applied, unused]
     AdoptionSummary:
       type: object
@@ -10618,25 +10620,25 @@ components:
 
     ConfigClient:
       type: object
-      description: Who asks; gray releases choose by it
+      description: The client; gray releases choose by it
       properties:
         instance: {type: string, minLength: 1, maxLength: 128, description: 'Id of the instance; without one it is never among a percentage'}
         address: {type: string, description: 'IP address, by default where the request comes from'}
         labels: {type: object, maxProperties: 20, additionalProperties: {type: string, maxLength: 128}}
     GrayStep:
       type: object
-      description: Adds who is named in instances, and who fits everything else that is said
+      description: Adds the clients named in instances, and those that match all other criteria
       properties:
         instances: {type: array, maxItems: 100, items: {type: string}}
         addresses: {type: array, maxItems: 50, items: {type: string}, description: 'IP addresses and ranges of them, such as 10.0.0.0/8'}
         labels: {type: object, maxProperties: 20, additionalProperties: {type: string, maxLength: 128}}
-        percentage: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'Of those that fit, by a hash of the id of the instance; by default all, or none if neither addresses nor labels are said'}
+        percentage: {type: integer, format: int32, minimum: 0, maximum: 100, description: 'Of those that fit, by a hash of the id of the instance; by default all, or none if neither addresses nor labels are given'}
         bake: {type: string, format: duration, default: PT5M, description: 'PT5S to P30D'}
     GrayReleaseRequest:
       type: object
       additionalProperties: false
       properties:
-        changeSet: {type: integer, format: int64, minimum: 1, description: 'A change set whose only draft publishes the item, instead of format, content and comment; approved where the namespace asks for review'}
+        changeSet: {type: integer, format: int64, minimum: 1, description: 'A change set whose only draft publishes the item, instead of format, content and comment; approved where the namespace requires review'}
         format: {$ref: '#/components/schemas/ConfigFormat', description: Needed without changeSet}
         content: {type: string, description: Needed without changeSet}
         comment: {type: string, maxLength: 500}
@@ -10671,7 +10673,7 @@ components:
         namespace: {type: string}
         name: {type: string}
         version: {type: integer, format: int64, description: 'The version, which is also the name of the gray release'}
-        baseVersion: {type: integer, format: int64, description: The version that everybody else has}
+        baseVersion: {type: integer, format: int64, description: The version that all other clients have}
         number: {type: integer, format: int64}
         status: {$ref: '#/components/schemas/GrayStatus'}
         startedBy: {type: string}
@@ -10721,9 +10723,9 @@ components:
         createRevision: {type: integer, format: int64}
         modRevision: {type: integer, format: int64, description: 'The revision that wrote it last'}
         lease: {type: string}
-        ttl: {type: string, format: duration, description: 'What the lease was granted for, or a node of etcd v2 was given; told where the key is read or listed'}
-        flags: {type: string, description: 'The number that a client of Consul has given it, unless 0; told like `ttl`'}
-        session: {type: string, description: 'The session of Consul that has locked it; told like `ttl`'}
+        ttl: {type: string, format: duration, description: 'What the lease was granted for, or a node of etcd v2 was given; returned where the key is read or listed'}
+        flags: {type: string, description: 'The number that a client of Consul has given it, unless 0; returned like `ttl`'}
+        session: {type: string, description: 'The session of Consul that has locked it; returned like `ttl`'}
     KeyDirectory:
       type: object
       required: [prefix, count, modRevision]
@@ -10853,14 +10855,14 @@ components:
         services: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/WatchTarget'}}
         configs: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/WatchTarget'}}
         since: {type: integer, format: int64, minimum: 0, description: The last revision that the caller has seen}
-        client: {$ref: '#/components/schemas/ConfigClient', description: 'Who asks, the same each time; without it no gray release chooses the caller'}
+        client: {$ref: '#/components/schemas/ConfigClient', description: 'The client, the same each time; without it no gray release chooses the caller'}
         subscriber: {type: string, pattern: '^[A-Za-z0-9]([A-Za-z0-9.:_-]{0,126}[A-Za-z0-9])?$', description: 'What the reader calls itself, if it acknowledges; of two streams of the same name and caller the newer one counts'}
         keys: {type: array, maxItems: 1000, items: {$ref: '#/components/schemas/KeyTarget'}}
     AcknowledgementRequest:
       type: object
       additionalProperties: false
       properties:
-        revision: {type: integer, format: int64, minimum: 0, description: The revision of an event of the stream; needed}
+        revision: {type: integer, format: int64, minimum: 0, description: The revision of an event of the stream; required}
     WatchTarget:
       type: object
       additionalProperties: false
@@ -10884,7 +10886,7 @@ components:
         instances: {type: array, items: {$ref: '#/components/schemas/InstanceChange'}}
         configs: {type: array, items: {$ref: '#/components/schemas/ConfigState'}}
         keys: {type: array, items: {$ref: '#/components/schemas/KeyChange'}}
-        keysOmitted: {type: integer, format: int32, description: 'How many keys changed, if they are too many to be told and have to be read anew'}
+        keysOmitted: {type: integer, format: int32, description: 'How many keys changed, if they are too many to be returned and have to be read again'}
     ServiceChange:
       type: object
       required: [namespace, service]
@@ -10925,13 +10927,13 @@ components:
       type: object
       additionalProperties: false
       properties:
-        role: {$ref: '#/components/schemas/Role', description: Needed for a new user; otherwise the present one stays}
-        password: {type: string, minLength: 12, maxLength: 200, description: Needed for a new user; otherwise the present one stays}
+        role: {$ref: '#/components/schemas/Role', description: Needed for a new user; otherwise the current one stays}
+        password: {type: string, minLength: 12, maxLength: 200, description: Needed for a new user; otherwise the current one stays}
         secrets:
           type: boolean
           description: |
-            Whether the user may read the secrets of configuration of all namespaces; only admins say so. Without this and
-            `secretNamespaces` what is stays.
+            Whether the user may read the secrets of configuration of all namespaces; only admins may set it. Without this and
+            `secretNamespaces` the current value stays.
         secretNamespaces:
           type: array
           maxItems: 100
@@ -10950,7 +10952,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        data: {type: string, minLength: 1, maxLength: 49152, description: Encrypted by the console; needed}
+        data: {type: string, minLength: 1, maxLength: 49152, description: Encrypted by the console; required}
         idleTimeout: {type: string, format: duration, default: PT30M, description: PT1M to PT12H}
     ConsoleSessionState:
       type: object
@@ -10962,7 +10964,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        description: {type: string, minLength: 1, maxLength: 200, description: What it is for; needed}
+        description: {type: string, minLength: 1, maxLength: 200, description: What it is for; required}
         role: {$ref: '#/components/schemas/Role', description: 'At most that of the caller, which is the default'}
         ttl: {type: string, format: duration, default: PT12H, description: PT1M to P366D}
         secrets: {type: boolean, default: false, description: 'Whether it may read the secrets of configuration of all namespaces; for callers who may, and admins'}
@@ -11010,7 +11012,7 @@ components:
       required: [member, term, revision, members]
       properties:
         cluster: {type: string, description: Random id of the cluster; absent until its members have found each other}
-        member: {type: string, description: The member that answers}
+        member: {type: string, description: The responding member}
         leader: {type: string, description: Absent while there is none}
         term: {type: integer, format: int64}
         revision: {type: integer, format: int64}
@@ -11026,12 +11028,12 @@ components:
         id: {type: string}
         address: {type: string, description: Absent for one that was added and never heard from}
         voter: {type: boolean, description: A learner has no vote}
-        reachable: {type: boolean, description: Whether the member that answers hears from it}
+        reachable: {type: boolean, description: Whether the responding member hears from it}
         version: {type: string, description: Version of its program; absent while it does not say}
         dataVersion:
           type: integer
           format: int32
-          description: Newest data version that it knows; absent while it is away, and for the first servers of 0.1.0
+          description: Newest data version that it knows; absent while it is unreachable, and for the first servers of 0.1.0
         stalled:
           type: boolean
           description: Whether it has stayed behind the leader for 10 s without progress; absent from older servers
@@ -11047,15 +11049,15 @@ components:
       required: [leases, overdue, heldBack, heldFor]
       properties:
         leases: {type: integer, format: int32, description: Leases that there are}
-        overdue: {type: integer, format: int32, description: Those that nobody has kept alive in time}
-        heldBack: {type: boolean, description: Whether the end of these is held back because they are so many}
+        overdue: {type: integer, format: int32, description: Those that were not renewed in time}
+        heldBack: {type: boolean, description: Whether self-preservation suspends their expiry}
         heldFor: {type: string, format: duration, description: For how long already; zero if it is not}
 
     NotificationStatus:
       type: object
       required: [member, receivers]
       properties:
-        member: {type: string, description: 'Who says so: the leader, unless it cannot be asked'}
+        member: {type: string, description: 'The reporting member: the leader, unless it cannot be asked'}
         receivers: {type: array, items: {$ref: '#/components/schemas/NotificationReceiver'}, description: Ordered by name}
 
     NotificationReceiver:
@@ -11065,7 +11067,7 @@ components:
         name: {type: string}
         waiting: {type: integer, format: int32, description: Events that it has not taken yet}
         sent: {type: integer, format: int64, description: Events that it has taken since the member started}
-        dropped: {type: integer, format: int64, description: Events that were given up since then}
+        dropped: {type: integer, format: int64, description: Events that were dropped since then}
         lastSentAt: {type: string, format: date-time, description: When it took a message last}
         failure: {type: string, description: Why the last attempt failed; absent if it did not}
         failingSince: {type: string, format: date-time, description: Since when every attempt has failed}
@@ -11082,27 +11084,27 @@ components:
       required: [receiver, taken]
       properties:
         receiver: {type: string}
-        taken: {type: boolean, description: Whether it has answered with success}
+        taken: {type: boolean, description: Whether it has responded with success}
         failure: {type: string, description: Why not}
 
     ClusterUsage:
       type: object
       required: [members]
       properties:
-        members: {type: array, items: {$ref: '#/components/schemas/MemberUsage'}, description: 'Those that have answered, ordered by id'}
+        members: {type: array, items: {$ref: '#/components/schemas/MemberUsage'}, description: 'Those that have responded, ordered by id'}
 
     MemberUsage:
       type: object
       required: [member, heapBytes, maxHeapBytes, diskFreeBytes, diskFull, stateBytes, maxStateBytes, streams, maxStreams]
       properties:
         member: {type: string}
-        behind: {type: integer, format: int64, description: Revisions that the leader has applied and it has not; absent if no leader has told its own}
+        behind: {type: integer, format: int64, description: Revisions that the leader has applied and it has not; absent if no leader has reported its own}
         heapBytes: {type: integer, format: int64, description: 'Heap in use, garbage included'}
         maxHeapBytes: {type: integer, format: int64}
         diskFreeBytes: {type: integer, format: int64, description: Room on the disk of its log}
-        diskFull: {type: boolean, description: Whether that is so little that it refuses new data}
+        diskFull: {type: boolean, description: Whether that is so little that it rejects new data}
         stateBytes: {type: integer, format: int64, description: 'Memory that keys, values and leases take'}
-        maxStateBytes: {type: integer, format: int64, description: The size of the state from which it refuses new data}
+        maxStateBytes: {type: integer, format: int64, description: The size of the state from which it rejects new data}
         streams: {type: integer, format: int64, description: Open streams of changes}
         maxStreams: {type: integer, format: int64}
 
@@ -11287,7 +11289,7 @@ components:
         since: {type: string, format: date-time, description: 'Since when it is so, by the clock of this cluster; absent while it is connecting'}
         silent: {type: string, format: duration, description: 'For how long nothing was heard of the other one'}
         lag: {type: string, format: duration, description: 'How old the newest state that the follower has is at most, absent if that is not known yet'}
-        problem: {type: string, description: 'Why the other one cannot be followed, wholly or in part; absent if it can or nobody knows'}
+        problem: {type: string, description: 'Why the other one cannot be followed, wholly or in part; absent if it can or the reason is unknown'}
 
     FollowedDataCenter:
       type: object
@@ -11315,7 +11317,7 @@ components:
       properties:
         from: {type: string, description: 'The namespace there'}
         namespace: {type: string, description: 'The namespace here'}
-        changeSet: {type: integer, format: int64, description: 'Id of the change set that is under way, absent if none is'}
+        changeSet: {type: integer, format: int64, description: 'Id of the change set that is in progress, absent if none is'}
         waiting: {type: integer, format: int32, description: 'How many items have a version that is in no change set yet, those that are held included'}
         held: {type: object, additionalProperties: {type: string}, description: 'The first 100 items that cannot be proposed, by name, each with the reason'}
 
@@ -11323,10 +11325,10 @@ components:
       type: object
       additionalProperties: false
       properties:
-        follower: {type: string, description: 'Name of the data center that asks; needed'}
+        follower: {type: string, description: 'Name of the data center that asks; required'}
         services: {type: array, items: {type: string}, description: 'Namespaces whose instances are wanted, at most 100; absent means none'}
         configs: {type: array, items: {type: string}, description: 'Namespaces whose items are wanted, at most 100; absent means none'}
-        position: {$ref: '#/components/schemas/FollowPosition', description: 'That of the answer before; absent asks for a snapshot'}
+        position: {$ref: '#/components/schemas/FollowPosition', description: 'That of the response before; absent asks for a snapshot'}
         lag: {type: string, format: duration, description: 'How far behind the follower is, absent if it does not know yet'}
 
     FollowPosition:
@@ -11334,17 +11336,17 @@ components:
       required: [history, revision]
       properties:
         history: {type: string, description: 'Names the cluster whose revision it is, and what the follower may read of it'}
-        revision: {type: integer, format: int64, description: 'The revision up to which everything was told, or that of the snapshot which is being told'}
-        after: {type: string, description: 'Where the snapshot goes on, absent unless one is being told'}
+        revision: {type: integer, format: int64, description: 'The revision up to which everything was returned, or that of the snapshot which is being returned'}
+        after: {type: string, description: 'Where the snapshot goes on, absent unless one is being returned'}
 
     FollowedChanges:
       type: object
       required: [datacenter, position, snapshot, current, waited, instances, items, refused]
       properties:
-        datacenter: {type: string, description: 'Name of the data center that answers'}
+        datacenter: {type: string, description: 'Name of the data center that responds'}
         position: {$ref: '#/components/schemas/FollowPosition', description: 'What to ask with next'}
         snapshot: {type: boolean, description: 'Whether it is a part of a snapshot; what no part of that revision names is gone'}
-        current: {type: boolean, description: 'Whether nothing is left to tell of what was acknowledged when the wait ended'}
+        current: {type: boolean, description: 'Whether nothing is left to send of what was acknowledged when the wait ended'}
         waited: {type: string, format: duration, description: 'For how long the request waited for a change'}
         instances: {type: array, items: {$ref: '#/components/schemas/FollowedInstance'}, description: 'Instances as they are at the position'}
         items: {type: array, items: {$ref: '#/components/schemas/FollowedItem'}, description: 'Items as they are at the position'}
@@ -11392,7 +11394,7 @@ components:
         version: {type: integer, format: int64, description: 'Its number where it was published'}
         format: {type: string, description: 'How it is written, such as `yaml`'}
         content: {type: string, description: 'The document, with a mask in place of each secret'}
-        comment: {type: string, description: 'Why it was published, absent if not said'}
+        comment: {type: string, description: 'Why it was published, absent if not given'}
         publishedBy: {type: string, description: 'Name of the user who did'}
 
     DataCenterLinkState:
@@ -11418,7 +11420,7 @@ components:
         schedule: {type: string, description: As it was set; absent if backups are taken on request only}
         keep: {type: integer, format: int32, description: How many of the newest verified ones stay}
         keepFor: {type: string, format: duration, description: Younger ones stay as well}
-        running: {type: boolean, description: Whether one is under way or has been asked for}
+        running: {type: boolean, description: Whether one is in progress or has been asked for}
         lastVerified: {type: string, format: date-time, description: When the newest verified one was taken}
         nextRun: {type: string, format: date-time, description: When the next attempt begins}
         overdue: {type: string, format: duration, description: For how long the schedule has been waiting for a verified backup}
@@ -11514,7 +11516,7 @@ components:
         createdAt: {type: string, format: date-time}
         createdBy: {type: string}
         masterKey: {type: string, description: Id of the master key that wraps it}
-        usable: {type: boolean, description: Whether the member that answers can unwrap it}
+        usable: {type: boolean, description: Whether the responding member can unwrap it}
     SecretRotation:
       type: object
       required: [key, startedAt, checked, reencrypted, unreadable]
@@ -11540,8 +11542,8 @@ components:
         revision: {type: integer, format: int64, description: Store revision of the change, or at which the entry was stored}
         at: {type: string, format: date-time}
         member: {type: string, description: The member that was asked}
-        caller: {type: string, description: 'Name of the user; what was claimed, if that was refused'}
-        known: {type: boolean, description: Whether the caller was who they said}
+        caller: {type: string, description: 'Name of the user; what was claimed, if that was rejected'}
+        known: {type: boolean, description: Whether the caller was authenticated}
         role: {type: string}
         token: {type: string, description: Id of the token that was used}
         address: {type: string}
