@@ -41,7 +41,8 @@ class ManifestRoundTripIT {
             assertThat(run(first, "apply", "files", "--check")).startsWith("Declared objects").contains("No changes");
 
             run(second, "apply", "files", "--secrets=secrets");
-            second.restart().awaitReady();
+            second.stop();
+            second.start().awaitReady();
 
             assertThat(run(second, "export")).isEqualTo(exported);
             assertThat(run(second, "apply", "files", "--secrets=secrets", "--prune")).startsWith("No changes");
