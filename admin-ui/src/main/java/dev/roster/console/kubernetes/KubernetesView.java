@@ -27,6 +27,12 @@ public record KubernetesView(List<ControllerStatus> controllers) {
         return controllers.stream().filter(one -> disconnectedSince(one) != null).toList();
     }
 
+    /** Counts the controllers that are disconnected or report a problem. */
+    public long needingAttention() {
+        return controllers.stream().filter(one -> disconnectedSince(one) != null || !one.report().problems().isEmpty())
+                .count();
+    }
+
     /** Returns the rollouts that a version of an item caused, the failed and unfinished ones first. */
     public List<RolloutRow> rollouts(String item, long version) {
         List<RolloutState> order = List.of(RolloutState.FAILED, RolloutState.PROGRESSING, RolloutState.COMPLETE);

@@ -49,6 +49,7 @@ class KubernetesPagesTest extends ConsoleTest {
         for (String page : List.of("", "/services", "/services/orders")) {
             assertThat(text(page, ".kubernetes-outage")).contains("east has been unreachable", "2026-01-01 12:05:00");
         }
+        assertThat(text("", "h1")).isEqualTo("1 thing needs attention");
         assertThat(text("/configs/orders", ".deployment")).startsWith("Restart status unknown");
     }
 
