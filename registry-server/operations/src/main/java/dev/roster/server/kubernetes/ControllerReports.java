@@ -68,6 +68,9 @@ public final class ControllerReports {
             throw new InvalidArgumentException("cluster", cluster, "at most " + MAX_PER_NAMESPACE
                     + " controllers in a namespace and " + MAX_REPORTS + " in all; remove a retired one first");
         }
+        if (before.map(StoredReport::read).filter(stored -> supersedes(stored, report)).isPresent()) {
+            return;
+        }
         LeaseId lease = before.map(value -> StoredReport.read(value).lease())
                 .filter(id -> Outcome.await(store.keepAlive(List.of(id))).isEmpty())
                 .orElseGet(() -> Outcome.await(store.grant(SILENT_AFTER, random::nextLong)).id());
@@ -75,6 +78,12 @@ public final class ControllerReports {
         if (!before.equals(Optional.of(after))) {
             Outcome.await(store.commit(Txn.of(new PutKey(key, after).withoutPrevious())));
         }
+    }
+
+    /** A replica that is cut off from its cluster cannot know that another one has taken over, and keeps reporting. */
+    private boolean supersedes(StoredReport stored, ControllerReport sent) {
+        return sent.kubernetesUnreachableSince() != null && !stored.report().replica().equals(sent.replica())
+                && store.findLease(stored.lease()).isPresent();
     }
 
     /** Lists the controllers of a namespace from the local replica. */

@@ -73,6 +73,20 @@ class ControllerReportsTest {
     }
 
     @Test
+    void ignoresAFormerLeaderThatIsCutOffWhileItsSuccessorReports() {
+        ControllerReport successor = new ControllerReport("other", null, null, List.of(), List.of());
+        reports.report(CONTROLLER, SHOP, "east", REPORT);
+        reports.report(CONTROLLER, SHOP, "east", successor);
+
+        reports.report(CONTROLLER, SHOP, "east", REPORT);
+        assertThat(status().report()).isEqualTo(successor);
+
+        local.pass(ControllerReports.SILENT_AFTER.plusSeconds(1));
+        reports.report(CONTROLLER, SHOP, "east", REPORT);
+        assertThat(status().report()).isEqualTo(REPORT);
+    }
+
+    @Test
     void limitsTheControllersOfANamespace() {
         for (int i = 0; i < ControllerReports.MAX_PER_NAMESPACE; i++) {
             reports.report(CONTROLLER, SHOP, "c" + i, REPORT);
