@@ -2,6 +2,8 @@ package dev.roster.console.gateway;
 
 import dev.roster.api.Page;
 import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.kubernetes.ControllerListing;
+import dev.roster.api.kubernetes.ControllerStatus;
 import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.Overview;
@@ -11,6 +13,7 @@ import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.ApplicationTokenRequest;
 import dev.roster.api.security.Grant;
+import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.GrantsRequest;
 import dev.roster.api.security.Group;
 import dev.roster.api.security.GroupRequest;
@@ -26,6 +29,7 @@ import dev.roster.api.security.UserRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.client.PageRequest;
 import dev.roster.client.RosterClient;
+import dev.roster.console.gateway.Roster.ListQuery;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -67,6 +71,13 @@ record ClientRoster(RosterClient client) implements Roster {
     public KeyTrees keyTrees(String namespace) {
         return Calls
                 .answer(() -> client.api().ask(ApiCall.get("/namespaces/{ns}/key-trees", namespace), KeyTrees.class));
+    }
+
+    @Override
+    public List<ControllerStatus> controllers(String namespace) {
+        return new Api(client)
+                .askIfSupported(ApiCall.get("/namespaces/{namespace}/controllers", namespace), ControllerListing.class)
+                .map(ControllerListing::controllers).orElse(List.of());
     }
 
     @Override

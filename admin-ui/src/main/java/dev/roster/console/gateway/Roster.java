@@ -2,6 +2,7 @@ package dev.roster.console.gateway;
 
 import dev.roster.api.Page;
 import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.kubernetes.ControllerStatus;
 import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.Overview;
@@ -11,6 +12,7 @@ import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.ApplicationTokenRequest;
 import dev.roster.api.security.Grant;
+import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Group;
 import dev.roster.api.security.GroupRequest;
 import dev.roster.api.security.HolderGrants;
@@ -57,6 +59,9 @@ public interface Roster {
      * @param findings most findings
      */
     Optional<GlobalOverview> globalOverview(String contains, boolean byName, int offset, int limit, int findings);
+
+    /** The Kubernetes controllers of a namespace; none with a server of an earlier release. */
+    List<ControllerStatus> controllers(String namespace);
 
     /** What has changed last in a namespace. */
     RecentChanges recentChanges(String namespace, int limit);

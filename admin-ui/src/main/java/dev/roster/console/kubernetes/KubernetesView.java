@@ -1,11 +1,9 @@
 package dev.roster.console.kubernetes;
 
-import dev.roster.api.kubernetes.ControllerListing;
 import dev.roster.api.kubernetes.ControllerStatus;
 import dev.roster.api.kubernetes.DeploymentRollout;
 import dev.roster.api.kubernetes.DeploymentRollout.RolloutState;
-import dev.roster.client.ApiCall;
-import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.Roster;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -15,11 +13,9 @@ import org.springframework.ui.Model;
 /** The Kubernetes controllers of a namespace, for the fragments in {@code console/kubernetes/parts}. */
 public record KubernetesView(List<ControllerStatus> controllers) {
 
-    /** Adds the view to a model as {@code kubernetes}. It is empty with a server of an earlier release. */
-    public static void addTo(Model model, String ns, Api api) {
-        model.addAttribute("kubernetes", new KubernetesView(
-                api.askIfSupported(ApiCall.get("/namespaces/{namespace}/controllers", ns), ControllerListing.class)
-                        .map(ControllerListing::controllers).orElse(List.of())));
+    /** Adds the view to a model as {@code kubernetes}. */
+    public static void addTo(Model model, String ns, Roster roster) {
+        model.addAttribute("kubernetes", new KubernetesView(roster.controllers(ns)));
     }
 
     /** Returns the controllers that are silent or cannot reach their cluster. */

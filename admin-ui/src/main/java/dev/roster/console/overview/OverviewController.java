@@ -5,7 +5,6 @@ import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
-import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.Roster;
 import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Shell;
@@ -53,7 +52,7 @@ class OverviewController {
 
     @GetMapping("/console/ns/{ns}")
     String overview(@PathVariable String ns, @RequestParam(defaultValue = "") String owner, Rights rights,
-            Roster roster, Api api, Model model) {
+            Roster roster, Model model) {
         if (rights.highest() == Role.NONE) {
             return "console/overview/nothing";
         }
@@ -67,7 +66,7 @@ class OverviewController {
         model.addAttribute("page", new OverviewPage(roster.overview(ns, whose, LISTED), whose, keys,
                 roster.recentChanges(ns, CHANGES).changes()));
         model.addAttribute("cluster", cluster(rights, roster));
-        KubernetesView.addTo(model, ns, api);
+        KubernetesView.addTo(model, ns, roster);
         return "console/overview/overview";
     }
 }

@@ -51,7 +51,7 @@ class ServicesController {
     String list(@PathVariable String ns, @RequestParam(defaultValue = "") String q,
             @RequestParam(defaultValue = "") String show, @RequestParam(defaultValue = "") String owner,
             @RequestParam(defaultValue = "") String sort, @RequestParam(required = false) @Nullable String cursor,
-            Rights rights, Api api, Model model) {
+            Rights rights, Api api, Roster roster, Model model) {
         Query query = Query.NONE.with("q", q.strip()).with("show", show).with("owner", owner).with("sort", sort);
         ServiceReport report = api.ask(ApiCall.get("/namespaces/{namespace}/service-report", ns)
                 .query("contains", query.get("q")).query("need", query.get("show")).query("owner", query.get("owner"))
@@ -59,7 +59,7 @@ class ServicesController {
                 ServiceReport.class);
         model.addAttribute("list", new ServiceList(query, report));
         model.addAttribute("registers", rights.maySome(Role.APPLICATION, ns, Kind.SERVICES));
-        KubernetesView.addTo(model, ns, api);
+        KubernetesView.addTo(model, ns, roster);
         return "console/services/list";
     }
 
@@ -77,7 +77,7 @@ class ServicesController {
         InstancePage instances = InstancePage.of(found.instances(), filter, page);
         ServiceHistory history = history(ns, service, api);
         model.addAttribute("timeline", Timeline.of(history, _ -> true));
-        KubernetesView.addTo(model, ns, api);
+        KubernetesView.addTo(model, ns, roster);
         model.addAttribute("found", found);
         model.addAttribute("denied", DeniedAccess.of(ns, service, found.instances(), rights, roster));
         nacosName(found).ifPresent(name -> model.addAttribute("nacosName", name));

@@ -5,6 +5,7 @@ import static dev.roster.console.fake.FakeRoster.refused;
 
 import dev.roster.api.Page;
 import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.kubernetes.ControllerStatus;
 import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.NamespaceStatus;
@@ -30,6 +31,7 @@ import dev.roster.api.security.TokenRequest;
 import dev.roster.api.security.User;
 import dev.roster.api.security.UserRequest;
 import dev.roster.console.gateway.Roster;
+import dev.roster.console.gateway.Roster.ListQuery;
 import dev.roster.console.layout.Shells;
 import dev.roster.console.session.Rights;
 import java.time.Instant;
@@ -132,6 +134,11 @@ record FakeAccess(FakeRoster server, @Nullable String secret, @Nullable String u
                 () -> new Overview(namespace, server.revision, new OverviewCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0),
                         List.of(), List.of(), List.of(), 0, List.of(), List.of(), List.of(),
                         new ValueCounts(0, List.of())));
+    }
+
+    @Override
+    public List<ControllerStatus> controllers(String namespace) {
+        return List.of();
     }
 
     /** Of namespaces with nothing in them, always ordered by name. */
