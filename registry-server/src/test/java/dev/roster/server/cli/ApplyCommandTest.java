@@ -188,6 +188,24 @@ class ApplyCommandTest extends ServerTest {
     }
 
     @Test
+    void rejectsTooManyGroupsOfAUserBeforeItCreatesAny() throws IOException {
+        String groups = IntStream.range(0, 101).mapToObj(i -> "NS-" + i + ": {members: [NS]}")
+                .collect(Collectors.joining(", "));
+
+        assertThat(apply(1, "{users: [NS], groups: {" + groups + "}}")).contains("more than 100 groups",
+                "Nothing was changed");
+    }
+
+    @Test
+    void readsJsonAsOtherProgramsWriteIt() throws IOException {
+        String json = """
+                {"namespaces": {"NS": {"quota": {"items": 20.0}, "services": {"a": {"owner": "a\\/b\\\\/c"}}}}}""";
+
+        assertThat(apply(0, json, "--preview")).contains("items: 20\n", "owner: a/b\\/c");
+        assertThat(apply(1, "```json\n" + json + "\n```")).contains("Markdown code fence");
+    }
+
+    @Test
     void boundsTheExpansionOfAliases() throws IOException {
         String text = IntStream.range(0, 12)
                 .mapToObj(i -> "x-%d: &a%d [%s]\n".formatted(i, i, (i == 0 ? "x, " : "*a" + (i - 1) + ", ").repeat(9)))

@@ -37,7 +37,7 @@ public final class Groups {
     public static final int MAX_MEMBERS = 300;
 
     /** Maximum number of groups that a user is in. */
-    static final int MAX_OF_A_USER = 100;
+    public static final int MAX_OF_A_USER = 100;
 
     private final Store store;
     private final InstantSource clock;

@@ -2,6 +2,7 @@ package dev.roster.server.manifest;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.manifest.Mistakes.Mistake;
+import dev.roster.server.security.UserName;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -51,7 +52,9 @@ final class Declarations {
         field.requireNameIn(List.of("version", "users", "groups", "namespaces"));
         switch (field.name()) {
             case "users" ->
-                forEach(field.items(), user -> found.putIfAbsent(new ObjectId(Section.USERS, "", user.text()), user));
+                forEach(field.items(), user -> found.putIfAbsent(
+                        new ObjectId(Section.USERS, "", user.validated(() -> new UserName(user.text())).value()),
+                        user));
             case "groups" ->
                 forEach(field.entries(), group -> add(new ObjectId(Section.GROUPS, "", group.name()), group));
             case "namespaces" -> forEach(field.entries(), this::namespace);

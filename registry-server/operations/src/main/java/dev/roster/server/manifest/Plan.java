@@ -11,6 +11,7 @@ import dev.roster.server.manifest.SectionMapper.Desired;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Grantee;
+import dev.roster.server.security.Groups;
 import dev.roster.server.security.Role;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,6 +70,7 @@ final class Plan implements SectionMapper.Context {
             current.all().forEach(id -> mistakes.collect(() -> requireNoCascade(id)));
         }
         steps.stream().filter(this::isGitOrReview).forEach(step -> mistakes.collect(() -> requireNotBoth(step.id)));
+        mistakes.collect(this::requireRoomInGroups);
         mistakes.collect(() -> requireRoom(Section.NAMESPACES, Namespaces.MAX_LABELS));
         mistakes.collect(() -> requireRoom(Section.GIT, GitSources.MAX_SOURCES));
         mistakes.requireNone();
@@ -189,6 +191,22 @@ final class Plan implements SectionMapper.Context {
                 .findFirst().ifPresent(step -> {
                     throw mistake(step.id, step.id + " exceeds the limit of " + most + " on a server");
                 });
+    }
+
+    private void requireRoomInGroups() {
+        Map<Object, Integer> groups = new HashMap<>();
+        outcome.keySet().forEach(id -> members(id).forEach(user -> groups.merge(user, 1, Integer::sum)));
+        steps.forEach(step -> members(step.id).forEach(user -> {
+            if (groups.getOrDefault(user, 0) > Groups.MAX_OF_A_USER) {
+                throw mistake(step.id, "user " + user + " would be in more than " + Groups.MAX_OF_A_USER + " groups");
+            }
+        }));
+    }
+
+    private List<?> members(ObjectId id) {
+        return outcome.get(id) instanceof Map<?, ?> form && form.get("members") instanceof List<?> users
+                ? users
+                : List.of();
     }
 
     private Mistake mistake(ObjectId id, String message) {

@@ -1,5 +1,8 @@
 package dev.roster.server.manifest;
 
+import dev.roster.routing.CanaryShare;
+import dev.roster.server.manifest.SectionMapper.Desired;
+import dev.roster.server.registry.CanaryShareEntry;
 import dev.roster.server.registry.FlapRules;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceDefinition;
@@ -18,14 +21,11 @@ import java.util.Optional;
 record ServiceMapper(ServiceDefinitions definitions, Store store) implements SectionMapper {
 
     private static final FlapRules FLAPPING = FlapRules.DEFAULT;
-    /** What the server itself writes during a canary release. */
-    private static final String CANARY_SHARE = "roster.canary-share";
-    private static final String CANARY_AUTHOR = "(canary)";
 
     @Override
     public Optional<Object> find(Caller caller, ObjectId id) {
         return new RegistryView(store.view()).findDefinition(key(id))
-                .filter(one -> !one.definedBy().equals(CANARY_AUTHOR)).map(one -> form(one.definition()));
+                .filter(one -> !one.definedBy().equals(CanaryShareEntry.AUTHOR)).map(one -> form(one.definition()));
     }
 
     @Override
@@ -59,7 +59,7 @@ record ServiceMapper(ServiceDefinitions definitions, Store store) implements Sec
 
     private static Object form(ServiceDefinition service) {
         Map<String, String> metadata = new HashMap<>(service.metadata());
-        metadata.remove(CANARY_SHARE);
+        metadata.remove(CanaryShare.METADATA);
         FlapRules rules = service.flapping();
         Object flapping = new ExportedForm().with("changes", rules.changes(), FLAPPING.changes())
                 .with("window", rules.window(), FLAPPING.window()).with("quiet", rules.quiet(), FLAPPING.quiet())

@@ -41,8 +41,10 @@ final class YamlReader {
         LoaderOptions options = new LoaderOptions();
         options.setMaxAliasesForCollections(MAX_VALUES);
         Yaml yaml = new Yaml(options);
-        // JSON may be indented with tabs, and has them nowhere else.
-        String source = text.stripLeading().startsWith("{") ? text.replace('\t', ' ') : text;
+        if (text.stripLeading().startsWith("```")) {
+            throw new Mistake(file, 1, 1, "remove the Markdown code fence (```) around the manifest");
+        }
+        String source = text.stripLeading().startsWith("{") ? asYaml(text) : text;
         try {
             // Nodes take far more memory than their text, so count before composing.
             if (StreamSupport.stream(yaml.parse(new StringReader(source)).spliterator(), false).skip(2L * MAX_VALUES)
@@ -64,6 +66,11 @@ final class YamlReader {
         } catch (YAMLException | IllegalArgumentException e) {
             throw new Mistake(file, null, null, "invalid YAML: " + e.getMessage());
         }
+    }
+
+    /** YAML 1.1 reads JSON, except for tabs between its tokens and escaped slashes. */
+    private static String asYaml(String json) {
+        return json.replace('\t', ' ').replaceAll("(\\\\\\\\)|\\\\(/)", "$1$2");
     }
 
     private YamlValue value(String name, Node position, Node node, int depth) {

@@ -28,7 +28,7 @@ record YamlValue(String file, int line, int column, String name, Shape shape, St
 
     /** Helm writes large numbers with an exponent. {@code 1.000} is ambiguous, and so is a leading zero. */
     private static final Pattern WHOLE = Pattern
-            .compile("[-+]?(0|[1-9][0-9_]{0,25}|\\d(\\.\\d{1,18})?[eE]\\+?\\d\\d?)");
+            .compile("[-+]?(0|[1-9][0-9_]{0,25}(\\.0)?|\\d(\\.\\d{1,18})?[eE]\\+?\\d\\d?)");
 
     enum Shape {
         EMPTY, SCALAR, LIST, MAPPING

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The entry in a service definition's metadata that tells callers the share of a canary. Only the server sets it. */
 public final class CanaryShareEntry {
     /** The author of a definition that exists only for the entry. */
-    private static final String AUTHOR = "(canary)";
+    public static final String AUTHOR = "(canary)";
 
     private static final String NAME = CanaryShare.METADATA;
 
