@@ -30,5 +30,10 @@ public final class RosterLoadBalancerAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnBooleanProperty(name = "roster.load-balancer.enabled", matchIfMissing = true)
     @LoadBalancerClients(defaultConfiguration = RosterLoadBalancerClientConfiguration.class)
-    static class Choice {}
+    static class Choice {
+        @Bean
+        RuleDeliveries rosterRuleDeliveries() {
+            return new RuleDeliveries();
+        }
+    }
 }

@@ -52,7 +52,7 @@ public class RosterLoadBalancerClientConfiguration {
                 ReactiveDiscoveryClient.class).length > 0;
         return (reactive ? builder.withDiscoveryClient() : builder.withBlockingDiscoveryClient()).withCaching()
                 .with((parent, all) -> {
-                    ServiceRules rules = new ServiceRules(all.getServiceId());
+                    ServiceRules rules = new ServiceRules(all.getServiceId(), context.getBean(RuleDeliveries.class));
                     rules.watch(client.watch(), discovery.lookupTimeout());
                     return new RoutedInstances(all,
                             new PreferredInstances(properties.tagsOf(all.getServiceId()), zone.isBlank() ? null : zone),

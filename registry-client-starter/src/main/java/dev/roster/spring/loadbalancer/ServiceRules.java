@@ -19,12 +19,14 @@ final class ServiceRules implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceRules.class);
 
     private final String service;
+    private final RuleDeliveries deliveries;
     private final CompletableFuture<Boolean> loaded = new CompletableFuture<>();
     private @Nullable ImportedConfig item;
     private volatile RoutingRules current = RoutingRules.NONE;
 
-    ServiceRules(String service) {
+    ServiceRules(String service, RuleDeliveries deliveries) {
         this.service = service;
+        this.deliveries = deliveries;
     }
 
     /**
@@ -74,10 +76,12 @@ final class ServiceRules implements AutoCloseable {
         ConfigItem document = state.item();
         try {
             current = document == null ? RoutingRules.NONE : RulesDocument.read(document);
+            deliveries.received(state, null);
             return true;
         } catch (IllegalArgumentException e) {
             LOG.warn("Item {} is invalid, so the previous routing rules stay in force: {}", state.name(),
                     e.getMessage());
+            deliveries.received(state, String.valueOf(e.getMessage()));
             return false;
         }
     }

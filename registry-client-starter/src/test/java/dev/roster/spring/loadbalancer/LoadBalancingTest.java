@@ -61,7 +61,7 @@ class LoadBalancingTest {
     }
 
     private static List<String> preferred(List<ServiceInstance> all, Set<String> tags, String zone) {
-        ServiceRules none = new ServiceRules("stock");
+        ServiceRules none = new ServiceRules("stock", new RuleDeliveries());
         none.loaded().complete(true);
         RoutedInstances preferred = new RoutedInstances(supplier(all), new PreferredInstances(tags, zone), none,
                 () -> null, subset -> subset, "shop",

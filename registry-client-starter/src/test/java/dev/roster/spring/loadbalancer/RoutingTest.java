@@ -110,14 +110,19 @@ class RoutingTest {
     @Test
     void keepsTheLastValidRulesAlsoAfterARestartWithoutRoster() {
         roster.publish(ITEM, "rules: [{to: {version: '2'}}]");
+        applications.with("spring.config.import", "optional:roster:");
         ConfigurableApplicationContext first = start("60s");
         assertThat(choose("a", "b")).startsWith("new");
 
         roster.publish(ITEM, "rules: [{mirror: true, to: {version: '1'}}]");
         instance("new-3", "east", "\"version\": \"2\"");
         await().atMost(SOON).until(() -> choose("a", "b").equals("new-3"));
+        await().atMost(SOON).untilAsserted(() -> assertThat(roster.reports())
+                .anyMatch(report -> report.contains("rules[0].mirror is unknown")
+                        && report.contains("\"appliedVersion\":1")));
         first.close();
         roster.leave();
+        applications.with("spring.config.import", "");
         start("0s");
 
         assertThat(List.of(choose("a", "b"), choose("a", "b"))).containsOnly("new-3");
