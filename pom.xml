@@ -1104,6 +1104,7 @@
                 <module>benchmarks/eureka-server</module>
                 <module>benchmarks/flags</module>
                 <module>benchmarks/startup</module>
+                <module>benchmarks/routing</module>
             </modules>
         </profile>
         <!-- Each of these runs its tier instead of core. They can be combined: -Pcompat,faults. -->
@@ -1135,6 +1136,8 @@
         <profile>
             <id>long</id>
             <modules>
+                <module>system-tests/applications/traced-3.5</module>
+                <module>system-tests/applications/traced-4.2</module>
                 <module>system-tests/dubbo</module>
                 <module>system-tests/openfeature</module>
             </modules>

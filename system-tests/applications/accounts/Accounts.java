@@ -1,11 +1,13 @@
 package accounts;
 
+import dev.roster.spring.lane.Lane;
 import java.util.Random;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -31,6 +33,11 @@ public class Accounts {
         Faults current = faults;
         Thread.sleep(current.delayMillis());
         return ResponseEntity.status(current.random().nextInt(100) < current.errorPercent() ? 500 : 200).body(self);
+    }
+
+    @GetMapping("/accounts/baggage")
+    String baggage(@RequestHeader(defaultValue = "") String baggage) {
+        return "lane=" + Lane.current() + " baggage=" + baggage;
     }
 
     @GetMapping("/faults")

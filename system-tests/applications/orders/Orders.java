@@ -1,5 +1,6 @@
 package orders;
 
+import io.micrometer.observation.ObservationRegistry;
 import java.util.concurrent.CompletableFuture;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
@@ -10,10 +11,12 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
 import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 /** Calls payments with RestClient, from an {@code @Async} method, or with WebClient. */
 @SpringBootApplication
@@ -26,14 +29,14 @@ public class Orders {
 
     @Bean
     @LoadBalanced
-    RestClient.Builder restClients() {
-        return RestClient.builder();
+    RestClient.Builder restClients(ObservationRegistry observations) {
+        return RestClient.builder().observationRegistry(observations);
     }
 
     @Bean
     @LoadBalanced
-    WebClient.Builder webClients() {
-        return WebClient.builder();
+    WebClient.Builder webClients(ObservationRegistry observations) {
+        return WebClient.builder().observationRegistry(observations);
     }
 
     @Component
@@ -63,10 +66,12 @@ public class Orders {
     @RestController
     static class Endpoints {
         private final Payments payments;
+        private final RestClient direct;
         private final String self;
 
-        Endpoints(Payments payments, @Value("orders:${version} ") String self) {
+        Endpoints(Payments payments, ObservationRegistry observations, @Value("orders:${version} ") String self) {
             this.payments = payments;
+            this.direct = RestClient.builder().observationRegistry(observations).build();
             this.self = self;
         }
 
@@ -78,6 +83,16 @@ public class Orders {
         @GetMapping("/orders/async")
         String orderAsync() {
             return self + payments.payAsync().join();
+        }
+
+        @GetMapping("/orders/direct")
+        String callWithoutLoadBalancer(@RequestParam int port) {
+            return direct.get().uri("http://127.0.0.1:{port}/accounts/baggage", port).retrieve().body(String.class);
+        }
+
+        @GetMapping("/orders/scheduled")
+        String orderOnScheduler() {
+            return self + Mono.fromCallable(payments::pay).subscribeOn(Schedulers.boundedElastic()).block();
         }
 
         @GetMapping("/orders/reactive")

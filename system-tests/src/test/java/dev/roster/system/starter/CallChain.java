@@ -42,6 +42,7 @@ final class CallChain implements AutoCloseable {
     private final List<Application> applications = new ArrayList<>();
     private final Map<String, Application> firstInstances = new HashMap<>();
     private final Map<String, Path> tokens = new HashMap<>();
+    private String libraries = "cloud";
 
     /** How often each response was received; a failure appears as {@code status 500}. */
     record Responses(Map<String, Integer> counts) {
@@ -62,6 +63,12 @@ final class CallChain implements AutoCloseable {
         this.line = line;
         this.directory = directory;
         this.commonArguments = List.of(commonArguments);
+    }
+
+    /** Adds Micrometer Tracing with OpenTelemetry to the applications that start from now on. */
+    CallChain traced() {
+        libraries = "traced";
+        return this;
     }
 
     /** Starts version 1 of all four, and waits until a request passes through them. */
@@ -93,7 +100,8 @@ final class CallChain implements AutoCloseable {
 
     private List<Path> jars(String name) throws IOException {
         String unwanted = name.equals("edge") ? ".*(tomcat(?!-embed-el)|webmvc|jdbc).*" : ".*(gateway|jdbc).*";
-        String classPath = Files.readString(Path.of("applications/cloud-" + line.version() + "/target/class-path"));
+        String classPath = Files
+                .readString(Path.of("applications/" + libraries + "-" + line.version() + "/target/class-path"));
         return Stream.of(classPath.split(File.pathSeparator)).map(Path::of)
                 .filter(jar -> !jar.getFileName().toString().matches(unwanted)).toList();
     }
