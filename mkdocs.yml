@@ -51,6 +51,8 @@ nav:
           - guides/health-checks.md
           - guides/zero-downtime.md
           - guides/kubernetes-sync.md
+          - guides/routing.md
+          - guides/lanes.md
           - guides/log-levels.md
       - Configuration:
           - guides/configuration.md
