@@ -1,10 +1,12 @@
 package dev.roster.spring.loadbalancer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.spring.testing.Applications;
 import dev.roster.spring.testing.FakeRoster;
+import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -89,6 +91,21 @@ class RoutingTest {
                 .toList();
         assertThat(alternating).containsExactlyInAnyOrder("new-1", "new-2", "old-1", "old-2");
         assertThat(alternating.get(0)).startsWith("new");
+    }
+
+    @Test
+    void leavesItsZoneButNotItsSubsetToAvoidAnEjectedInstance() {
+        instance("new-3", "east", "\"version\": \"2\"");
+        roster.publish(ITEM, "canary: {version: '1'}");
+        start("60s");
+
+        for (int call = 0; call < 5; call++) {
+            assertThatThrownBy(() -> balancer.execute("stock", chosen -> {
+                throw new IOException(chosen.getInstanceId());
+            })).hasMessage("new-3");
+        }
+
+        assertThat(List.of(choose("a", "b"), choose("a", "b"))).containsExactlyInAnyOrder("new-1", "new-2");
     }
 
     @Test

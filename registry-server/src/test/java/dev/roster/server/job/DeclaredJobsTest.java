@@ -16,7 +16,7 @@ class DeclaredJobsTest extends ServerTest {
 
     @Test
     void onlyTheLeaderRunsJobsThatWriteForTheWholeCluster() {
-        assertThat(jobs).filteredOn(job -> job.leaderOnly).map(job -> job.name).contains("audit-seal",
+        assertThat(jobs).filteredOn(job -> job.leaderOnly).map(job -> job.name).contains("audit-seal", "canaries",
                 "consul-node-checks", "consul-sessions", "consul-tombstones", "discovery-mirror", "ephemeral-znodes",
                 "etcd-v2-expiry",
                 "git-poller", "gray-releases", "idle-znodes", "key-rotation");

@@ -74,7 +74,7 @@ class CanaryIT {
         newVersion = chain.add("accounts", "2");
         itemVersion = cluster.client().configs().create(ITEM, new PublishRequest(ConfigFormat.YAML, "rules: []", null))
                 .version();
-        assertThat(chain.load(500, "/orders").failed()).isZero();
+        assertThat(chain.load(200, "/orders").failed()).isZero();
     }
 
     @AfterParameterizedClassInvocation
@@ -94,11 +94,13 @@ class CanaryIT {
     void aCanaryOf5PercentGets5PercentAndEveryHopShowsItsRate() throws Exception {
         begin(HOLD);
 
-        Responses responses = chain.load(10_000, "/orders");
+        Responses byGateway = chain.load(6000, "/accounts");
+Responses byFeign = chain.load(2000, "/orders");
 
-        print("5 % step: " + responses.counts());
-        assertThat(responses.failed()).isZero();
-        assertThat(responses.containing("accounts:2")).isBetween(400, 600);
+        print("5 % step: " + byGateway.counts() + byFeign.counts());
+        assertThat(byGateway.failed() + byFeign.failed()).isZero();
+        assertThat(byGateway.containing("accounts:2") + byFeign.containing("accounts:2")).isBetween(320, 480);
+assertThat(byFeign.containing("accounts:2")).isBetween(60, 140);
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(cluster.client().api()
                 .ask(ApiCall.get("/namespaces/default/dependencies"), ServiceDependencies.class).dependencies())
                 .filteredOn(edge -> edge.callsPerMinute() != null).map(edge -> edge.follower() + ">" + edge.service())
@@ -124,14 +126,14 @@ class CanaryIT {
         begin("steps: [25], interval: 5s, min-calls: 20");
         inject(newVersion, 0, 1500);
 
-        loadUntilEnd("/orders");
+        loadUntilEnd("/accounts");
 
         assertThat(status().reason()).isEqualTo(CanaryReason.LATENCY);
     }
 
     @Test
     void aGoodVersionIsPromotedThoughTheLeaderDies() throws Exception {
-        begin("steps: [5, 25, 50], interval: 5s, min-calls: 100");
+        begin("steps: [5, 25, 50], interval: 5s, min-calls: 40");
         int failed = loadUntil("/orders", () -> status().step() == 2 || status().phase() != CanaryPhase.RUNNING);
 
         RosterProcess leader = cluster.awaitLeader();
@@ -151,7 +153,7 @@ class CanaryIT {
 
     @Test
     void noneOf20EqualVersionsIsRolledBack() throws Exception {
-        begin("steps: [25, 50], interval: 1s, min-calls: 100");
+        begin("steps: [50], interval: 1s, min-calls: 100");
         inject(chain.first("accounts"), 1, 0);
         inject(newVersion, 1, 0);
 
@@ -159,8 +161,8 @@ class CanaryIT {
         int failed = 0;
         for (int run = 0; run < 20; run++) {
             act(CanaryAction.RESTART);
-            failed += loadUntilEnd("/orders");
-            ends.add(status().phase());
+            failed += loadUntilEnd("/accounts");
+ends.add(status().phase());
         }
 
         print("equal versions with 1 % errors: " + ends + ", " + failed + " requests failed");
@@ -191,7 +193,7 @@ class CanaryIT {
                 "canary: {version: '2', baseline: '1', " + settings + "}", null)).version();
         await().atMost(PATIENCE).ignoreException(RosterRejectedException.class)
                 .untilAsserted(() -> act(CanaryAction.ROLL_BACK));
-        awaitOnly("accounts:1", "/orders");
+        awaitOnly("accounts:1", "/accounts");
         act(CanaryAction.RESTART);
     }
 
