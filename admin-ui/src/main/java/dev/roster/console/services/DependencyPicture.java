@@ -24,7 +24,7 @@ record DependencyPicture(String service, int height, List<Box> boxes, List<Strin
     private static final int MAX_LABEL_CHARACTERS = 26;
     private static final int BOX_WIDTH = 240;
     private static final int BOX_HEIGHT = 40;
-    private static final int ROW_HEIGHT = 48;
+    private static final int ROW_HEIGHT = 62;
     private static final int COLUMN_WIDTH = 360;
 
     /**

@@ -1,5 +1,8 @@
 package dev.roster.server.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.roster.api.registry.Instance;
 import java.io.InputStream;
 import java.net.http.HttpClient;
@@ -9,8 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 class ServicePagesTest extends ConsoleTest {
     private static final String ORDERS = "/services/orders";
@@ -179,6 +180,11 @@ class ServicePagesTest extends ConsoleTest {
                         "Up");
                 browser.click("checkout");
                 assertThat(shown("#around")).isEqualTo("checkout has no subscribers and depends on 1 service");
+                call("POST", "/services/checkout/call-reports",
+                        "{\"calls\":[{\"service\":\"orders\",\"errors\":3,\"latencies\":[120]}]}");
+                await().atMost(PATIENCE).untilAsserted(() -> assertThat(browser.open(browser.location()).select(".graph .rate").text())
+                        .isEqualTo("120/min, 2.5% errors"));
+                assertThat(browser.rows("table").getFirst()).contains("120/min, 2.5% errors");
 
                 open(ORDERS + "/actions/done?do=drain&revision=" + revision + "&at=" + drain("a"));
                 assertThat(shown(".verdict")).startsWith("Delivered");
