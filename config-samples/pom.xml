@@ -24,5 +24,6 @@
         <module>storefront</module>
         <module>orders</module>
         <module>inventory</module>
+        <module>rollouts</module>
     </modules>
 </project>
