@@ -52,6 +52,7 @@ nav:
           - guides/zero-downtime.md
           - guides/kubernetes-sync.md
           - guides/routing.md
+          - guides/canary.md
           - guides/lanes.md
           - guides/log-levels.md
       - Configuration:
