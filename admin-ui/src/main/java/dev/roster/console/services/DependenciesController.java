@@ -51,7 +51,7 @@ class DependenciesController {
             model.addAttribute("rows", rows).addAttribute("picture", picture).addAttribute("page", number)
                     .addAttribute("pages", pages);
             model.addAttribute("hasRates", all.stream().anyMatch(each -> each.callsPerMinute() != null));
-model.addAttribute("ailing", all.stream().filter(each -> ailing.contains(each.service())).count());
+            model.addAttribute("ailing", all.stream().filter(each -> ailing.contains(each.service())).count());
             model.addAttribute("known", Services.health(ns, names, api).values().stream()
                     .collect(Collectors.toMap(ServiceHealth::name, ServiceRow::new)));
         }

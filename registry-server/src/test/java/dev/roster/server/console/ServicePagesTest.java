@@ -182,8 +182,9 @@ class ServicePagesTest extends ConsoleTest {
                 assertThat(shown("#around")).isEqualTo("checkout has no subscribers and depends on 1 service");
                 call("POST", "/services/checkout/call-reports",
                         "{\"calls\":[{\"service\":\"orders\",\"errors\":3,\"latencies\":[120]}]}");
-                await().atMost(PATIENCE).untilAsserted(() -> assertThat(browser.open(browser.location()).select(".graph .rate").text())
-                        .isEqualTo("120/min, 2.5% errors"));
+                await().atMost(PATIENCE)
+                        .untilAsserted(() -> assertThat(browser.open(browser.location()).select(".graph .rate").text())
+                                .isEqualTo("120/min, 2.5% errors"));
                 assertThat(browser.rows("table").getFirst()).contains("120/min, 2.5% errors");
 
                 open(ORDERS + "/actions/done?do=drain&revision=" + revision + "&at=" + drain("a"));

@@ -95,12 +95,12 @@ class CanaryIT {
         begin(HOLD);
 
         Responses byGateway = chain.load(6000, "/accounts");
-Responses byFeign = chain.load(2000, "/orders");
+        Responses byFeign = chain.load(2000, "/orders");
 
         print("5 % step: " + byGateway.counts() + byFeign.counts());
         assertThat(byGateway.failed() + byFeign.failed()).isZero();
         assertThat(byGateway.containing("accounts:2") + byFeign.containing("accounts:2")).isBetween(320, 480);
-assertThat(byFeign.containing("accounts:2")).isBetween(60, 140);
+        assertThat(byFeign.containing("accounts:2")).isBetween(60, 140);
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(cluster.client().api()
                 .ask(ApiCall.get("/namespaces/default/dependencies"), ServiceDependencies.class).dependencies())
                 .filteredOn(edge -> edge.callsPerMinute() != null).map(edge -> edge.follower() + ">" + edge.service())
@@ -162,7 +162,7 @@ assertThat(byFeign.containing("accounts:2")).isBetween(60, 140);
         for (int run = 0; run < 20; run++) {
             act(CanaryAction.RESTART);
             failed += loadUntilEnd("/accounts");
-ends.add(status().phase());
+            ends.add(status().phase());
         }
 
         print("equal versions with 1 % errors: " + ends + ", " + failed + " requests failed");
