@@ -7,7 +7,7 @@ sample=$(dirname -- "$0")
 port=${STOREFRONT_PORT:-8090}
 offer=http://127.0.0.1:$port/offer
 : >"$work/pids"
-trap 'xargs kill <"$work/pids"; wait; rm -rf "$work"' EXIT
+trap '[ $? -eq 0 ] || tail -n 20 "$work"/*.log >&2 || true; xargs kill <"$work/pids" || true; wait; rm -rf "$work"' EXIT
 trap 'exit 130' INT TERM
 
 # start NAME VERSION [ARGUMENT...]

@@ -79,8 +79,9 @@ class CanaryIT {
 
     @AfterParameterizedClassInvocation
     void stop() {
-        try (RosterCluster _ = cluster) {
+        if (chain != null) {
             chain.close();
+            cluster.close();
         }
     }
 
