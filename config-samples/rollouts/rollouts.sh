@@ -49,7 +49,7 @@ responds() {
 step 'storefront calls prices 1.0'
 for application in storefront prices; do
   call PUT "$here/applications/$application" '{}' --fail --output /dev/null
-  call POST "$here/applications/$application/tokens" '{}' | field secret >"$work/$application.token"
+  call POST "$here/applications/$application/tokens" '{"description": "sample"}' --fail | field secret >"$work/$application.token"
 done
 start prices 1.0
 start storefront 1.0 "--server.port=$port"
