@@ -89,7 +89,9 @@ class QuickstartIT {
             assertThat(entries(file(artifact, "-javadoc.jar"))).anyMatch(name -> name.matches("dev/roster/.*\\.html"));
         }
         assertThat(entries(file(group.resolve("registry-server"), "-exec.jar")))
-                .contains("BOOT-INF/classes/openapi.yaml");
+                .anyMatch(name -> name.startsWith("BOOT-INF/lib/registry-server-http-"));
+        assertThat(entries(file(group.resolve("registry-server-http"), System.getProperty("roster.version") + ".jar")))
+                .contains("openapi.yaml");
     }
 
     /** The server's pom depends on them, so they are published with it. Flattened poms need no parent. */
