@@ -36,7 +36,10 @@ record GuideShell(Path launcherHome, Path folder, RosterProcess server) {
             ROSTER=$SERVER/api/v1
             AUTH="admin:$(cat data/admin-password)"
             JSON='Content-Type: application/json'
-            curl() { command curl --silent --show-error --fail-with-body --noproxy '*' "$@"; }
+            curl() {
+              case $1 in -f*) ;; *) set -- --fail-with-body "$@" ;; esac # curl rejects the two together.
+              command curl --silent --show-error --noproxy '*' "$@"
+            }
             bin/roster() { sh "$LAUNCHER" "$@" "--url=$SERVER"; }
             """;
 
