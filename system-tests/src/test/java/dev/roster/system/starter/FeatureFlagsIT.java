@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.microsoft.playwright.Page;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.api.flags.FeatureFlag;
@@ -14,6 +15,8 @@ import dev.roster.client.ApiCall;
 import dev.roster.client.ApiOperations;
 import dev.roster.client.flags.FlagJson;
 import dev.roster.system.JavaProcess;
+import dev.roster.system.console.Chromium;
+import dev.roster.system.console.ConsoleBrowser;
 import dev.roster.test.FreePorts;
 import dev.roster.test.RosterProcess;
 import java.io.File;
@@ -113,7 +116,7 @@ class FeatureFlagsIT {
             api.tell(ApiCall.post("/namespaces/default/configs/{item}/gray-releases", ITEM).replacing(2)
                     .body(Map.of("format", "json",
                             "content", flags, "steps",
-                            List.of(Map.of("labels", Map.of("application", "flagged"), "bake", "PT3S")))));
+                            List.of(Map.of("labels", Map.of("application", "flagged"), "bake", "PT5S")))));
             SOON.until(() -> server.client().configs().adoption(ITEM).version() == 4
                     && server.client().configs().adoption(ITEM).applied() == 1);
 
@@ -140,6 +143,38 @@ class FeatureFlagsIT {
             SOON.until(() -> contentOf(checkout.toURL()).equals("new\n"));
             disable("storefront", "new-checkout");
             SOON.until(() -> contentOf(checkout.toURL()).equals("old\n"));
+        }
+    }
+
+    @Test
+    void thePagesWorkInABrowser() {
+        Map<String, Object> many = new TreeMap<>();
+        for (int i = 0; i < 1000; i++) {
+            many.put((i == 0 ? "A".repeat(110) : "flag-") + i,
+                    Map.of("state", "ENABLED", "variants", Map.of("on", true), "metadata",
+                            Map.of("expires", "2020-01-01", "owner", "payments", "description",
+                                    "<b>x".repeat(i == 0 ? 100 : 1))));
+        }
+        server.client().configs().create("roster.flags.many",
+                new PublishRequest(ConfigFormat.JSON, FlagJson.compact(Map.of("flags", many)), null));
+        try (Chromium chromium = new Chromium(); ConsoleBrowser console = chromium.window(server.address(), true)) {
+            console.signIn("admin", server.adminPassword());
+            Page page = console.page();
+            for (String path : List.of("empty/flags", "default/flags", "default/flags/flagged/theme",
+                    "default/flags/flagged/fixed")) {
+                console.open("/console/ns/" + path);
+                TemporaryLogLevelIT.check(console, path.replace('/', '-'));
+            }
+            page.fill("[name=percent0]", "10");
+            page.keyboard().press("Enter");
+            page.locator("#flaw").waitFor();
+            TemporaryLogLevelIT.check(console, "flags-flaw");
+            page.fill("[name=percent0]", "100");
+            page.keyboard().press("Enter");
+            page.locator("button[formaction*='/submit']").first().waitFor();
+            console.screenshot("flags-review");
+            page.locator("button[formaction*='/submit']").first().click();
+            SOON.until(() -> server.client().configs().adoption(ITEM).version() == 2);
         }
     }
 

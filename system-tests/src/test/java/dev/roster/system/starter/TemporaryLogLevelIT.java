@@ -86,16 +86,16 @@ class TemporaryLogLevelIT {
     private void raiseAndEnd(ConsoleBrowser console, RosterClient admin, Application till) throws Exception {
         Page page = console.page();
         Locator card = page.locator("#log-levels");
-        check(console, "none");
+        check(console, "log-levels-none");
         card.getByText("Set log level…").click();
         PlaywrightAssertions.assertThat(page.locator("#logger")).isFocused();
-        check(console, "form");
+        check(console, "log-levels-form");
         page.keyboard().type("com.shop");
         page.keyboard().press("Enter");
         PlaywrightAssertions.assertThat(card).containsText("In effect");
         assertThat(lowestLevel(till)).isEqualTo("DEBUG");
         System.out.println("Raising a log level: 1 click, the logger's name (8 keys) and Enter");
-        check(console, "in-effect");
+        check(console, "log-levels-in-effect");
 
         admin.configs().publish(NAME, 1, document("logging.level.com.shop=WARN"));
         SOON.until(
@@ -169,7 +169,7 @@ class TemporaryLogLevelIT {
     }
 
     /** Runs axe, wide and light, and narrow and dark. */
-    private static void check(ConsoleBrowser console, String name) {
+    static void check(ConsoleBrowser console, String name) {
         Page page = console.page();
         // A hidden page is not refreshed, so nothing is replaced while axe looks at it.
         page.evaluate("void Object.defineProperty(document, 'hidden', { value: true, configurable: true })");
@@ -178,7 +178,7 @@ class TemporaryLogLevelIT {
             page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE)
                     .setColorScheme(width == 390 ? ColorScheme.DARK : ColorScheme.LIGHT));
             page.setViewportSize(width, 860);
-            console.screenshot("log-levels-" + name + "-" + width);
+            console.screenshot(name + "-" + width);
             assertThat((List<?>) page.evaluate(FIND_FLAWS)).as("%s at %d pixels", name, width).isEmpty();
         }
         page.evaluate("delete document.hidden");
