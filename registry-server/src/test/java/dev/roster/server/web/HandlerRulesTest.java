@@ -29,6 +29,9 @@ class HandlerRulesTest extends ServerTest {
             "/api/v1/namespaces/{namespace}/services/{service}/instances/{id}/report",
             "/api/v1/namespaces/{namespace}/services/{service}/instances/{id}/log-level-report",
             "/api/v1/namespaces/{namespace}/services/{service}/call-reports",
+            "/api/v1/namespaces/{namespace}/flag-sets/{set}/uses",
+            "/api/flags/{namespace}/{sets}/ofrep/v1/evaluate/flags",
+            "/api/flags/{namespace}/{sets}/ofrep/v1/evaluate/flags/{key}",
             "/api/v1/namespaces/{namespace}/config-metadata/{application}/supplied/forecast",
             "/api/v1/namespaces/{namespace}/configs/{item}/property-edits");
 
