@@ -2,6 +2,10 @@ package dev.roster.system.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.classfile.Attributes;
+import java.lang.classfile.ClassFile;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -9,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,7 +32,7 @@ final class LimitTables {
 
     private LimitTables() {}
 
-    static String all() throws ReflectiveOperationException {
+    static String all() throws IOException, ReflectiveOperationException {
         Map<String, List<String>> rows = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         for (Path source : ProjectFiles.matching(".*/src/main/java/.*\\.java")) {
             String text = ProjectFiles.read(source);
@@ -46,14 +52,28 @@ final class LimitTables {
         return Markdown.sections(rows, "Limit", "Value");
     }
 
-    private static Object value(Path source, String name) throws ReflectiveOperationException {
+    private static Object value(Path source, String name) throws IOException, ReflectiveOperationException {
         String type = source.toString().replaceAll(".*/src/main/java/|\\.java$", "").replace('/', '.');
+        Optional<Object> constant = compileTimeConstant(type, name);
+        if (constant.isPresent()) {
+            return constant.get();
+        }
         List<Field> fields = Stream.of(Class.forName(type, false, LimitTables.class.getClassLoader()).getNestMembers())
                 .flatMap(member -> Stream.of(member.getDeclaredFields())).filter(field -> field.getName().equals(name))
                 .toList();
         assertThat(fields).as("%s in %s", name, source).hasSize(1);
         fields.getFirst().setAccessible(true);
         return fields.getFirst().get(null);
+    }
+
+    /** Reads the class file, since a class of the starter may not load without its optional dependencies. */
+    private static Optional<Object> compileTimeConstant(String type, String name) throws IOException {
+        try (InputStream file = LimitTables.class.getResourceAsStream("/" + type.replace('.', '/') + ".class")) {
+            return ClassFile.of().parse(Objects.requireNonNull(file, type + " is not on the class path").readAllBytes())
+                    .fields().stream().filter(field -> field.fieldName().equalsString(name)).findFirst()
+                    .flatMap(field -> field.findAttribute(Attributes.constantValue()))
+                    .map(value -> value.constant().constantValue());
+        }
     }
 
     static String format(String name, Object value) {
