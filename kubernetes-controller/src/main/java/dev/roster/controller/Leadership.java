@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Leadership {
     static final String KUBERNETES = "Kubernetes API";
+    private static final String LEASE = "Cannot write the Lease";
     private static final Logger LOG = LoggerFactory.getLogger(Leadership.class);
 
     private final KubernetesClient kubernetes;
@@ -82,6 +83,7 @@ final class Leadership {
     }
 
     private synchronized void elected(@Nullable String leader) {
+        problems.resolve(LEASE);
         if (!replica.equals(leader)) {
             end();
             syncs = List.of();
@@ -108,6 +110,29 @@ final class Leadership {
                 return current;
             } catch (KubernetesClientException e) {
                 problems.report(KUBERNETES, e);
+                throw e;
+            }
+        }
+
+        @Override
+        public synchronized void create(KubernetesClient client, LeaderElectionRecord record) {
+            write(() -> super.create(client, record));
+        }
+
+        @Override
+        public synchronized void update(KubernetesClient client, LeaderElectionRecord record) {
+            write(() -> super.update(client, record));
+        }
+
+        private void write(Runnable request) {
+            try {
+                request.run();
+                problems.resolve(LEASE);
+            } catch (KubernetesClientException e) {
+                // A conflict only means that another replica was faster.
+                if (e.getCode() != 409) {
+                    problems.report(LEASE, e);
+                }
                 throw e;
             }
         }
