@@ -39,8 +39,7 @@ public final class RosterLaneAutoConfiguration {
     IncomingMarks rosterIncomingMarks(ApplicationContext context) {
         Environment environment = context.getEnvironment();
         RosterLaneProperties properties = RosterLaneProperties.of(environment);
-        if (properties.enabled()
-                && !ClassUtils.isPresent("io.micrometer.context.ContextRegistry", context.getClassLoader())) {
+        if (properties.enabled() && !context.containsBean("rosterLanePropagation")) {
             throw new RosterSetupException(
                     "roster.lanes.enabled is true, but Micrometer Context Propagation is missing.",
                     "Add the dependency io.micrometer:context-propagation.");
@@ -50,8 +49,7 @@ public final class RosterLaneAutoConfiguration {
 
     private static boolean isEdge(Environment environment, @Nullable ClassLoader loader) {
         return environment.getProperty("roster.lanes.edge", Boolean.class,
-                ClassUtils.isPresent("org.springframework.cloud.gateway.filter.GlobalFilter", loader) || ClassUtils
-                        .isPresent("org.springframework.cloud.gateway.server.mvc.handler.ProxyExchange", loader));
+                ClassUtils.isPresent("org.springframework.cloud.gateway.filter.GlobalFilter", loader));
     }
 
     static final class EnabledOrEdge implements Condition {

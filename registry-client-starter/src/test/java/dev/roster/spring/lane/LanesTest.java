@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.roster.spring.testing.Applications;
+import dev.roster.spring.testing.Contexts;
 import dev.roster.spring.testing.FakeRoster;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -21,7 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -135,6 +138,9 @@ class LanesTest {
         assertThatThrownBy(() -> new RosterLaneProperties(false, "blue", null, null))
                 .hasMessage("roster.lanes.name needs roster.lanes.enabled=true");
         assertThatThrownBy(() -> new RosterLaneProperties(true, "a b", null, null)).hasMessageContaining("'a b'");
+        Contexts.of(applications.lastGood()).withConfiguration(AutoConfigurations.of(RosterLaneAutoConfiguration.class))
+                .withPropertyValues("roster.lanes.enabled=true").withClassLoader(new FilteredClassLoader("io.micrometer.context"))
+                .run(context -> assertThat(context).getFailure().hasMessageContaining("io.micrometer:context-propagation"));
     }
 
     @Configuration(proxyBeanMethods = false)
