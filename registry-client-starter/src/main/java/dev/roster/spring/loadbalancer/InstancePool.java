@@ -1,6 +1,7 @@
 package dev.roster.spring.loadbalancer;
 
 import java.util.AbstractList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.RandomAccess;
 import java.util.concurrent.ThreadLocalRandom;
@@ -32,11 +33,13 @@ final class InstancePool extends AbstractList<ServiceInstance> implements Random
         return turn;
     }
 
+    /** Returns the weights; none if all are equal, so that a choice need not compare them again. */
     double[] weights(InstanceWeights weights) {
         double[] known = steadyWeights;
         if (known == null) {
             boolean steady = weights.areSteady(instances);
-            known = weights.of(instances);
+            double[] all = weights.of(instances);
+            known = Arrays.stream(all).allMatch(weight -> weight == all[0]) ? new double[0] : all;
             steadyWeights = steady ? known : null;
         }
         return known;

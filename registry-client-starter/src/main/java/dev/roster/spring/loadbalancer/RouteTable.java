@@ -7,6 +7,7 @@ import dev.roster.spring.discovery.InstanceMetadata;
 import dev.roster.spring.discovery.RosterServiceInstance;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -80,9 +81,11 @@ final class RouteTable {
 
         Route(RoutingRule rule, List<Share<ServiceInstance>> shares,
                 Function<List<ServiceInstance>, InstancePool> pool) {
+            // HttpHeaders converts a name to lower case for each lookup, which copies it unless it is so already.
             required = rule.headers().entrySet().stream()
-                    .map(header -> new Header(header.getKey(), Set.copyOf(header.getValue()))).toArray(Header[]::new);
-            sticky = rule.sticky();
+                    .map(header -> new Header(header.getKey().toLowerCase(Locale.ROOT), Set.copyOf(header.getValue())))
+                    .toArray(Header[]::new);
+            sticky = rule.sticky() == null ? null : rule.sticky().toLowerCase(Locale.ROOT);
             pools = shares.stream().map(Share::instances).map(pool).toArray(InstancePool[]::new);
             ends = shares.stream().mapToDouble(Share::percent).toArray();
             for (int i = 1; i < ends.length; i++) {

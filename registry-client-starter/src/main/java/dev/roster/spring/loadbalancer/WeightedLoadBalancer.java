@@ -67,11 +67,11 @@ final class WeightedLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             return new DefaultResponse(all.get(0));
         }
         return new DefaultResponse(all.get(all instanceof InstancePool pool
-                ? index(pool.weights(weights), pool.turn())
-                : index(weights.of(all), turn)));
+                ? index(pool.weights(weights), pool.size(), pool.turn())
+                : index(weights.of(all), all.size(), turn)));
     }
 
-    private int index(double[] all, AtomicInteger turn) {
+    private int index(double[] all, int size, AtomicInteger turn) {
         double total = 0;
         boolean equal = true;
         for (double weight : all) {
@@ -79,7 +79,7 @@ final class WeightedLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             equal &= weight == all[0];
         }
         if (equal) {
-            return (turn.incrementAndGet() & Integer.MAX_VALUE) % all.length;
+            return (turn.incrementAndGet() & Integer.MAX_VALUE) % size;
         }
         double left = random.getAsDouble() * total;
         int last = 0;

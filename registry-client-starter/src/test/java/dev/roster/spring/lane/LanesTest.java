@@ -139,8 +139,10 @@ class LanesTest {
                 .hasMessage("roster.lanes.name needs roster.lanes.enabled=true");
         assertThatThrownBy(() -> new RosterLaneProperties(true, "a b", null, null)).hasMessageContaining("'a b'");
         Contexts.of(applications.lastGood()).withConfiguration(AutoConfigurations.of(RosterLaneAutoConfiguration.class))
-                .withPropertyValues("roster.lanes.enabled=true").withClassLoader(new FilteredClassLoader("io.micrometer.context"))
-                .run(context -> assertThat(context).getFailure().hasMessageContaining("io.micrometer:context-propagation"));
+                .withPropertyValues("roster.lanes.enabled=true")
+                .withClassLoader(new FilteredClassLoader("io.micrometer.context"))
+                .run(context -> assertThat(context).getFailure()
+                        .hasMessageContaining("io.micrometer:context-propagation"));
     }
 
     @Configuration(proxyBeanMethods = false)
