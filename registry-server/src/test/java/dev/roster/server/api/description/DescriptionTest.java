@@ -190,7 +190,7 @@ class DescriptionTest extends ServerTest {
             } else {
                 assertThat(operation).as(name).doesNotContainKey("security");
                 assertThat(text.replaceAll("\\s+", " ")).as(name).containsPattern(switch (rule.value()) {
-                    case NONE -> "Any role|Role admin; everybody";
+                    case NONE -> "Any role|Role admin; all users";
                     case READER -> "Role reader|Any role";
                     default -> "Role " + rule.value().label();
                 });
