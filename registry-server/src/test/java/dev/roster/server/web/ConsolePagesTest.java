@@ -132,7 +132,7 @@ class ConsolePagesTest extends ServerTest {
         signIn("/console");
         String token = token("/console/account");
         Set<String> fields = new TreeSet<>();
-        List<String> forms = new ArrayList<>();
+        Set<String> forms = new TreeSet<>();
         requestMappingHandlerMapping.getHandlerMethods().forEach((info, method) -> {
             if (isOfConsole(method) && info.getMethodsCondition().getMethods().contains(RequestMethod.POST)) {
                 info.getPatternValues().forEach(pattern -> forms.add(VARIABLE.matcher(pattern).replaceAll("odd-form")));
@@ -149,7 +149,7 @@ class ConsolePagesTest extends ServerTest {
         List<String> failed = new ArrayList<>();
         for (String form : forms) {
             for (String value : ODD_VALUES) {
-                if (!sampled() && !value.isEmpty()) {
+                if (!sampled() && !value.isEmpty() && !value.equals(ODD_VALUES.getLast())) {
                     continue;
                 }
                 String body = fields.stream().map(field -> field + "=" + value).collect(Collectors.joining("&"));

@@ -73,6 +73,8 @@ public final class InnerHttpClient extends HttpClient {
     public InnerHttpClient() {
         client.setExecutor(new VirtualThreadPool());
         client.setFollowRedirects(false);
+        // The server rejects a long URI as bad input. A failure here would look like an outage.
+        client.setMaxRequestHeadersSize(InnerConnector.MAX_PENDING_BYTES / 16);
         client.setHttpCookieStore(new HttpCookieStore.Empty());
         client.setMaxConnectionsPerDestination(MAX_CONNECTIONS);
     }
