@@ -185,7 +185,7 @@ final class Proposer implements AutoCloseable {
         try {
             attemptTimeoutNanos = ATTEMPT_TIMEOUT.toNanos();
             firstUsableAttempt = attempt + 1;
-            if (!closed && (session == null || !flights.isEmpty() || abandonedSentAt != null)) {
+            if (!closed && (session == null || !flights.isEmpty() || !queue.isEmpty() || abandonedSentAt != null)) {
                 open();
             }
         } finally {
@@ -266,7 +266,7 @@ final class Proposer implements AutoCloseable {
     }
 
     private void sendQueued() {
-        while (session != null && flights.size() < maxInFlight && !queue.isEmpty()) {
+        while (session != null && flights.size() < maxInFlight && !queue.isEmpty() && link.hasLeader()) {
             List<Pending> commands = new ArrayList<>();
             long bytes = 0;
             while (!queue.isEmpty() && commands.size() < MAX_BATCH_COMMANDS
@@ -454,6 +454,11 @@ final class Proposer implements AutoCloseable {
 
         /** Opens a session with the leader; fails or never completes when there is none. */
         CompletableFuture<Session> open();
+
+        /** Without a leader commands stay queued, so that they fail as not applied instead of with an unknown outcome. */
+        default boolean hasLeader() {
+            return true;
+        }
 
         /** A session: batches sent by it are appended in the order in which they were sent. */
         interface Session {

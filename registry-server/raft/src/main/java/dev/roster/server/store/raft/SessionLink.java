@@ -121,6 +121,11 @@ final class SessionLink implements LogLink {
     }
 
     @Override
+    public boolean hasLeader() {
+        return raft.knownLeader() != null;
+    }
+
+    @Override
     public CompletableFuture<Session> open() {
         return client.sessionBuilder(StorePrimitiveType.SERVICE, type, new ServiceConfig())
                 .withMinTimeout(SESSION_TIMEOUT)

@@ -5,6 +5,7 @@ import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.server.store.StoreException;
 import dev.roster.server.store.raft.MembershipChange.TransferLeadership;
 import dev.roster.server.store.raft.simulation.Simulated;
 import io.atomix.protocols.raft.RaftServer;
@@ -23,6 +24,20 @@ import org.junit.jupiter.api.io.TempDir;
 class ElectionFaultsTest {
 
     private static final long SEED = 1;
+
+    @Test
+    void aWriteWithoutALeaderFailsAsNotApplied(@TempDir Path data) {
+        SimulatedCluster.run(data, 1, cluster -> {
+            String follower = cluster.followers().getFirst();
+            cluster.network.partition(List.of(follower));
+            cluster.await("no leader", () -> cluster.member(follower).raft().knownLeader() == null);
+
+            var write = cluster.propose(follower, "key", "value");
+
+            assertThat(cluster.succeeds(write)).isFalse();
+            assertThat(write.exceptionNow()).isInstanceOf(StoreException.StoreUnavailableException.class);
+        });
+    }
 
     @Test
     void aFollowerThatHasNotCaughtUpNoticesThatTheLeaderIsGone(@TempDir Path directory) {
