@@ -15,6 +15,8 @@ import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ReactorLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplierBuilder;
@@ -54,7 +56,12 @@ public class RosterLoadBalancerClientConfiguration {
                 .with((parent, all) -> {
                     ServiceRules rules = new ServiceRules(all.getServiceId(), context.getBean(RuleDeliveries.class));
                     rules.watch(client.watch(), discovery.lookupTimeout());
+                    LoadBalancerCacheManager caches = context.getBeanProvider(LoadBalancerCacheManager.class)
+                            .getIfAvailable();
                     return new RoutedInstances(all,
+                            caches == null
+                                    ? null
+                                    : caches.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME),
                             new PreferredInstances(properties.tagsOf(all.getServiceId()), zone.isBlank() ? null : zone),
                             rules, () -> view.known(all.getServiceId()).map(CanaryShare::of).orElse(null),
                             outliers == null ? UnaryOperator.identity() : outliers::available,

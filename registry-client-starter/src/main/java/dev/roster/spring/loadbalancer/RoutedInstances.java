@@ -9,6 +9,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.springframework.cache.Cache;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
@@ -20,6 +21,7 @@ import reactor.core.publisher.Mono;
 
 /** Narrows the instances of a service for a request: by required tags, routing rules, ejections and zone. */
 final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
+    private final @Nullable Cache cache;
     private final PreferredInstances preferred;
     private final ServiceRules rules;
     private final Supplier<@Nullable CanaryShare> canary;
@@ -34,15 +36,18 @@ final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
     /**
      * Creates a supplier.
      *
+     * @param cache LoadBalancer's cache, which {@code all} fills; null if there is none
      * @param rules closed with this supplier
      * @param canary read again when the list of instances is a new one, as after any change of the service
      * @param notEjected removes ejected instances from a subset
      * @param caller the name of this application
      */
-    RoutedInstances(ServiceInstanceListSupplier all, PreferredInstances preferred, ServiceRules rules,
+    RoutedInstances(ServiceInstanceListSupplier all, @Nullable Cache cache, PreferredInstances preferred,
+            ServiceRules rules,
             Supplier<@Nullable CanaryShare> canary, UnaryOperator<List<ServiceInstance>> notEjected, String caller,
             DoubleSupplier random) {
         super(all);
+        this.cache = cache;
         this.preferred = preferred;
         this.rules = rules;
         this.canary = canary;
@@ -53,12 +58,12 @@ final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
 
     @Override
     public Flux<List<ServiceInstance>> get() {
-        return route(getDelegate().get(), name -> null);
+        return route(getDelegate(), name -> null);
     }
 
     @Override
     public Flux<List<ServiceInstance>> get(@SuppressWarnings("rawtypes") Request request) {
-        return route(getDelegate().get(request), name -> header(request, name));
+        return route(() -> getDelegate().get(request), name -> header(request, name));
     }
 
     private static @Nullable String header(@Nullable Request<?> request, String name) {
@@ -68,7 +73,19 @@ final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
         return data == null || data.getHeaders() == null ? null : data.getHeaders().getFirst(name);
     }
 
-    private Flux<List<ServiceInstance>> route(Flux<List<ServiceInstance>> instances,
+    /** Reads the cache directly: the operators of LoadBalancer's caching supplier cost as much as the routing. */
+    @SuppressWarnings("unchecked")
+    private Flux<List<ServiceInstance>> route(Supplier<Flux<List<ServiceInstance>>> lookup,
+            Function<String, @Nullable String> headers) {
+        return Flux.defer(() -> {
+            List<ServiceInstance> cached = cache == null ? null : cache.get(getServiceId(), List.class);
+            return cached == null || cached.isEmpty() || !rules.loaded().isDone()
+                    ? routeWhenLoaded(lookup.get(), headers)
+                    : Flux.just(withoutEjected(table(cached).select(headers, random)));
+        });
+    }
+
+    private Flux<List<ServiceInstance>> routeWhenLoaded(Flux<List<ServiceInstance>> instances,
             Function<String, @Nullable String> headers) {
         return (rules.loaded().isDone()
                 ? instances

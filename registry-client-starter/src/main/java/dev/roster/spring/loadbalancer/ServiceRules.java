@@ -40,6 +40,9 @@ final class ServiceRules implements AutoCloseable {
             item = watched;
             watched.lastGood().ifPresent(this::apply);
             var unused = watched.fromServer().thenRun(this::update);
+            if (watches.status().failure() != null) {
+                loaded.complete(false);
+            }
             var unusedTimeout = loaded.completeOnTimeout(false, timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (IllegalArgumentException e) {
             LOG.debug("A service named '{}' cannot have routing rules", service);

@@ -63,7 +63,7 @@ class LoadBalancingTest {
     private static List<String> preferred(List<ServiceInstance> all, Set<String> tags, String zone) {
         ServiceRules none = new ServiceRules("stock", new RuleDeliveries());
         none.loaded().complete(true);
-        RoutedInstances preferred = new RoutedInstances(supplier(all), new PreferredInstances(tags, zone), none,
+        RoutedInstances preferred = new RoutedInstances(supplier(all), null, new PreferredInstances(tags, zone), none,
                 () -> null, subset -> subset, "shop",
                 drawing());
         List<String> ids = ids(preferred.get());
