@@ -34,8 +34,11 @@ final class ProviderRegistration implements AutoCloseable {
         }
     }
 
+    /** Follows the default provider, which the application may set itself, unless that is another context's. */
     Client client() {
-        return api.getClient(domain);
+        return api.getProvider() instanceof RosterFeatureProvider other && !other.equals(provider)
+                ? api.getClient(domain)
+                : api.getClient();
     }
 
     @Override

@@ -97,6 +97,10 @@ class FeatureFlagsTest {
         new ProviderRegistration(api, new InMemoryProvider(Map.of())).close();
 
         assertThat(api.getProvider()).isSameAs(own);
+        try (ProviderRegistration registration = new ProviderRegistration(api, new NoOpProvider())) {
+            assertThat(registration.client().getBooleanDetails("absent", false).getErrorCode())
+                    .as("the own provider's result").hasToString("FLAG_NOT_FOUND");
+        }
         api.shutdown();
     }
 
