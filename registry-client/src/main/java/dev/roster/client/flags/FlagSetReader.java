@@ -18,6 +18,8 @@ final class FlagSetReader {
     /** Limit (Feature flags): Characters of a metadata entry, key and value together. */
     private static final int MAX_METADATA_CHARACTERS = 500;
 
+    /** Every flag repeats the metadata of its set in a bulk evaluation. */
+    private static final int MAX_INHERITED_CHARACTERS = 1_000_000;
     private static final int MAX_PROBLEMS = 20;
 
     private final List<FlagProblem> problems = new ArrayList<>();
@@ -47,6 +49,11 @@ final class FlagSetReader {
     private FlagSet set(Map<String, @Nullable Object> root) {
         checkFields("", root, List.of("$schema", "$evaluators", "flags", "metadata"));
         Map<String, Object> shared = metadata("metadata", root.get("metadata"));
+        long inherited = (long) shared.toString().length() * FlagJson.fields(root.get("flags")).size();
+        if (inherited > MAX_INHERITED_CHARACTERS) {
+            problems.add(new FlagProblem("metadata", "found " + inherited + " characters, counted once for each flag",
+                    "at most " + MAX_INHERITED_CHARACTERS));
+        }
         RuleCompiler compiler = new RuleCompiler(object("$evaluators", root.get("$evaluators")), problems);
         Map<String, Flag> flags = new LinkedHashMap<>();
         FlagJson.fields(root.get("flags")).forEach((key, value) -> {

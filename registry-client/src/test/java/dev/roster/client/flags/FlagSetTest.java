@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,16 @@ class FlagSetTest {
     private static final InstantSource CLOCK = InstantSource.fixed(Instant.ofEpochSecond(1000));
     private static final String CONTEXT = """
             {'targetingKey':'42','email':'a@example.com','age':30,'id':9007199254740993,'roles':['a','b'],'org':{'plan':'pro'}}""";
+
+    @Test
+    void boundsTheMetadataThatAllFlagsInherit() {
+        String flags = IntStream.range(0, 1000).mapToObj("'f%d':{'state':'ENABLED','variants':{'on':true}}"::formatted)
+                .collect(Collectors.joining(","));
+        String set = "{'metadata':{'a':'%1$s','b':'%1$s','c':'%1$s'},'flags':{%2$s}}".formatted("x".repeat(400), flags);
+
+        assertThat(FlagSetReader.read(set.replace('\'', '"')).problems()).singleElement().asString()
+                .contains("once for each flag");
+    }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
