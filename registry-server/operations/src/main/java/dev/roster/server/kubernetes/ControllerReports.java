@@ -6,8 +6,8 @@ import dev.roster.api.kubernetes.ControllerStatus;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NameForm;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
@@ -25,6 +25,7 @@ import dev.roster.server.store.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
@@ -64,7 +65,7 @@ public final class ControllerReports {
         ReadView view = Outcome.await(store.linearizableView());
         Optional<Value> before = view.find(key).map(KeyValue::value);
         if (before.isEmpty() && (view.count(range(namespace)) >= MAX_PER_NAMESPACE
-                || view.count(KeyRange.prefix(PREFIX)) >= MAX_REPORTS)) {
+                || (view.count(KeyRange.prefix(PREFIX)) >= MAX_REPORTS && !evictLongestSilent(view)))) {
             throw new InvalidArgumentException("cluster", cluster, "at most " + MAX_PER_NAMESPACE
                     + " controllers in a namespace and " + MAX_REPORTS + " in all; remove a retired one first");
         }
@@ -78,6 +79,18 @@ public final class ControllerReports {
         if (!before.equals(Optional.of(after))) {
             Outcome.await(store.commit(Txn.of(new PutKey(key, after).withoutPrevious())));
         }
+    }
+
+    /** Reports outlive their controller and their namespace. Returns false if all controllers still report. */
+    private boolean evictLongestSilent(ReadView view) {
+        return view.read(KeyRange.prefix(PREFIX), MAX_REPORTS).keys().stream()
+                .filter(entry -> StoredReport.read(entry.value()).silentSince() != null)
+                .min(Comparator.comparingLong(entry -> entry.modified().value()))
+                .map(entry -> Outcome
+                        .await(store.commit(Txn.when(List.of(Compare.modifiedAt(entry.key(), entry.modified())),
+                                new DeleteKeys(entry.key()).withoutPrevious())))
+                        .succeeded())
+                .orElse(false);
     }
 
     /** A replica that is cut off from its cluster cannot know that another one has taken over, and keeps reporting. */

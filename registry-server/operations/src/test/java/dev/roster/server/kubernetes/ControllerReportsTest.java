@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.api.kubernetes.ControllerReport;
 import dev.roster.api.kubernetes.ControllerStatus;
-import dev.roster.api.kubernetes.DeploymentRollout;
 import dev.roster.api.kubernetes.DeploymentRollout.RolloutCause;
 import dev.roster.api.kubernetes.DeploymentRollout.RolloutState;
+import dev.roster.api.kubernetes.DeploymentRollout;
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
@@ -53,6 +54,21 @@ class ControllerReportsTest {
 
         assertThat(local.revision()).isEqualTo(revision);
         assertThat(status()).isEqualTo(new ControllerStatus("east", CONTROLLER.name(), null, REPORT));
+    }
+
+    @Test
+    void makesRoomByDroppingASilentController() {
+        for (int i = 0; i < ControllerReports.MAX_REPORTS; i++) {
+            reports.report(CONTROLLER, new NamespaceName("preview-" + i), "east", REPORT);
+        }
+        assertThatThrownBy(() -> reports.report(CONTROLLER, SHOP, "east", REPORT))
+                .isInstanceOf(InvalidArgumentException.class);
+        local.pass(ControllerReports.SILENT_AFTER.plusSeconds(1));
+        reports.markSilent();
+
+        reports.report(CONTROLLER, SHOP, "east", REPORT);
+
+        assertThat(status().report()).isEqualTo(REPORT);
     }
 
     @Test
