@@ -73,15 +73,26 @@ final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
         return data == null || data.getHeaders() == null ? null : data.getHeaders().getFirst(name);
     }
 
+    /** Returns the instances for a request; null if they or the rules have to be fetched first. */
+    @Nullable
+    List<ServiceInstance> getIfCached(@Nullable Request<?> request) {
+        return routeCached(name -> header(request, name));
+    }
+
     /** Reads the cache directly: the operators of LoadBalancer's caching supplier cost as much as the routing. */
     @SuppressWarnings("unchecked")
+    private @Nullable List<ServiceInstance> routeCached(Function<String, @Nullable String> headers) {
+        List<ServiceInstance> all = cache == null ? null : cache.get(getServiceId(), List.class);
+        return all == null || all.isEmpty() || !rules.loaded().isDone()
+                ? null
+                : withoutEjected(table(all).select(headers, random));
+    }
+
     private Flux<List<ServiceInstance>> route(Supplier<Flux<List<ServiceInstance>>> lookup,
             Function<String, @Nullable String> headers) {
         return Flux.defer(() -> {
-            List<ServiceInstance> cached = cache == null ? null : cache.get(getServiceId(), List.class);
-            return cached == null || cached.isEmpty() || !rules.loaded().isDone()
-                    ? routeWhenLoaded(lookup.get(), headers)
-                    : Flux.just(withoutEjected(table(cached).select(headers, random)));
+            List<ServiceInstance> cached = routeCached(headers);
+            return cached == null ? routeWhenLoaded(lookup.get(), headers) : Flux.just(cached);
         });
     }
 

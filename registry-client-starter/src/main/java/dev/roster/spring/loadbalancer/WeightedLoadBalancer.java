@@ -48,6 +48,16 @@ final class WeightedLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     @Override
     public Mono<Response<ServiceInstance>> choose(@SuppressWarnings("rawtypes") Request request) {
         ServiceInstanceListSupplier supplier = instances.obtain();
+        if (supplier instanceof RoutedInstances routed) {
+            return Mono.defer(() -> {
+                List<ServiceInstance> cached = routed.getIfCached(request);
+                return cached == null ? fetchAndChoose(routed, request) : Mono.just(choose(cached));
+            });
+        }
+        return fetchAndChoose(supplier, request);
+    }
+
+    private Mono<Response<ServiceInstance>> fetchAndChoose(ServiceInstanceListSupplier supplier, Request<?> request) {
         return supplier.get(request).next().map(all -> {
             Response<ServiceInstance> response = choose(all);
             ServiceInstance chosen = response.getServer();
