@@ -98,12 +98,12 @@ class SpringStartTest {
         assertFlaw("spring.config.activate:\n  on-cloud-platform: kubernetes\n  on-profile: a & b | c\n", 3, 3,
                 "malformed");
         assertFlaw("spring.config.activate.on-profile: " + "(".repeat(100_000) + "a\n", 1, 1, "");
-        assertFlaw("spring.config.activate.on-profile: " + "${".repeat(100_000) + "a\n", 1, 1, "unfold");
+        assertFlaw("spring.config.activate.on-profile: " + "${".repeat(100_000) + "a\n", 1, 1, "expand beyond");
         StringBuilder laughs = new StringBuilder("spring.config.activate.on-profile: ${a0}\n");
         for (int i = 0; i < 40; i++) {
             laughs.append("a").append(i).append(": ${a").append(i + 1).append("}${a").append(i + 1).append("}\n");
         }
-        assertFlaw(laughs + "a40: x\n", 1, 1, "unfold");
+        assertFlaw(laughs + "a40: x\n", 1, 1, "expand beyond");
         assertThat(SpringStart.firstFlaw(DocumentFormat.PROPERTIES, "spring.profiles.active=prod\n")).isEmpty();
         assertThat(SpringStart.firstFlaw(DocumentFormat.TEXT, "spring.profiles=prod\n")).isEmpty();
     }

@@ -30,7 +30,7 @@ class PlaceholderResolverTest {
 
     @Test
     void endsWhatWouldNotEnd() {
-        Map<String, Object> values = new HashMap<>(Map.of("circular", "${circle}", "p0", "x".repeat(1000)));
+        Map<String, Object> values = new HashMap<>(Map.of("circle", "${circle}", "p0", "x".repeat(1000)));
         IntStream.range(0, 40).forEach(i -> values.put("p" + (i + 1), ("${p" + i + "}").repeat(2)));
 
         assertThatThrownBy(() -> new PlaceholderResolver(values).resolve("${circle}")).hasMessageContaining("circular");
