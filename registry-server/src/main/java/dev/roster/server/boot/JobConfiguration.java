@@ -1,10 +1,10 @@
 package dev.roster.server.boot;
 
-import dev.roster.server.job.Job.Shutdown;
+import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
+import dev.roster.server.job.Job.Shutdown;
 import dev.roster.server.job.JobExecutor;
 import dev.roster.server.job.JobScheduler;
-import dev.roster.server.store.raft.AtomixReplicator;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
@@ -23,11 +23,10 @@ class JobConfiguration {
 
     /** It depends on all jobs, so Spring closes it before anything that they use. */
     @Bean
-    JobScheduler jobScheduler(List<Job> jobs, List<JobList> lists, AtomixReplicator replicator, InstantSource clock,
+    JobScheduler jobScheduler(List<Job> jobs, List<JobList> lists, ClusterView cluster, InstantSource clock,
             MeterRegistry meters) {
         List<Job> all = Stream.concat(jobs.stream(), lists.stream().flatMap(list -> list.jobs().stream())).toList();
-        return new JobScheduler(all, () -> replicator.leader().filter(replicator.member()::equals).isPresent(),
-                JobExecutor.platformThreads(), clock,
+        return new JobScheduler(all, () -> cluster.state().isLedByMember(), JobExecutor.platformThreads(), clock,
                 meters);
     }
 
