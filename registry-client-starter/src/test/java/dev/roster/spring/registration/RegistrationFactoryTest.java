@@ -121,7 +121,7 @@ class RegistrationFactoryTest {
     @ParameterizedTest
     @CsvSource({"orders_app, a host must be an IP address", "orders:8080, a host must be an IP address",
             "orders/x, a host must be an IP address",
-            "fe80::1%eth0, link-local", "fe80::1, link-local", "0.0.0.0, all addresses"})
+            "fe80::1%eth0, link-local", "fe80::1, link-local", "0.0.0.0, the wildcard address"})
     void refusesAHostThatNobodyCanCallUnlessNothingIsRegistered(String host, String reason) {
         assertThatThrownBy(() -> with("host", host).create())
                 .hasMessageContainingAll("'" + host + "' from roster.discovery.host", reason);
