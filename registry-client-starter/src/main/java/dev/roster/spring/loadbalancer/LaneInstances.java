@@ -43,6 +43,11 @@ final class LaneInstances extends DelegatingServiceInstanceListSupplier {
         return inLane(getDelegate().get(request));
     }
 
+    /** Returns whether calls from this thread go to the baseline, unless Reactor's context has a mark. */
+    boolean isBaselineThread() {
+        return ownLane == null && Lane.current() == null;
+    }
+
     private Flux<List<ServiceInstance>> inLane(Flux<List<ServiceInstance>> baseline) {
         String ofThread = Lane.current();
         return Flux.deferContextual(context -> {

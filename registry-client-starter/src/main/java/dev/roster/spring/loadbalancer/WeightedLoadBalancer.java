@@ -1,5 +1,6 @@
 package dev.roster.spring.loadbalancer;
 
+import dev.roster.spring.lane.Lane;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -48,8 +49,14 @@ final class WeightedLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     @Override
     public Mono<Response<ServiceInstance>> choose(@SuppressWarnings("rawtypes") Request request) {
         ServiceInstanceListSupplier supplier = instances.obtain();
-        if (supplier instanceof RoutedInstances routed) {
-            return Mono.defer(() -> {
+        ServiceInstanceListSupplier baseline = supplier instanceof LaneInstances lanes && lanes.isBaselineThread()
+                ? lanes.getDelegate()
+                : supplier;
+        if (baseline instanceof RoutedInstances routed) {
+            return Mono.deferContextual(context -> {
+                if (context.hasKey(Lane.KEY)) {
+                    return fetchAndChoose(supplier, request);
+                }
                 List<ServiceInstance> cached = routed.getIfCached(request);
                 return cached == null ? fetchAndChoose(routed, request) : Mono.just(choose(cached));
             });

@@ -38,11 +38,13 @@ import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
+import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 
 /**
  * One choice by the load balancer of a Spring application, with instances and rules from a real server. With rules, a
- * request fails two header conditions and is then split by a sticky header. {@code lanes} adds enabled lanes.
+ * request fails two header conditions and is then split by a sticky header. {@code lanes} adds enabled lanes;
+ * its requests have no mark. Lanes turn on Reactor's context propagation, as {@code round-robin-propagating} does.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
@@ -59,7 +61,7 @@ public class ChoosingAnInstance {
               - {to: {version: "2", percent: 5}, sticky: X-User-Id}
             """;
 
-    @Param({"round-robin", "rules", "lanes"})
+    @Param({"round-robin", "rules", "round-robin-propagating", "lanes"})
     public String balancing;
 
     @Param({"10", "200"})
@@ -83,7 +85,10 @@ public class ChoosingAnInstance {
                     Duration.ofMinutes(10), null, Map.of("version", i % 5 == 0 ? "2" : "1")));
         }
         roster.client().configs().create("roster.routing.stock", new PublishRequest(ConfigFormat.YAML, RULES, null));
-        boolean routed = !balancing.equals("round-robin");
+        boolean routed = !balancing.startsWith("round-robin");
+        if (balancing.equals("round-robin-propagating")) {
+            Hooks.enableAutomaticContextPropagation();
+        }
         application = new SpringApplicationBuilder(Caller.class).web(WebApplicationType.NONE).run(
                 "--roster.client.addresses=" + roster.address(),
                 "--roster.client.token=" + roster.issueToken(Role.APPLICATION),
