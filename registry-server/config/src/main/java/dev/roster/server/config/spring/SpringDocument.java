@@ -60,13 +60,18 @@ public record SpringDocument(Map<String, DocumentProperty> properties, Map<Strin
 
     /** Ignores case, hyphens and underscores, like Boot's relaxed binding. False positives are harmless. */
     static boolean isTelling(String name) {
+        String start = leadingLetters(name);
+        return start.startsWith("spring") && TELLING.stream().anyMatch(start::startsWith);
+    }
+
+    /** Returns the first letters and digits of a name, in lower case. */
+    static String leadingLetters(String name) {
         StringBuilder letters = new StringBuilder();
         for (int i = 0; i < name.length() && letters.length() < LONGEST_TELLING; i++) {
             if (Character.isLetterOrDigit(name.charAt(i))) {
                 letters.append(Character.toLowerCase(name.charAt(i)));
             }
         }
-        String start = letters.toString();
-        return TELLING.stream().anyMatch(start::startsWith);
+        return letters.toString();
     }
 }

@@ -96,7 +96,7 @@ public final class SpringStart {
      * @param content a syntactically valid text
      */
     public static Optional<DocumentError> firstFlaw(DocumentFormat format, String content) {
-        if (SpringDocuments.isPlainlyReadable(format, content)) {
+        if (SimpleText.matches(format, content) || SpringDocuments.isPlainlyReadable(format, content)) {
             return Optional.empty();
         }
         SpringDocuments text = SpringDocuments.load(format, content);
