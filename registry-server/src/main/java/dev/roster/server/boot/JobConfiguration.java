@@ -26,7 +26,7 @@ class JobConfiguration {
     JobScheduler jobScheduler(List<Job> jobs, List<JobList> lists, ClusterView cluster, InstantSource clock,
             MeterRegistry meters) {
         List<Job> all = Stream.concat(jobs.stream(), lists.stream().flatMap(list -> list.jobs().stream())).toList();
-        return new JobScheduler(all, () -> cluster.state().isLedByMember(), JobExecutor.platformThreads(), clock,
+        return new JobScheduler(all, cluster::isLeader, JobExecutor.platformThreads(), clock,
                 meters);
     }
 

@@ -190,13 +190,23 @@ class StoreConfiguration {
 
     @Bean
     ClusterView clusterView(AtomixReplicator replicator, Store store, GracefulLeave departure) {
-        return () -> new ClusterState(replicator.cluster().map(UUID::toString).orElse(null), replicator.member(),
-                replicator.leader().orElse(null), replicator.term(),
-                store.view().revision().value(),
-                replicator.members().stream()
-                        .filter(member -> !departure.isUnderWay() || !member.id().equals(replicator.member()))
-                        .map(StoreConfiguration::memberOf).toList(),
-                store.dataVersion().number(), replicator.hasCaughtUp());
+        return new ClusterView() {
+            @Override
+            public ClusterState state() {
+                return new ClusterState(replicator.cluster().map(UUID::toString).orElse(null), replicator.member(),
+                        replicator.leader().orElse(null), replicator.term(),
+                        store.view().revision().value(),
+                        replicator.members().stream()
+                                .filter(member -> !departure.isUnderWay() || !member.id().equals(replicator.member()))
+                                .map(StoreConfiguration::memberOf).toList(),
+                        store.dataVersion().number(), replicator.hasCaughtUp());
+            }
+
+            @Override
+            public boolean isLeader() {
+                return replicator.member().equals(replicator.leader().orElse(null));
+            }
+        };
     }
 
     private static ClusterMember memberOf(MemberStatus member) {

@@ -10,6 +10,11 @@ public interface ClusterView {
     /** Returns the current state; its parts are read at about the same time. */
     ClusterState state();
 
+    /** Returns whether this member leads; may be cheaper than {@link #state}. */
+    default boolean isLeader() {
+        return state().isLedByMember();
+    }
+
     /**
      * The cluster as one member sees it at one moment.
      *

@@ -20,7 +20,6 @@ final class JobRunner {
     private static final Logger log = LoggerFactory.getLogger(JobScheduler.class);
 
     private final Job job;
-    private final Duration initialDelay;
     private final BooleanSupplier isLeader;
     private final JobExecutor executor;
     private final InstantSource clock;
@@ -37,10 +36,9 @@ final class JobRunner {
     private @Nullable Thread thread;
     private boolean aborted;
 
-    JobRunner(Job job, Duration initialDelay, BooleanSupplier isLeader, JobExecutor executor, InstantSource clock,
+    JobRunner(Job job, BooleanSupplier isLeader, JobExecutor executor, InstantSource clock,
             MeterRegistry meters) {
         this.job = job;
-        this.initialDelay = initialDelay;
         this.isLeader = isLeader;
         this.executor = executor;
         this.clock = clock;
@@ -62,7 +60,7 @@ final class JobRunner {
     synchronized void start() {
         if (currentStart == null) {
             currentStart = new Object();
-            schedule(currentStart, initialDelay);
+            schedule(currentStart, job.initialDelay);
         }
     }
 

@@ -2,7 +2,6 @@ package dev.roster.server.job;
 
 import dev.roster.server.job.Job.Shutdown;
 import io.micrometer.core.instrument.MeterRegistry;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,11 +9,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
-/** Runs all background jobs. A job that blocks or fails delays no other, and never overlaps itself. Thread-safe. */
+/** Runs all background jobs. A job that blocks or fails stops no other, and never overlaps itself. Thread-safe. */
 public final class JobScheduler implements AutoCloseable {
-    /** Offset between the first runs of jobs, so that those with the same delay do not each need a thread. */
-    private static final Duration STAGGER = Duration.ofMillis(3);
-
     private final Map<String, JobRunner> runners = new LinkedHashMap<>();
     private final JobExecutor executor;
 
@@ -31,9 +27,7 @@ public final class JobScheduler implements AutoCloseable {
             if (runners.containsKey(job.name)) {
                 throw new IllegalArgumentException("two jobs are named " + job.name);
             }
-            Duration offset = job.initialDelay.isZero() ? Duration.ZERO : STAGGER.multipliedBy(runners.size());
-            Duration initialDelay = job.initialDelay.plus(offset);
-            runners.put(job.name, new JobRunner(job, initialDelay, isLeader, executor, clock, meters));
+            runners.put(job.name, new JobRunner(job, isLeader, executor, clock, meters));
         }
     }
 

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 
 @ReadsOutput
@@ -154,7 +155,7 @@ class JobSchedulerTest {
                 pass(SECOND.multipliedBy(3));
             }
             events.add("end");
-        }).shutdown(Shutdown.ABANDON), Job.every("b", SECOND, note("b")));
+        }).shutdown(Shutdown.ABANDON), Job.every("b", SECOND.plus(MOMENT), note("b")));
 
         pass(SECOND);
 
@@ -279,7 +280,7 @@ class JobSchedulerTest {
             events.add("interrupted: " + Thread.currentThread().isInterrupted());
             scheduler.close();
             events.add("interrupted: " + Thread.currentThread().isInterrupted());
-        }).shutdown(Shutdown.ABANDON), Job.every("b", SECOND, note("b")));
+        }).shutdown(Shutdown.ABANDON), Job.every("b", SECOND.plus(MOMENT), note("b")));
 
         pass(SECOND.multipliedBy(5));
 
@@ -295,14 +296,20 @@ class JobSchedulerTest {
                 .isThrownBy(() -> start(Job.every("a", SECOND, note("1")), Job.every("a", SECOND, note("2"))));
     }
 
-    @Test
-    void realThreadsRunAJobWhileOthersBlock() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void realThreadsRunAJobWhileOthersBlock(boolean atOnce) throws Exception {
         int blocking = Runtime.getRuntime().availableProcessors() + 2;
         var allRun = new CountDownLatch(blocking);
         AtomicReference<Thread> thread = new AtomicReference<>();
         List<Job> jobs = new ArrayList<>();
         for (int i = 0; i < blocking; i++) {
+            AtomicBoolean blocks = new AtomicBoolean(atOnce);
             jobs.add(Job.loop("blocking-" + i, SECOND, () -> {
+                if (!blocks.getAndSet(true)) {
+                    // The second runs are due together, and begin on one thread.
+                    return false;
+                }
                 thread.set(Thread.currentThread());
                 allRun.countDown();
                 // Stands for a job that blocks until it is interrupted.
