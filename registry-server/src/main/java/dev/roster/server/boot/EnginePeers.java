@@ -46,4 +46,9 @@ final class EnginePeers implements Peers {
     public CompletableFuture<byte[]> ask(String member, String subject, byte[] question) {
         return engine.askPeer(member, subject, question, TIMEOUT);
     }
+
+    @Override
+    public CompletableFuture<byte[]> askConstant(String member, String subject) {
+        return engine.askPeerForConstant(member, subject, TIMEOUT);
+    }
 }

@@ -32,4 +32,9 @@ public interface Peers {
      *     member that is unreachable or does not know the subject yet
      */
     CompletableFuture<byte[]> ask(String member, String subject, byte[] question);
+
+    /** Asks for a value that does not change while the member runs, once it is not empty. It may come from a cache. */
+    default CompletableFuture<byte[]> askConstant(String member, String subject) {
+        return ask(member, subject, new byte[0]);
+    }
 }

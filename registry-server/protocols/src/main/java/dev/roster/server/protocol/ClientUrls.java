@@ -68,7 +68,7 @@ public final class ClientUrls {
     private CompletableFuture<?> ask(String member) {
         return questions.compute(member, (_, last) -> last != null && !last.isDone()
                 ? last
-                : peers.ask(member, subject, new byte[0]).thenAccept(url -> {
+                : peers.askConstant(member, subject).thenAccept(url -> {
                     if (url.length > 0) {
                         urls.put(member, new String(url, StandardCharsets.UTF_8));
                     }

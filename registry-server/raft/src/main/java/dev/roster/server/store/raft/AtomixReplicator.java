@@ -5,8 +5,8 @@ import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.StoreException.StoreFullException;
-import dev.roster.server.store.codec.BatchMachine.Batch;
 import dev.roster.server.store.codec.BatchMachine;
+import dev.roster.server.store.codec.BatchMachine.Batch;
 import dev.roster.server.store.raft.MemberTransport.MemberNetwork;
 import dev.roster.server.store.raft.SnapshotTaker.CapturedImage;
 import dev.roster.server.store.state.Replicator;
@@ -132,7 +132,7 @@ public final class AtomixReplicator implements Replicator {
         this.stalls = new StallWatch(config.member(), node::replication, stallRelay::ask, System::nanoTime);
         this.rollCall = new MemberReachability(config.member(), node::rollCall, () -> leader().orElse(null),
                 stalls::stalled, System::nanoTime, meters);
-        this.peerCalls = new PeerCalls(node.messages());
+        this.peerCalls = new PeerCalls(node.messages(), node.transport()::connectionsTo);
         this.versions = new VersionAgreement(peerCalls, config.version(), this::others, replica,
                 this::readBarrier, proposer::propose, System::nanoTime, meters);
         replica.addListener(new VersionGuard(replica, config.version().knows(), directory, unlessClosing));
@@ -394,6 +394,11 @@ public final class AtomixReplicator implements Replicator {
      */
     public CompletableFuture<byte[]> askPeer(String member, String subject, byte[] question, Duration timeout) {
         return peerCalls.ask(member, subject, question, timeout);
+    }
+
+    /** Like {@link #askPeer}, for a value that does not change while the member runs, once it is not empty. */
+    public CompletableFuture<byte[]> askPeerForConstant(String member, String subject, Duration timeout) {
+        return peerCalls.askConstant(member, subject, timeout);
     }
 
     /** Returns this member's id. */

@@ -105,6 +105,10 @@ final class GuardedMessaging extends NettyMessagingService {
         return new Address(self.host(), self.port(), InetAddress.getLoopbackAddress());
     }
 
+    PeerConnections connections() {
+        return connections;
+    }
+
     PeerVerifier verifier() {
         return verifier;
     }

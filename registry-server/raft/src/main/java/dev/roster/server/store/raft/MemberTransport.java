@@ -23,6 +23,7 @@ import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -130,6 +131,14 @@ final class MemberTransport extends AtomixCluster {
         if (known != null && !known.address().equals(Address.from(member.host(), member.port()))) {
             ((Map<?, ?>) MEMBERS.get(membershipProtocol)).remove(known.id(), known);
         }
+    }
+
+    /** Returns the {@linkplain PeerConnections#responsive responsive} connections to a member. */
+    Set<?> connectionsTo(String member) {
+        Member known = membershipService.getMember(MemberId.from(member));
+        return known != null && messagingService instanceof GuardedMessaging tcp
+                ? tcp.connections().responsive(known.address())
+                : Set.of();
     }
 
     private static NodeConfig nodeOf(MemberAddress member) {

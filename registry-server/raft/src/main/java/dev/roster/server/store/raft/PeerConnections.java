@@ -11,6 +11,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * whose requests time out, and Linux retransmits to a vanished node for 15 minutes.
  *
  * <p>Silence is counted in probes, on the connection's event loop, so a pause of this process counts as one. The peer
- * answers on its event loop too, however busy its Raft thread is.
+ * answers on its event loop too, however busy its Raft thread is. A connection that receives responses anyway leaves
+ * the probing to another one to the same peer.
  */
 final class PeerConnections {
 
@@ -76,6 +79,23 @@ final class PeerConnections {
         return new Connection(dialed, endpoint, usable);
     }
 
+    /**
+     * Returns the open connections to an address, or none if one of them has missed a probe. While the result is the same
+     * and not empty, the same process is responding there.
+     */
+    Set<?> responsive(Address to) {
+        Set<Connection> open = new HashSet<>();
+        for (Connection connection : verified) {
+            if (connection.dialed.equals(to)) {
+                if (connection.silentProbes > 1) {
+                    return Set.of();
+                }
+                open.add(connection);
+            }
+        }
+        return open;
+    }
+
     /** Logs a reason once, although connections are retried several times a second. */
     private ConnectException report(Address to, String reason) {
         if (!reason.equals(reported.put(to, reason))) {
@@ -103,6 +123,9 @@ final class PeerConnections {
         private final CompletableFuture<Channel> usable;
         private volatile int silentProbes;
         private volatile boolean contested;
+        private volatile boolean skippedProbe;
+        private boolean gotResponse;
+        private @Nullable MemberIdentity identity;
 
         Connection(Address dialed, InetSocketAddress endpoint, CompletableFuture<Channel> usable) {
             this.dialed = dialed;
@@ -128,8 +151,19 @@ final class PeerConnections {
             if (silent >= SILENT_CONNECTION_PROBES || (silent >= SILENT_PEER_PROBES && isPeerSilent())) {
                 close(context, "no response from " + endpoint.getAddress().getHostAddress());
             } else {
-                probe(context);
+                // A peer's identity is final once it has a cluster, but whom this member expects may change.
+                skippedProbe = gotResponse && identity != null && identity.cluster() != null && isProbedByAnother()
+                        && verifier.mismatch(dialed, identity).isEmpty();
+                gotResponse = false;
+                if (!skippedProbe) {
+                    probe(context);
+                }
             }
+        }
+
+        private boolean isProbedByAnother() {
+            return verified.stream().anyMatch(other -> !other.equals(this) && other.endpoint.equals(endpoint)
+                    && !other.skippedProbe && other.silentProbes <= 1);
         }
 
         private boolean isPeerSilent() {
@@ -156,6 +190,7 @@ final class PeerConnections {
                 return;
             }
             if (!(message instanceof ProtocolReply reply) || reply.id() != PROBE_ID) {
+                gotResponse = true;
                 context.fireChannelRead(message);
                 return;
             }
@@ -167,6 +202,7 @@ final class PeerConnections {
         }
 
         private void identified(ChannelHandlerContext context, MemberIdentity peer) {
+            identity = peer;
             Optional<String> mismatch = verifier.mismatch(dialed, peer);
             if (mismatch.isPresent()) {
                 close(context, mismatch.get());

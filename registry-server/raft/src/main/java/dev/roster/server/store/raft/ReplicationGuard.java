@@ -10,9 +10,11 @@ import io.atomix.protocols.raft.protocol.InstallRequest;
 import io.atomix.protocols.raft.protocol.InstallResponse;
 import io.atomix.protocols.raft.protocol.RaftResponse;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
+import io.atomix.protocols.raft.roles.LeaderRole;
 import io.atomix.protocols.raft.roles.RaftRole;
 import io.atomix.protocols.raft.storage.system.Configuration;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -29,6 +31,8 @@ import java.util.function.Supplier;
  * behind the snapshot, and never sends the same one twice to a member that has lost it.
  * <li>A piece of a snapshot is sent again when it fails. Atomix starts over with the first piece.
  * <li>An unreachable member is tried once in a heartbeat interval. Atomix backs off for up to a minute.
+ * <li>One heartbeat is sent in an interval. Atomix repeats it until a quorum has responded to one from a later
+ * millisecond than its timer's, which takes two or three.
  * </ul>
  *
  * <p>Used by the Raft thread only.
@@ -42,6 +46,8 @@ final class ReplicationGuard {
     private static final int FAILURES = 2;
 
     private static final int ATTEMPTS_FOR_A_PIECE = 3;
+    private static final PrivateField APPENDER = new PrivateField(LeaderRole.class, "appender");
+    private static final PrivateField ROUNDS = new PrivateField(APPENDER.type(), "heartbeatFutures");
 
     private final DurableRaftContext raft;
     private final RaftServerProtocol wire;
@@ -58,8 +64,16 @@ final class ReplicationGuard {
         }
         raft.notices().sent(member, request);
         long snapshotSent = state.getSnapshotIndex();
+        List<?> rounds = raft.getRaftRole() instanceof LeaderRole leader
+                ? (List<?>) ROUNDS.get(APPENDER.get(leader))
+                : List.of();
+        Object round = rounds.isEmpty() ? null : rounds.getLast();
         return exchange(state, () -> wire.append(member, request), response -> {
             if (response.succeeded()) {
+                // Nothing depends on the timer's round. One that confirms the leadership for a caller is left alone.
+                if (round instanceof CompletableFuture<?> future && future.getNumberOfDependents() == 0) {
+                    rounds.removeIf(round::equals);
+                }
                 raft.noteCounts(member,
                         response.lastLogIndex() > 0 || request.prevLogIndex() + request.entries().size() == 0);
                 state.setSnapshotIndex(NEEDS_NO_SNAPSHOT);

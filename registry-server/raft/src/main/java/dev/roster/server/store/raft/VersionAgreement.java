@@ -90,7 +90,7 @@ final class VersionAgreement {
         Set<String> members = others.get();
         told.keySet().retainAll(members);
         members.forEach(member -> {
-            var _ = ask(member);
+            var _ = note(member, peers.askConstant(member, SUBJECT, TIMEOUT));
         });
     }
 
@@ -125,7 +125,11 @@ final class VersionAgreement {
     }
 
     private CompletableFuture<DataVersion> ask(String member) {
-        return peers.ask(member, SUBJECT, new byte[0], TIMEOUT).thenApply(MemberVersion::of).handle((says, error) -> {
+        return note(member, peers.ask(member, SUBJECT, new byte[0], TIMEOUT));
+    }
+
+    private CompletableFuture<DataVersion> note(String member, CompletableFuture<byte[]> response) {
+        return response.thenApply(MemberVersion::of).handle((says, error) -> {
             if (error != null) {
                 told.remove(member);
                 return DataVersion.FIRST;

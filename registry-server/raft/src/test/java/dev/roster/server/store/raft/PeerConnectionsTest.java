@@ -4,20 +4,26 @@ import static dev.roster.server.store.raft.PeerConnections.SILENT_CONNECTION_PRO
 import static dev.roster.server.store.raft.PeerConnections.SILENT_PEER_PROBES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.cluster.messaging.impl.ProtocolReply;
 import io.atomix.cluster.messaging.impl.ProtocolRequest;
 import io.atomix.utils.net.Address;
 import io.netty.channel.Channel;
 import io.netty.channel.embedded.EmbeddedChannel;
+import java.lang.reflect.Proxy;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +40,7 @@ class PeerConnectionsTest {
     private final List<Peer> peers = new ArrayList<>();
     private final PeerConnections connections = new PeerConnections(new PeerVerifier(A, List.of(A, B, C)),
             new NameLookup(this::resolve, Runnable::run));
+    private @Nullable UUID cluster;
 
     @Test
     void aConnectionIsUsableOnceTheRightPeerHasAnswered() {
@@ -146,6 +153,46 @@ class PeerConnectionsTest {
         assertThat(new Peer(B, OLD_IP).answerAs(null).usable).isCompleted();
     }
 
+    @Test
+    void oneOfTwoBusyConnectionsProbesAndBothCloseWhenThePeerFallsSilent() {
+        cluster = new UUID(1, 1);
+        Peer first = new Peer(B, OLD_IP).answerAs(B);
+        Peer second = new Peer(B, OLD_IP).answerAs(B);
+        Runnable traffic = () -> peers
+                .forEach(peer -> peer.channel.writeInbound(new ProtocolReply(1, new byte[0], ProtocolReply.Status.OK)));
+        traffic.run();
+
+        pass(10, traffic);
+        assertThat(first.channel.outboundMessages()).isEmpty();
+        assertThat(second.channel.outboundMessages()).hasSize(10);
+
+        pass(SILENT_PEER_PROBES + 1, () -> {});
+        assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void aConstantIsAskedForAgainOnlyAfterAReconnectOrAMissedProbe() {
+        AtomicInteger requests = new AtomicInteger();
+        // Stands for the network: it responds to each request with its number.
+        var network = (ClusterCommunicationService) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[]{ClusterCommunicationService.class},
+                (_, _, _) -> CompletableFuture.completedFuture(new byte[]{(byte) requests.incrementAndGet()}));
+        PeerCalls calls = new PeerCalls(network, _ -> connections.responsive(addressOf(B)));
+        Supplier<Integer> ask = () -> (int) calls.askConstant("b", "version", Duration.ofMinutes(1)).join()[0];
+        Peer peer = new Peer(B, OLD_IP).answerAs(B);
+        pass(3, () -> {
+            assertThat(ask.get()).isEqualTo(1);
+            peer.answerAs(B);
+        });
+
+        var _ = peer.channel.close();
+        new Peer(B, OLD_IP).answerAs(B);
+        assertThat(List.of(ask.get(), ask.get())).containsExactly(2, 2);
+
+        pass(2, () -> {});
+        assertThat(List.of(ask.get(), ask.get())).containsExactly(3, 4);
+    }
+
     private void pass(int probes, Runnable afterEach) {
         for (int i = 0; i < probes; i++) {
             for (Peer peer : peers) {
@@ -189,7 +236,7 @@ class PeerConnectionsTest {
             ProtocolRequest probe = channel.readOutbound();
             channel.writeInbound(member == null
                     ? new ProtocolReply(probe.id(), new byte[0], ProtocolReply.Status.ERROR_NO_HANDLER)
-                    : new ProtocolReply(probe.id(), new MemberIdentity(member, null).encode(),
+                    : new ProtocolReply(probe.id(), new MemberIdentity(member, cluster).encode(),
                             ProtocolReply.Status.OK));
             return this;
         }

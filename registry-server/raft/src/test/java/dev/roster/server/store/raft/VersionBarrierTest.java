@@ -30,7 +30,7 @@ class VersionBarrierTest {
             getClass().getClassLoader(), new Class<?>[]{ClusterCommunicationService.class},
             (_, _, send) -> CompletableFuture.completedFuture(new MemberVersion(null,
                     send[4].equals(MemberId.from("old")) ? DataVersion.FIRST : LATER).toBytes()));
-    private final VersionAgreement agreement = new VersionAgreement(new PeerCalls(network),
+    private final VersionAgreement agreement = new VersionAgreement(new PeerCalls(network, _ -> Set.of()),
             new MemberVersion(null, LATER), () -> others, StateMachine.empty(), () -> {
                 barriers.add(new CompletableFuture<>());
                 return barriers.getLast();

@@ -95,6 +95,17 @@ class WriteCostTest {
     }
 
     @Test
+    void anIdleLeaderSendsEachFollowerOneHeartbeatInAnInterval(@TempDir Path directory) {
+        SimulatedCluster.run(directory, 1, cluster -> {
+            settle(cluster);
+
+            cluster.loop.run(cluster.member(cluster.leader()).raft().getHeartbeatInterval().multipliedBy(5));
+
+            assertThat(messages).filteredOn("roster-append"::equals).hasSize(10);
+        });
+    }
+
+    @Test
     void sessionsForgetTheResultsOfAppliedBatches(@TempDir Path directory) {
         SimulatedCluster.run(directory, 1, cluster -> {
             cluster.loop.run(Duration.ofMinutes(1));
