@@ -38,6 +38,15 @@ final class RangeIndex<T> {
         visit(root, key, visitor);
     }
 
+    /** Returns whether a key lies in any range, in O(log n). */
+    boolean covers(Key key) {
+        Node<T> node = root;
+        while (node != null && !node.range.contains(key)) {
+            node = node.left != null && node.left.reachesBeyond(key) ? node.left : node.right;
+        }
+        return node != null;
+    }
+
     /** Calls for each range. */
     void forEach(Consumer<T> visitor) {
         visit(root, null, visitor);

@@ -2,15 +2,19 @@ package dev.roster.server.store.state;
 
 import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.Command;
+import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
-import dev.roster.server.store.Watch;
+import dev.roster.server.store.Txn;
 import dev.roster.server.store.Watch.WatchFilter;
 import dev.roster.server.store.Watch.WatchListener;
+import dev.roster.server.store.Watch;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -23,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * stopped, looks up the watches of the changed keys, and marks each with the first revision that affects it. A marked
  * watch then reads the same history at its own pace. So nothing is queued or copied per watch, a slow watch delays only
  * itself, and its lag is bounded by the retained history. An unaffected watch does no work: being unmarked proves that
- * it has missed nothing up to {@link #dispatched}.
+ * it has missed nothing up to {@link #dispatched}. Puts of keys that nobody watches wake no thread at all.
  */
 final class WatchHub implements ApplyListener {
 
@@ -36,7 +40,7 @@ final class WatchHub implements ApplyListener {
     private final AtomicLong watches = new AtomicLong();
     private final SerialTask dispatcher;
 
-    /** All cursors affected by revisions up to this one are marked. Written only by the dispatcher. */
+    /** All cursors affected by revisions up to this one are marked. A race may lower it, which only repeats work. */
     private volatile long dispatched;
 
     WatchHub(StateMachine machine, Executor executor) {
@@ -99,9 +103,26 @@ final class WatchHub implements ApplyListener {
     @Override
     public void applied(@Nullable Command command, @Nullable CommandResult result) {
         boolean refused = command != null && result == null;
-        if (!refused && !index.isEmpty()) {
+        if (refused || index.isEmpty()) {
+            return;
+        }
+        long present = machine.view().revision().value();
+        if (dispatched == present - 1 && command instanceof Txn txn && result instanceof TxnResult done
+                && putsOnlyUnwatchedKeys(done.succeeded() ? txn.then() : txn.otherwise())) {
+            dispatched = present;
+        } else if (command == null || dispatched != present) {
             dispatcher.wake();
         }
+    }
+
+    /** A branch without operations has no revision of its own: the present one belongs to an earlier command. */
+    private boolean putsOnlyUnwatchedKeys(List<Operation> branch) {
+        for (Operation operation : branch) {
+            if (!(operation instanceof PutKey put) || index.covers(put.key())) {
+                return false;
+            }
+        }
+        return !branch.isEmpty();
     }
 
     private boolean dispatch() {
@@ -124,7 +145,7 @@ final class WatchHub implements ApplyListener {
     private boolean dispatchRevisions() {
         for (int i = 0; i < REVISIONS_PER_RUN; i++) {
             Revision before = new Revision(dispatched);
-            long next = dispatched + 1;
+            long next = before.value() + 1;
             Revision reached = machine.readChanges(before, 1, RangeSet.ALL, (_, events) -> {
                 events.forEach(event -> index.forEachAt(event.key(), watch -> watch.mark(next)));
                 return true;

@@ -35,6 +35,7 @@ class RangeIndexTest {
             Key key = key(random);
             List<Long> found = new ArrayList<>();
             index.forEachAt(key, found::add);
+            assertThat(index.covers(key)).isEqualTo(!found.isEmpty());
             assertThat(found).containsExactlyInAnyOrderElementsOf(
                     entries.stream().filter(entry -> entry.range.contains(key)).map(Entry::id).toList());
         }

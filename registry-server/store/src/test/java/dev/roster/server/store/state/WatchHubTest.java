@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.store.Command.Compact;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
@@ -16,8 +17,8 @@ import dev.roster.server.store.StoreException.RevisionAheadException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
-import dev.roster.server.store.Watch;
 import dev.roster.server.store.Watch.WatchFilter;
+import dev.roster.server.store.Watch;
 import dev.roster.server.store.state.Contents.HistoryLimits;
 import java.io.IOException;
 import java.time.Instant;
@@ -68,6 +69,23 @@ class WatchHubTest {
         executor.runAll();
 
         assertThat(listener.events()).containsExactly("1:p/a=1", "3:p/b=1", "4:p/a-");
+    }
+
+    @Test
+    void needsNoThreadForPutsThatNobodyWatches() {
+        watch(0, key("k"));
+        executor.runAll();
+
+        put("other", "1");
+        assertThat(hub.dispatched()).isEqualTo(1);
+
+        put("k", "1");
+        space.apply(NOW, new Txn(List.of(Compare.absent(Key.of("k"))),
+                List.of(new PutKey(Key.of("other"), Value.of("2"))), List.of()));
+        put("other", "3");
+        assertThat(hub.dispatched()).isEqualTo(1);
+        executor.runAll();
+        assertThat(listener.events()).containsExactly("2:k=1");
     }
 
     @Test
@@ -262,7 +280,7 @@ class WatchHubTest {
         watch(0, key("k"));
         executor.runAll();
         put("other", "1");
-        put("other", "2");
+        delete("other");
         compact(2);
         executor.runAll();
 
