@@ -10,6 +10,7 @@ import dev.roster.server.store.StoreException;
 import dev.roster.server.store.codec.BatchMachine.Batch;
 import dev.roster.server.store.codec.CommandCodec;
 import dev.roster.server.store.codec.CommandOutcome;
+import io.netty.util.internal.ThreadExecutorMap;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,8 +19,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * caller reads its own write here. The link's result for a batch matters only if it is a failure.
  *
  * <p>On timeout, unsent commands fail as not applied, and sent ones with an unknown outcome, since they may still be
- * applied. Thread-safe; futures are completed by the executor.
+ * applied. Thread-safe; futures are completed by the executor. A command proposed on a Netty event loop completes on that
+ * loop, which saves waking a thread in between; so a loop must never wait for it.
  */
 final class Proposer implements AutoCloseable {
 
@@ -59,6 +63,9 @@ final class Proposer implements AutoCloseable {
 
     /** The timeout doubles up to this while attempts time out: a new session and a resend only add to an overload. */
     static final Duration MAX_ATTEMPT_TIMEOUT = Duration.ofSeconds(8);
+
+    /** Larger outcomes would hold up the other connections of an event loop. */
+    private static final int MAX_BYTES_FOR_EVENT_LOOPS = 16 * 1024;
 
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
@@ -125,14 +132,16 @@ final class Proposer implements AutoCloseable {
         if (weight > MAX_COMMAND_BYTES) {
             throw new InvalidCommandException("command", weight + " bytes", "at most " + MAX_COMMAND_BYTES + " bytes");
         }
-        Pending pending = new Pending(command, weight, nanoTime.getAsLong());
+        Executor eventLoop = Thread.currentThread().isVirtual() ? null : ThreadExecutorMap.currentExecutor();
+        Pending pending = new Pending(command, weight, nanoTime.getAsLong(),
+                eventLoop == null ? completions : eventLoop);
         enqueue(pending, sendNow);
         return pending.result;
     }
 
     /** Completes once this replica has applied an entry that was proposed after this call. */
     CompletableFuture<Void> barrier() {
-        Pending pending = new Pending(null, 0, nanoTime.getAsLong());
+        Pending pending = new Pending(null, 0, nanoTime.getAsLong(), completions);
         enqueue(pending, true);
         return pending.barrier;
     }
@@ -211,8 +220,28 @@ final class Proposer implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        if (flight != null) {
-            completions.execute(() -> complete(flight, CommandCodec.decodeOutcomes(outcomes)));
+        if (flight == null) {
+            return;
+        }
+        if (outcomes.length > MAX_BYTES_FOR_EVENT_LOOPS) {
+            completions.execute(() -> complete(flight, outcomes, _ -> true));
+            return;
+        }
+        List<Executor> threads = new ArrayList<>(2);
+        for (Pending pending : flight.commands) {
+            Executor thread = pending.completesOn;
+            if (!threads.contains(thread)) {
+                threads.add(thread);
+                runOn(thread, () -> complete(flight, outcomes, thread::equals));
+            }
+        }
+    }
+
+    private void runOn(Executor thread, Runnable task) {
+        try {
+            thread.execute(task);
+        } catch (RejectedExecutionException _) {
+            completions.execute(task);
         }
     }
 
@@ -364,22 +393,24 @@ final class Proposer implements AutoCloseable {
         }
     }
 
-    private void complete(Flight flight, List<CommandOutcome> outcomes) {
+    private void complete(Flight flight, byte[] outcomes, Predicate<Executor> isOwn) {
         long now = nanoTime.getAsLong();
-        Iterator<CommandOutcome> next = outcomes.iterator();
+        Iterator<CommandOutcome> next = flight.decoded(outcomes).iterator();
         for (Pending pending : flight.commands) {
+            CommandOutcome outcome = pending.command != null && next.hasNext() ? next.next() : null;
+            if (!isOwn.test(pending.completesOn)) {
+                continue;
+            }
             if (pending.command == null) {
                 pending.barrier.complete(null);
-            } else {
-                metrics.recordCommand(now - pending.since);
-                if (!next.hasNext()) {
+                continue;
+            }
+            metrics.recordCommand(now - pending.since);
+            switch (outcome) {
+                case null ->
                     pending.fail(new OutcomeUnknownException("the outcome was discarded before it could be returned"));
-                    continue;
-                }
-                switch (next.next()) {
-                    case CommandOutcome.Done done -> pending.result.complete(done.result());
-                    case CommandOutcome.Refused refused -> pending.fail(refused.reason());
-                }
+                case CommandOutcome.Done done -> pending.result.complete(done.result());
+                case CommandOutcome.Refused refused -> pending.fail(refused.reason());
             }
         }
     }
@@ -415,13 +446,15 @@ final class Proposer implements AutoCloseable {
         final @Nullable Command command;
         final int weight;
         final long since;
+        final Executor completesOn;
         final CompletableFuture<CommandResult> result = new CompletableFuture<>();
         final CompletableFuture<Void> barrier = new CompletableFuture<>();
 
-        Pending(@Nullable Command command, int weight, long since) {
+        Pending(@Nullable Command command, int weight, long since, Executor completesOn) {
             this.command = command;
             this.weight = weight;
             this.since = since;
+            this.completesOn = completesOn;
         }
 
         void fail(StoreException reason) {
@@ -440,12 +473,20 @@ final class Proposer implements AutoCloseable {
         final List<Pending> commands;
         final long firstSentAt;
         long sentAt;
+        private @Nullable List<CommandOutcome> outcomes;
 
         Flight(long sequence, byte[] bytes, List<Pending> commands, long firstSentAt) {
             this.firstSentAt = firstSentAt;
             this.sequence = sequence;
             this.bytes = bytes;
             this.commands = commands;
+        }
+
+        synchronized List<CommandOutcome> decoded(byte[] encoded) {
+            if (outcomes == null) {
+                outcomes = CommandCodec.decodeOutcomes(encoded);
+            }
+            return outcomes;
         }
     }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.roster.server.store.Command;
-import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.PutKey;
@@ -22,12 +22,16 @@ import dev.roster.server.store.codec.CommandCodec;
 import dev.roster.server.store.codec.CommandOutcome;
 import dev.roster.server.store.raft.Proposer.LogLink;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.netty.util.concurrent.DefaultEventExecutor;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProposerTest {
 
@@ -50,6 +54,28 @@ class ProposerTest {
         assertThat(batch.clientId()).isEqualTo(CLIENT);
         assertThat(batch.commands()).containsExactly(put("a"));
         assertThat(result).isNotDone();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void completesOnTheProposingEventLoopUnlessItHasStopped(boolean stopped) throws Exception {
+        DefaultEventExecutor loop = new DefaultEventExecutor();
+        try {
+            CompletableFuture<Boolean> other = proposer.propose(put("a")).thenApply(_ -> loop.inEventLoop());
+            CompletableFuture<Boolean> own = loop
+                    .submit(() -> proposer.propose(put("b")).thenApply(_ -> loop.inEventLoop())).get();
+            proposer.connect();
+            if (stopped) {
+                loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).get();
+            }
+
+            apply(link.onlySession().onlyBatch(), done(1));
+
+            assertThat(other).isCompletedWithValue(false);
+            assertThat(own.get(30, TimeUnit.SECONDS)).isEqualTo(!stopped);
+        } finally {
+            var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+        }
     }
 
     @Test
