@@ -140,6 +140,9 @@ final class RaftNode implements AutoCloseable {
                     fatal);
             raft.setElectionTimeout(config.isStandalone() ? STANDALONE_ELECTION_TIMEOUT : config.electionTimeout());
             raft.setHeartbeatInterval(config.heartbeatInterval());
+            if (config.isStandalone()) {
+                raft.applyOnRaftThread();
+            }
             SnapshotInspection.check(raft);
             raft.beginLogBehindSnapshot();
             ClusterIdentity identity = ClusterIdentity.open(directory.raft().resolve("cluster"), raft.hasData(),
