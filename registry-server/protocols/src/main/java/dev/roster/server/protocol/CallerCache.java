@@ -33,7 +33,7 @@ public final class CallerCache {
     private record Shown(Protocol protocol, @Nullable Credentials credentials, String address,
             NamespaceName namespace) {}
 
-    private record Known(Caller caller, long revision) {}
+    private record Known(Caller caller, long revision, boolean isAnonymous) {}
 
     public CallerCache(Authenticator authenticator, AnonymousAccess anonymous, LoginRequirements logins,
             RevisionSource revisions) {
@@ -55,11 +55,15 @@ public final class CallerCache {
         }
         Optional<Caller> found = AdmissionPipeline.identify(authenticator,
                 credentials == null ? shown.credentials : meant(credentials), shown.address);
-        if (found.isEmpty() && credentials == null && !logins.isRequired(protocol.label())) {
-            found = anonymous.find(shown.address, namespace);
+        boolean isAnonymous = found.isEmpty() && credentials == null && !logins.isRequired(protocol.label());
+        if (isAnonymous) {
+            // These rights come from the settings, so no write changes them.
+            found = known != null && known.isAnonymous
+                    ? Optional.of(known.caller)
+                    : anonymous.find(shown.address, namespace);
         }
         if (found.isPresent() && (known != null || kept.size() < MAX_KEPT)) {
-            kept.put(shown, new Known(found.get(), revision));
+            kept.put(shown, new Known(found.get(), revision, isAnonymous));
         }
         return found;
     }
