@@ -63,6 +63,9 @@ public final class AuditContext {
             if (reasons.isEmpty()) {
                 return null;
             }
+            if (reasons.size() == 1) {
+                return reasons.iterator().next();
+            }
             String text = reasons.stream().limit(MAX_NAMED).collect(Collectors.joining(", "));
             return reasons.size() > MAX_NAMED ? text + ", and others" : text;
         }

@@ -75,7 +75,7 @@ public final class AuditLog {
     }
 
     private static void line(Caller caller, Deed deed, Map<String, String> target) {
-        StringBuilder line = new StringBuilder(160);
+        StringBuilder line = new StringBuilder(320);
         pair(line, "action", deed.action());
         pair(line, "outcome", deed.outcome());
         pair(line, "caller", caller.name());
@@ -135,12 +135,14 @@ public final class AuditLog {
     }
 
     private static void appendValue(StringBuilder line, String value) {
-        if (!value.isEmpty() && value.length() <= MAX_VALUE_CHARACTERS && value.chars().allMatch(AuditLog::isPlain)) {
+        if (!value.isEmpty() && value.length() <= MAX_VALUE_CHARACTERS && isPlain(value)) {
             line.append(value);
             return;
         }
         line.append('"');
-        value.chars().limit(MAX_VALUE_CHARACTERS).forEach(c -> appendEscaped(line, (char) c));
+        for (int i = 0; i < Math.min(value.length(), MAX_VALUE_CHARACTERS); i++) {
+            appendEscaped(line, value.charAt(i));
+        }
         line.append(value.length() > MAX_VALUE_CHARACTERS ? "…\"" : "\"");
     }
 
@@ -156,6 +158,15 @@ public final class AuditLog {
 
     private static boolean isPrintableAscii(char c) {
         return c > ' ' && c < 0x7F;
+    }
+
+    private static boolean isPlain(String value) {
+        for (int i = 0; i < value.length(); i++) {
+            if (!isPlain(value.charAt(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static boolean isPlain(int c) {

@@ -6,9 +6,9 @@ import dev.roster.server.security.audit.AuditSealer.AuditPolicy;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
@@ -160,7 +160,7 @@ final class AuditCleaner {
         Iterator<AuditLink> links = links(view, first, cut.last().number()).iterator();
         AuditLink link = links.next();
         while (true) {
-            if (!isOld(link, oldest) && isKept(link.entry(), cut)) {
+            if (isKept(link, cut) && !isOld(link, oldest)) {
                 kept.add(link);
                 bytes += link.canonical().size();
             }
@@ -171,16 +171,16 @@ final class AuditCleaner {
         }
     }
 
-    private static boolean isKept(AuditEntry entry, Cut cut) {
+    private static boolean isKept(AuditLink link, Cut cut) {
         return switch (cut.kept()) {
             case NONE -> false;
-            case OF_ADMINS -> isOfAdmin(entry);
+            case OF_ADMINS -> isOfAdmin(link);
             case YOUNG -> true;
         };
     }
 
-    private static boolean isOfAdmin(AuditEntry entry) {
-        return entry.known() && entry.role().equals(Role.ADMIN.label()) && !MASS.contains(entry.action());
+    private static boolean isOfAdmin(AuditLink link) {
+        return AuditEntry.hasRole(link.canonical(), Role.ADMIN) && !MASS.contains(link.entry().action());
     }
 
     /** Decides what to drop. If the chain is too long, drops an extra tenth so that this runs seldom. */
@@ -222,7 +222,7 @@ final class AuditCleaner {
             AuditMark mark = link(view, to).map(AuditLink::mark).orElse(AuditMark.START);
             Counted known = isWhole ? counted.get(to) : null;
             if (known == null || !known.last().equals(mark)) {
-                known = new Counted(mark, links(view, from, to).filter(link -> isOfAdmin(link.entry())).count());
+                known = new Counted(mark, links(view, from, to).filter(AuditCleaner::isOfAdmin).count());
             }
             if (isWhole) {
                 counted.put(to, known);

@@ -1,6 +1,8 @@
 package dev.roster.server.security.audit;
 
 import dev.roster.server.security.AuditSink.AuditChange;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.time.Instant;
@@ -56,14 +58,21 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
         requestId = requestId == null ? null : cut(requestId);
         target = cut(target);
         allowedBy = allowedBy == null ? null : cut(allowedBy);
-        changes = changes.stream()
-                .map(change -> new AuditChange(cut(change.what()), cut(change.before()), cut(change.after()))).toList();
+        changes = changes.isEmpty()
+                ? List.of()
+                : changes.stream()
+                        .map(change -> new AuditChange(cut(change.what()), cut(change.before()), cut(change.after())))
+                        .toList();
     }
 
     private static Map<String, String> cut(Map<String, String> target) {
         Map<String, String> cut = new TreeMap<>();
-        target.entrySet().stream().limit(MAX_TARGETS)
-                .forEach(entry -> cut.put(cut(entry.getKey()), cut(entry.getValue())));
+        for (Map.Entry<String, String> entry : target.entrySet()) {
+            if (cut.size() == MAX_TARGETS) {
+                break;
+            }
+            cut.put(cut(entry.getKey()), cut(entry.getValue()));
+        }
         return Collections.unmodifiableMap(cut);
     }
 
@@ -122,6 +131,15 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
             writer.text(allowedBy);
         }
         return writer.toBytes();
+    }
+
+    /** Returns whether an encoded entry has this role, without decoding the rest of it. */
+    static boolean hasRole(Value canonical, Role role) {
+        ValueReader reader = new ValueReader(canonical, VERSION);
+        reader.instant("at");
+        reader.text("member");
+        reader.text("caller");
+        return reader.flag("known") && reader.text("role").equals(role.label());
     }
 
     /** Decodes the canonical encoding. */

@@ -30,7 +30,10 @@ public record AuditLink(long number, long revision, String previous, String hash
 
     /** Links an entry after another. */
     static AuditLink after(AuditMark previous, long revision, AuditEntry entry) {
-        byte[] canonical = entry.canonical();
+        return after(previous, revision, entry.canonical());
+    }
+
+    static AuditLink after(AuditMark previous, long revision, byte[] canonical) {
         long number = previous.number() + 1;
         return new AuditLink(number, revision, previous.hash(), hash(previous.hash(), number, revision, canonical),
                 Value.of(canonical));

@@ -5,9 +5,9 @@ import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyValue;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -112,7 +112,7 @@ public final class AuditSealer {
                 break;
             }
             KeyValue one = waiting.removeFirst();
-            AuditLink link = AuditLink.after(mark, one.created().value(), AuditEntry.read(one.value().toBytes()));
+            AuditLink link = AuditLink.after(mark, one.created().value(), one.value().toBytes());
             operations.add(new PutKey(AuditKeys.entry(link.number()), link.write()).withoutPrevious());
             operations.add(new DeleteKeys(one.key()).withoutPrevious());
             mark = link.mark();
