@@ -44,6 +44,9 @@ final class YamlCheck {
     private static final String EXPECTED = "YAML 1.1 with a mapping at the top, each key once, standard tags, nested at "
             + "most " + DocumentFormat.MAX_DEPTH + " deep";
 
+    /** Only read after its construction, which takes longer than a short document. */
+    private static final Resolver RESOLVER = new Resolver();
+
     private YamlCheck() {}
 
     /** Returns the colons that look like the end of a key but are not. */
@@ -76,7 +79,7 @@ final class YamlCheck {
         TracingConstructor constructor = new TracingConstructor(options);
         try {
             Composer composer = new Composer(
-                    new BoundedEvents(new ParserImpl(new StreamReader(content), options)), new Resolver(), options);
+                    new BoundedEvents(new ParserImpl(new StreamReader(content), options)), RESOLVER, options);
             List<Node> documents = new ArrayList<>();
             while (composer.checkNode()) {
                 documents.add(composer.getNode());
