@@ -13,6 +13,7 @@ import io.atomix.cluster.messaging.ManagedMessagingService;
 import io.atomix.cluster.messaging.ManagedUnicastService;
 import io.atomix.cluster.messaging.MessagingConfig;
 import io.atomix.cluster.messaging.UnicastService;
+import io.atomix.cluster.messaging.impl.DefaultClusterEventService;
 import io.atomix.cluster.protocol.HeartbeatMembershipProtocol;
 import io.atomix.cluster.protocol.HeartbeatMembershipProtocolConfig;
 import io.atomix.utils.Version;
@@ -50,6 +51,8 @@ final class MemberTransport extends AtomixCluster {
     static final int CONNECTIONS_PER_PEER = 2;
 
     private static final PrivateField MEMBERS = new PrivateField(HeartbeatMembershipProtocol.class, "members");
+    private static final PrivateField GOSSIP_SUBJECT = new PrivateField(DefaultClusterEventService.class,
+            "GOSSIP_MESSAGE_SUBJECT");
 
     private final MessagingConfig messaging;
     private final @Nullable MemberTls tls;
@@ -105,6 +108,15 @@ final class MemberTransport extends AtomixCluster {
             throw new MemberStartException("The certificates for the member port can't be used: " + e.getMessage(),
                     "Check roster.cluster.tls.", e);
         }
+    }
+
+    /** Nothing uses Atomix's event service, which gossips every second. Older members ignore that their gossip fails. */
+    @Override
+    protected CompletableFuture<Void> startServices() {
+        return super.startServices().thenCompose(_ -> {
+            messagingService.unregisterHandler((String) GOSSIP_SUBJECT.get(eventService));
+            return eventService.stop();
+        });
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.roster.server.store.raft.MemberTransport.MemberNetwork;
 import io.atomix.cluster.AtomixCluster;
 import io.atomix.cluster.ClusterConfig;
 import io.atomix.cluster.MemberId;
+import io.atomix.cluster.messaging.ManagedClusterEventService;
 import io.atomix.cluster.messaging.ManagedMessagingService;
 import io.atomix.cluster.messaging.MessagingConfig;
 import io.atomix.cluster.messaging.impl.NettyMessagingService;
@@ -78,6 +79,13 @@ class MemberTransportTest {
         startStock();
 
         assertThatExceptionOfType(BindException.class).as(DEFECT).isThrownBy(() -> bind(ANOTHER_INTERFACE));
+    }
+
+    @Test
+    void doesNotGossipAboutEvents() {
+        startOurs(2);
+
+        assertThat(((ManagedClusterEventService) cluster.getEventService()).isRunning()).isFalse();
     }
 
     @Test
