@@ -125,7 +125,7 @@ final class PropertyNames {
     }
 
     private static String withKey(String name, String[] elements) {
-        int at = List.of(name.split("\\.", -1)).indexOf("*");
+        int at = name.contains("*") ? List.of(name.split("\\.", -1)).indexOf("*") : -1;
         return at < 0 || at >= elements.length ? name : name.replace("*", elements[at]);
     }
 

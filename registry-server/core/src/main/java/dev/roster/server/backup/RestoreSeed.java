@@ -47,6 +47,8 @@ public final class RestoreSeed {
         this.file = dataDirectory.resolve(FILE);
         this.restoration = restoration;
         this.cluster = cluster;
+        // Known at once, so that the first admin, and with it readiness, need not wait for the first attempt.
+        this.settled = Files.notExists(file);
     }
 
     /** Returns whether there is nothing to restore. */

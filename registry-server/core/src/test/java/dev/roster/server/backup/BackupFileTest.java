@@ -200,9 +200,14 @@ class BackupFileTest {
     }
 
     @Test
+    void isSettledBeforeAnyAttemptWithoutASeed() {
+        assertThat(seed().isSettled()).isTrue();
+    }
+
+    @Test
     void beginsAnEmptyStoreWithASeedOnce() throws IOException {
-        RestoreSeed seed = seed();
         Files.move(backup(), folder.resolve(RestoreSeed.FILE));
+        RestoreSeed seed = seed();
 
         assertThat(seed.isSettled()).isFalse();
         assertThat(seed.attempt()).isEqualTo(RestoreSeed.Attempt.SETTLED);
