@@ -33,6 +33,7 @@ public final class StartupMemoryTrim {
     public static void dropSoon() {
         Thread.ofPlatform().daemon().name("start-garbage").start(() -> {
             try {
+                keepHeadroom();
                 Thread.sleep(AFTER_START);
                 if (isWorthIt()) {
                     drop();
@@ -43,6 +44,19 @@ public final class StartupMemoryTrim {
                 log.debug("This JVM cannot release the memory used at startup", e);
             }
         });
+    }
+
+    /**
+     * By default G1 keeps a trimmed heap so tight that it marks continuously under writes. This is not in
+     * {@code jvm.options}, where it would stop a JVM whose user has set a lower maximum.
+     */
+    private static void keepHeadroom() {
+        HotSpotDiagnosticMXBean jvm = jvm();
+        if (Boolean.parseBoolean(jvm.getVMOption("UseG1GC").getValue())
+                && FREE_RATIOS.stream()
+                        .allMatch(ratio -> jvm.getVMOption(ratio).getOrigin() == VMOption.Origin.DEFAULT)) {
+            jvm.setVMOption(FREE_RATIOS.getFirst(), "60");
+        }
     }
 
     /** The serial collector of small containers starts with a small heap and shrinks it slowly. */
