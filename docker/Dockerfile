@@ -31,7 +31,7 @@ RUN ["java", "-Djarmode=tools", "-jar", "/build/roster.jar", "extract", "--layer
 
 # 3. The image, but for the cache: '--target small' ends here.
 FROM ${BASE:-minimal} AS small
-COPY registry-server/jvm.options LICENSE NOTICE /opt/roster/
+COPY registry-server/jvm.options registry-server/few-cores.flags LICENSE NOTICE /opt/roster/
 COPY --from=layers /build/layers/dependencies/ /opt/roster/
 COPY --from=layers /build/layers/snapshot-dependencies/ /opt/roster/
 COPY --from=layers /build/layers/application/ /opt/roster/
@@ -42,13 +42,13 @@ ENV SERVER_ADDRESS=0.0.0.0 \
 EXPOSE 7400 7401
 VOLUME /var/lib/roster
 USER 7400:7400
-ENTRYPOINT ["java", "@/opt/roster/jvm.options", "-XX:MaxRAMPercentage=60", "-XX:+ExitOnOutOfMemoryError", "-jar", "/opt/roster/roster.jar"]
+ENTRYPOINT ["java", "@/opt/roster/jvm.options", "-XX:+UseCompactObjectHeaders", "-XX:Flags=/opt/roster/few-cores.flags", "-XX:MaxRAMPercentage=60", "-XX:+ExitOnOutOfMemoryError", "-jar", "/opt/roster/roster.jar"]
 
-# 4. One start, up to where it would listen, to remember loaded and linked classes: later ones take half the time.
+# 4. The AOT cache, trained on a temporary cluster under load.
 FROM small AS training
-RUN ["java", "@/opt/roster/jvm.options", "-XX:AOTCacheOutput=/tmp/start-up.aot", "-Dspring.context.exit=onRefresh", "-jar", "/opt/roster/roster.jar", "--roster.data-dir=/tmp/data"]
+RUN ["java", "@/opt/roster/jvm.options", "-XX:+UseCompactObjectHeaders", "-XX:Flags=/opt/roster/few-cores.flags", "-cp", "/opt/roster/roster.jar", "dev.roster.server.cli.CacheTraining", "/tmp/start-up.aot", "cluster"]
 
 # 5. Both together.
 FROM small
 COPY --from=training /tmp/start-up.aot /opt/roster/
-ENTRYPOINT ["java", "@/opt/roster/jvm.options", "-XX:AOTCache=/opt/roster/start-up.aot", "-XX:MaxRAMPercentage=60", "-XX:+ExitOnOutOfMemoryError", "-jar", "/opt/roster/roster.jar"]
+ENTRYPOINT ["java", "@/opt/roster/jvm.options", "-XX:+UseCompactObjectHeaders", "-XX:Flags=/opt/roster/few-cores.flags", "-XX:AOTCache=/opt/roster/start-up.aot", "-XX:MaxRAMPercentage=60", "-XX:+ExitOnOutOfMemoryError", "-jar", "/opt/roster/roster.jar"]

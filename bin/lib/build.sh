@@ -116,22 +116,20 @@ build_server() {
   unlock_build
 }
 
-# Starts the server once, up to where it would listen, to remember its loaded and linked classes. That takes as long as a
-# start, and more than halves every later one; so it is done when several are to come.
+# prepare_start_up quick|cluster: trains the AOT cache, unless one at least as good exists. 'quick' costs about three starts and halves
+# every later one. 'cluster' also shortens the warm-up. Without a cache the server only starts more slowly.
 prepare_start_up() {
   lock_build
-  [ -f "$server_cache" ] || write_start_up_cache
+  if [ ! -f "$server_cache" ] || { [ "$1" = cluster ] && [ ! -f "$server_cache.cluster" ]; }; then
+    say 'preparing a cache for faster starts (once after every build; up to two minutes)'
+    rm -f "$server_cache.cluster"
+    if (exec_server_jvm -cp "$server_jar" dev.roster.server.cli.CacheTraining "$server_cache" "$1") >"$state/start-up.log" 2>&1; then
+      : >"$server_cache.$1"
+    else
+      say "the cache could not be created: see $state/start-up.log"
+    fi
+  fi
   unlock_build
-}
-
-write_start_up_cache() {
-  say 'preparing a cache for faster starts (once after every build)'
-  training=$state/training
-  rm -rf "$training"
-  "$jdk/bin/java" @registry-server/jvm.options "-XX:AOTCacheOutput=$server_cache" -Dspring.context.exit=onRefresh \
-    -jar "$server_jar" "--roster.data-dir=$training" --server.port=0 --roster.cluster.port=7409 \
-    >"$state/start-up.log" 2>&1 || say "the cache could not be created: see $state/start-up.log"
-  rm -rf "$training"
 }
 
 build_samples() {

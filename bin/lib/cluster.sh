@@ -84,7 +84,7 @@ cluster_start() {
   for number in 1 2 3; do refuse_if_running "member-$number"; done
   build_server
   provide_join_token
-  prepare_start_up
+  prepare_start_up quick
   for number in 1 2 3; do remember_options "member-$number" "$@"; done
   end_on_signals
   for number in 1 2 3; do start_behind "member-$number" exec_member "$number" "$@"; done
@@ -171,7 +171,7 @@ cluster_upgrade() {
         [ ! -f "$data/member-$number/admin-password" ] || password=$data/member-$number/admin-password
       done
       build_server
-      prepare_start_up
+      prepare_start_up quick
       url=$(option_of url http://127.0.0.1:7400 "$@")
       url=${url%:*}
       export launcher_path="$root/bin/roster"

@@ -7,7 +7,14 @@ exec_server() {
   shift
   set -- "$launched" -jar "$server_jar" "$@"
   [ ! -f "$server_cache" ] || set -- "-XX:AOTCache=$server_cache" "$@"
-  exec "$jdk/bin/java" @registry-server/jvm.options "$@"
+  exec_server_jvm "$@"
+}
+
+# exec_server_jvm ARGUMENT…: an AOT cache fits only JVMs with the object headers that it was trained with.
+exec_server_jvm() {
+  [ "$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1)" -gt 2 ] ||
+    set -- "-XX:Flags=$root/registry-server/few-cores.flags" "$@"
+  exec "$jdk/bin/java" @registry-server/jvm.options -XX:+UseCompactObjectHeaders "$@"
 }
 
 check_options() {

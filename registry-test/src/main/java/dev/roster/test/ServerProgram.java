@@ -40,6 +40,9 @@ record ServerProgram(Path jar, String mainClass, List<String> jvmOptions) {
      * @param helper what else is on its class path, after the jar
      */
     static synchronized ServerProgram find(Path packed, Path java, List<String> options, Path helper) {
+        if (isUnpacked(packed)) {
+            return new ServerProgram(packed, MAIN_CLASS, List.of());
+        }
         String directory = System.getProperty(DIRECTORY);
         if (directory == null || directory.isBlank()) {
             return new ServerProgram(packed, "org.springframework.boot.loader.launch.JarLauncher", List.of());
@@ -56,6 +59,15 @@ record ServerProgram(Path jar, String mainClass, List<String> jvmOptions) {
                     Files.exists(cache) ? List.of("-XX:AOTCache=" + cache) : List.of());
         } catch (IOException e) {
             throw new UncheckedIOException("the server can't be unpacked to " + directory, e);
+        }
+    }
+
+    private static boolean isUnpacked(Path jar) {
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            return zip.getEntry(MAIN_CLASS.replace('.', '/') + ".class") != null;
+        } catch (IOException e) {
+            // The start reports what is wrong with the file.
+            return false;
         }
     }
 

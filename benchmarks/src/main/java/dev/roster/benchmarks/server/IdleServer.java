@@ -1,14 +1,12 @@
 package dev.roster.benchmarks.server;
 
 import dev.roster.benchmarks.etcd.EtcdGroup;
-import dev.roster.benchmarks.measure.ExecutableJar;
 import dev.roster.benchmarks.measure.HttpCalls;
 import dev.roster.benchmarks.measure.Ports;
 import dev.roster.benchmarks.measure.ResidentMemory;
 import dev.roster.benchmarks.measure.WorkDirectory;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,17 +48,15 @@ public final class IdleServer {
     }
 
     static void print(PrintStream out, int starts, Path directory) throws IOException, InterruptedException {
+        print(out, starts, directory, LaunchedServer.prepare(directory));
+    }
+
+    static void print(PrintStream out, int starts, Path directory, LaunchedServer server)
+            throws IOException, InterruptedException {
         IdleServer benchmark = new IdleServer(directory, starts);
         Figures etcd = benchmark.ofEtcd();
-        Path packed = ExecutableJar.of("registry-server");
-        benchmark.run(List.of("-Djarmode=tools", "-jar", packed.toString(), "extract", "--destination",
-                directory.resolve("program").toString()));
-        String jar = directory.resolve("program").resolve(packed.getFileName()).toString();
-        Figures plain = benchmark.ofRoster(List.of("-jar", jar));
-        Path cache = directory.resolve("start-up.aot");
-        benchmark.run(List.of("-XX:AOTCacheOutput=" + cache, "-Dspring.context.exit=onRefresh", "-jar", jar,
-                "--server.port=0", "--roster.data-dir=" + directory.resolve("training")));
-        Figures cached = benchmark.ofRoster(List.of("-XX:AOTCache=" + cache, "-jar", jar));
+        Figures plain = benchmark.ofRoster(server.options(), server.jar());
+        Figures cached = benchmark.ofRoster(server.optionsWithCache(), server.jar());
 
         out.println("| Server | Ready after | to etcd | Resident memory | to etcd |");
         out.println("| --- | ---: | ---: | ---: | ---: |");
@@ -87,12 +83,13 @@ public final class IdleServer {
         return new Figures(median(seconds), megabytes);
     }
 
-    private Figures ofRoster(List<String> program) throws IOException, InterruptedException {
+    private Figures ofRoster(List<String> options, Path jar) throws IOException, InterruptedException {
         double[] seconds = new double[starts];
         double megabytes = 0;
         for (int i = 0; i < starts; i++) {
             int port = Ports.free();
-            List<String> arguments = new ArrayList<>(program);
+            List<String> arguments = new ArrayList<>(options);
+            arguments.addAll(List.of("-jar", jar.toString()));
             arguments.add("--server.port=" + port);
             arguments.add("--roster.data-dir=" + Files.createTempDirectory(directory, "roster"));
             long began = System.nanoTime();
@@ -129,17 +126,9 @@ public final class IdleServer {
         return ResidentMemory.megabytes(server);
     }
 
-    private void run(List<String> arguments) throws IOException, InterruptedException {
-        if (java(arguments).waitFor() != 0) {
-            throw new IllegalStateException(
-                    arguments + " has failed: " + Files.readString(directory.resolve("output")));
-        }
-    }
-
     private Process java(List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         command.addAll(arguments);
         return new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
                 .redirectOutput(directory.resolve("output").toFile()).start();

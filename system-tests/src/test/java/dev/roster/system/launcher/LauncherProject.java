@@ -61,7 +61,7 @@ final class LauncherProject implements AutoCloseable {
                     cp "$3" "$6"
                     exit
                     ;;
-                  *AOTCacheOutput*) exit ;;
+                  *CacheTraining*) exit ;;
                   *' join-token data/'*)
                     for file in "$@"; do :; done
                     mkdir -p "$(dirname "$file")"

@@ -48,6 +48,8 @@ class ArchiveIT {
             member.awaitReady(port);
 
             assertThat(member.process().info().command()).hasValue(home.toRealPath() + "/runtime/bin/java");
+            assertThat(Path.of("/proc", Long.toString(member.process().pid()), "maps")).content()
+                    .contains("start-up.aot");
             assertThat(Program.get(port, "/console/sign-in").body()).contains("登录");
             assertThat(Program.run(folder, roster, "members", "--url=http://127.0.0.1:" + port, password))
                     .contains("member-1", "leader");

@@ -32,7 +32,7 @@ class ImageRootIT {
         assumeTrue("root".equals(System.getProperty("user.name")), "changing the root takes root");
         assemble();
         try (Program training = inside(last("RUN"))) {
-            training.end(0);
+            assertThat(training.end(0)).contains("Trained the AOT cache on a cluster");
         }
         Files.move(root().resolve("tmp/start-up.aot"), root().resolve("opt/roster/start-up.aot"));
         System.out.print(Program.run(folder, "du", "-sm", "root/opt/java", "root/opt/roster/start-up.aot",
@@ -91,7 +91,9 @@ class ImageRootIT {
         Files.copy(Program.SERVER_JAR, folder.resolve("roster.jar"));
         Program.run(folder, root().resolve("opt/java/bin/java"), "-Djarmode=tools", "-jar", "roster.jar", "extract",
                 "--destination", "root/opt/roster");
-        Files.copy(Program.PROJECT.resolve("registry-server/jvm.options"), root().resolve("opt/roster/jvm.options"));
+        for (String file : List.of("jvm.options", "few-cores.flags")) {
+            Files.copy(Program.PROJECT.resolve("registry-server/" + file), root().resolve("opt/roster/" + file));
+        }
         Program.run(folder, "install", "-d", "-o", "7400", "-g", "7400", "root/var/lib/roster");
 
         Program.run(folder, "mkdir", "root/proc", "root/dev");

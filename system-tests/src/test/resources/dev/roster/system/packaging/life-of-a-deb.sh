@@ -49,6 +49,7 @@ until answers /actuator/health/readiness 2>/dev/null; do
   expect kill -0 "$member"
   sleep 1
 done
+expect grep -q start-up.aot "root/proc/$member/maps"
 inside roster members --url="http://127.0.0.1:$port"
 
 inside dpkg --install /run/next.deb
