@@ -69,7 +69,7 @@ final class HistoryCursor implements ChangeCursor {
         return true;
     }
 
-    private boolean isMarked() {
+    boolean isMarked() {
         return pending.get() != NONE;
     }
 

@@ -3,6 +3,7 @@ package dev.roster.server.store.state;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,13 +39,15 @@ final class RangeIndex<T> {
         visit(root, key, visitor);
     }
 
-    /** Returns whether a key lies in any range, in O(log n). */
-    boolean covers(Key key) {
-        Node<T> node = root;
-        while (node != null && !node.range.contains(key)) {
-            node = node.left != null && node.left.reachesBeyond(key) ? node.left : node.right;
-        }
-        return node != null;
+    /** Returns whether the owner of any range that a key lies in passes a test. Stops at the first. */
+    boolean anyAt(Key key, Predicate<T> test) {
+        return anyAt(root, key, test);
+    }
+
+    private static <T> boolean anyAt(@Nullable Node<T> node, Key key, Predicate<T> test) {
+        return node != null && node.reachesBeyond(key) && (anyAt(node.left, key, test)
+                || (node.range.from().compareTo(key) <= 0
+                        && ((node.range.contains(key) && test.test(node.owner)) || anyAt(node.right, key, test))));
     }
 
     /** Calls for each range. */

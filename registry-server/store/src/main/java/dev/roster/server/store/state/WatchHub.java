@@ -18,6 +18,7 @@ import dev.roster.server.store.Watch;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,12 +28,14 @@ import org.jspecify.annotations.Nullable;
  * stopped, looks up the watches of the changed keys, and marks each with the first revision that affects it. A marked
  * watch then reads the same history at its own pace. So nothing is queued or copied per watch, a slow watch delays only
  * itself, and its lag is bounded by the retained history. An unaffected watch does no work: being unmarked proves that
- * it has missed nothing up to {@link #dispatched}. Puts of keys that nobody watches wake no thread at all.
+ * it has missed nothing up to {@link #dispatched}. Puts that would mark no watch wake no thread at all.
  */
 final class WatchHub implements ApplyListener {
 
     /** Revisions dispatched before yielding to other tasks of the executor. */
     private static final int REVISIONS_PER_RUN = 1024;
+    /** Cursors that the apply thread looks at before it leaves a command to the dispatcher. */
+    private static final int CURSORS_PER_COMMAND = 8;
 
     private final StateMachine machine;
     private final Executor executor;
@@ -108,7 +111,7 @@ final class WatchHub implements ApplyListener {
         }
         long present = machine.view().revision().value();
         if (dispatched == present - 1 && command instanceof Txn txn && result instanceof TxnResult done
-                && putsOnlyUnwatchedKeys(done.succeeded() ? txn.then() : txn.otherwise())) {
+                && marksNothing(done.succeeded() ? txn.then() : txn.otherwise())) {
             dispatched = present;
         } else if (command == null || dispatched != present) {
             dispatcher.wake();
@@ -116,9 +119,11 @@ final class WatchHub implements ApplyListener {
     }
 
     /** A branch without operations has no revision of its own: the present one belongs to an earlier command. */
-    private boolean putsOnlyUnwatchedKeys(List<Operation> branch) {
+    private boolean marksNothing(List<Operation> branch) {
+        int[] seen = {0};
+        Predicate<HistoryCursor> needsDispatcher = cursor -> !cursor.isMarked() || ++seen[0] > CURSORS_PER_COMMAND;
         for (Operation operation : branch) {
-            if (!(operation instanceof PutKey put) || index.covers(put.key())) {
+            if (!(operation instanceof PutKey put) || index.anyAt(put.key(), needsDispatcher)) {
                 return false;
             }
         }

@@ -35,7 +35,7 @@ class RangeIndexTest {
             Key key = key(random);
             List<Long> found = new ArrayList<>();
             index.forEachAt(key, found::add);
-            assertThat(index.covers(key)).isEqualTo(!found.isEmpty());
+            assertThat(index.anyAt(key, id -> id % 50 == 0)).isEqualTo(found.stream().anyMatch(id -> id % 50 == 0));
             assertThat(found).containsExactlyInAnyOrderElementsOf(
                     entries.stream().filter(entry -> entry.range.contains(key)).map(Entry::id).toList());
         }

@@ -89,6 +89,16 @@ class WatchHubTest {
     }
 
     @Test
+    void needsNoThreadForPutsWhoseWatchIsWokenAlready() {
+        watch(0, key("k"));
+        put("k", "1");
+
+        assertThat(hub.dispatched()).isEqualTo(1);
+        executor.runAll();
+        assertThat(listener.events()).containsExactly("1:k=1");
+    }
+
+    @Test
     void tellsTheChangesOfOneRevisionTogetherInTheOrderOfTheTransaction() {
         watch(0, KeyRange.prefix("p/"));
         space.apply(NOW, Txn.of(new PutKey(Key.of("p/b"), Value.of("1")), new PutKey(Key.of("q"), Value.of("1")),
