@@ -3,6 +3,8 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.ChangeCursor;
+import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyValue;
@@ -10,8 +12,6 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
-import dev.roster.server.store.Watch;
-import dev.roster.server.store.Watch.WatchListener;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -23,8 +23,9 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the recent history of instances in this member's memory. It is an ordinary store watcher, so no write waits for
- * it, and heartbeats cost it nothing. Call {@link #follow} and {@link #close} from one thread; the rest is thread-safe.
+ * Keeps the recent history of instances in this member's memory. It reads the store's changes in bulk, periodically
+ * and before each query, since a watch would wake a thread on every member for each registration. A change gets the time at
+ * which it was read. Thread-safe.
  */
 public final class InstanceHistory implements AutoCloseable {
     /**
@@ -45,14 +46,14 @@ public final class InstanceHistory implements AutoCloseable {
     private final InstantSource clock;
     private final int maxChanges;
 
-    /** In the order of their last change. Guarded by this, as are the next three. */
+    /** In the order of their last change. Guarded by this, as are the other fields. */
     private final SequencedMap<ServiceKey, Remembered> services = new LinkedHashMap<>();
     private int size;
     private @Nullable Instant followedSince;
     private Instant forgottenUntil = Instant.EPOCH;
 
     private @Nullable CompletableFuture<ReadView> present;
-    private @Nullable Watch watch;
+    private @Nullable ChangeCursor cursor;
 
     /** Creates an empty history; recording starts with {@link #follow}. */
     public InstanceHistory(Store store, InstantSource clock) {
@@ -66,24 +67,31 @@ public final class InstanceHistory implements AutoCloseable {
     }
 
     /**
-     * Starts watching the store, or restarts after a compaction. Call it periodically; it does not block. The watch
+     * Reads new changes, or starts over after a compaction. Call it periodically; it does not block. Reading
      * starts once the replica has caught up, so that old changes are not recorded as new.
      */
-    public void follow() {
-        if (isFollowing()) {
+    public synchronized void follow() {
+        catchUp();
+        if (cursor != null) {
             return;
         }
         CompletableFuture<ReadView> asked = present == null ? store.linearizableView() : present;
         present = asked.isDone() ? null : asked;
         if (present == null && !asked.isCompletedExceptionally()) {
-            close();
-            followedSince(clock.instant());
-            try {
-                watch = store.watch(List.of(RegistryKeys.all(), RegistryKeys.unhealthy()), asked.join().revision(),
-                        new Listener());
-            } catch (RevisionCompactedException e) {
-                followedSince(null);
+            followedSince = clock.instant();
+            cursor = store.cursor(List.of(RegistryKeys.all(), RegistryKeys.unhealthy()), asked.join().revision(),
+                    () -> {});
+        }
+    }
+
+    private void catchUp() {
+        Revision upTo = store.view().revision();
+        try {
+            while (cursor != null && upTo.isAfter(cursor.position())) {
+                cursor.read(upTo.value(), this::record);
             }
+        } catch (RevisionCompactedException | CorruptStateException _) {
+            close();
         }
     }
 
@@ -95,12 +103,14 @@ public final class InstanceHistory implements AutoCloseable {
     /** Returns the history of a service. */
     public synchronized Remembered of(Caller caller, ServiceKey service) {
         caller.require(Role.READER, service.place());
+        catchUp();
         Remembered known = services.getOrDefault(service, new Remembered(forgottenUntil, List.of()));
         return new Remembered(later(known.since(), since()), known.changes());
     }
 
     /** Returns the histories of the namespace's most recently changed services that the caller may read. */
     public synchronized List<Remembered> latest(Caller caller, NamespaceName namespace, int limit) {
+        catchUp();
         return services.reversed().entrySet().stream()
                 .filter(one -> one.getKey().namespace().equals(namespace)
                         && caller.may(Role.READER, one.getKey().place()))
@@ -108,23 +118,15 @@ public final class InstanceHistory implements AutoCloseable {
     }
 
     @Override
-    public void close() {
-        if (watch != null) {
-            watch.close();
-            watch = null;
+    public synchronized void close() {
+        if (cursor != null) {
+            cursor.close();
+            cursor = null;
         }
-        followedSince(null);
+        followedSince = null;
     }
 
-    private synchronized boolean isFollowing() {
-        return followedSince != null;
-    }
-
-    private synchronized void followedSince(@Nullable Instant since) {
-        followedSince = since;
-    }
-
-    private synchronized void note(InstanceChange change) {
+    private void note(InstanceChange change) {
         ServiceKey service = change.key().service();
         Remembered before = services.getOrDefault(service, new Remembered(forgottenUntil, List.of()));
         Remembered after = before.with(change);
@@ -141,58 +143,51 @@ public final class InstanceHistory implements AutoCloseable {
         return one.isAfter(other) ? one : other;
     }
 
-    private final class Listener implements WatchListener {
-        @Override
-        public void onEvents(Revision revision, List<KeyEvent> events) {
-            Map<Key, KeyEvent> unhealthy = new LinkedHashMap<>();
-            for (KeyEvent event : events) {
-                if (RegistryKeys.isUnhealthy(event.key())) {
-                    unhealthy.put(RegistryKeys.of(RegistryKeys.read(event.key())), event);
-                }
-            }
-            for (KeyEvent event : events) {
-                if (!RegistryKeys.isUnhealthy(event.key()) && !RegistryKeys.isDefinition(event.key())) {
-                    // One of the two keys replacing the other is one change of the instance.
-                    KeyEvent other = unhealthy.getOrDefault(event.key(), event);
-                    unhealthy.remove(event.key());
-                    record(event.previous() == null ? other.previous() : event.previous(),
-                            event.current() == null ? other.current() : event.current(), revision);
-                }
-            }
-            unhealthy.forEach((instance, event) -> {
-                if (!isRegistered(instance, revision)) {
-                    record(event.previous(), event.current(), revision);
-                }
-            });
-        }
-
-        /** A record that an older member has left beside the recovered instance ends without an event. */
-        private boolean isRegistered(Key instance, Revision revision) {
-            try {
-                return store.viewAt(revision).find(instance).isPresent();
-            } catch (RevisionCompactedException e) {
-                return false;
+    private boolean record(Revision revision, List<KeyEvent> events) {
+        Map<Key, KeyEvent> unhealthy = new LinkedHashMap<>();
+        for (KeyEvent event : events) {
+            if (RegistryKeys.isUnhealthy(event.key())) {
+                unhealthy.put(RegistryKeys.of(RegistryKeys.read(event.key())), event);
             }
         }
-
-        private void record(@Nullable KeyValue before, @Nullable KeyValue after, Revision revision) {
-            InstanceChange.Cause left = switch (store.causeOf(revision)) {
-                case WRITE -> InstanceChange.Cause.DEREGISTERED;
-                case LEASE_END -> InstanceChange.Cause.EXPIRED;
-                case UNKNOWN -> null;
-            };
-            InstanceChange.between(read(before), read(after), left, clock.instant(), revision.value())
-                    .ifPresent(InstanceHistory.this::note);
+        for (KeyEvent event : events) {
+            if (!RegistryKeys.isUnhealthy(event.key()) && !RegistryKeys.isDefinition(event.key())) {
+                // One of the two keys replacing the other is one change of the instance.
+                KeyEvent other = unhealthy.getOrDefault(event.key(), event);
+                unhealthy.remove(event.key());
+                record(event.previous() == null ? other.previous() : event.previous(),
+                        event.current() == null ? other.current() : event.current(), revision);
+            }
         }
+        unhealthy.forEach((instance, event) -> {
+            if (!isRegistered(instance, revision)) {
+                record(event.previous(), event.current(), revision);
+            }
+        });
+        return true;
+    }
 
-        @Override
-        public void onCompacted(Revision oldest) {
-            followedSince(null);
+    /** A record that an older member has left beside the recovered instance ends without an event. */
+    private boolean isRegistered(Key instance, Revision revision) {
+        try {
+            return store.viewAt(revision).find(instance).isPresent();
+        } catch (RevisionCompactedException e) {
+            return false;
         }
+    }
 
-        private static @Nullable RegisteredInstance read(@Nullable KeyValue stored) {
-            return stored == null ? null : InstanceRecord.read(stored);
-        }
+    private void record(@Nullable KeyValue before, @Nullable KeyValue after, Revision revision) {
+        InstanceChange.Cause left = switch (store.causeOf(revision)) {
+            case WRITE -> InstanceChange.Cause.DEREGISTERED;
+            case LEASE_END -> InstanceChange.Cause.EXPIRED;
+            case UNKNOWN -> null;
+        };
+        InstanceChange.between(read(before), read(after), left, clock.instant(), revision.value())
+                .ifPresent(this::note);
+    }
+
+    private static @Nullable RegisteredInstance read(@Nullable KeyValue stored) {
+        return stored == null ? null : InstanceRecord.read(stored);
     }
 
     /**

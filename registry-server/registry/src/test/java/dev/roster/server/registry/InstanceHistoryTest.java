@@ -1,5 +1,7 @@
 package dev.roster.server.registry;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
@@ -12,11 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class InstanceHistoryTest {
     private static final Caller EDITOR = Callers.of(Role.EDITOR);
     private static final NamespaceName SPACE = NamespaceName.DEFAULT;
@@ -73,7 +74,7 @@ class InstanceHistoryTest {
 
     private void catchUp() {
         register("last", "a", InstanceStatus.UP, "1");
-        Awaitility.await("watchers are told on a thread of their own").until(() -> !of("last").changes().isEmpty());
+        assertThat(of("last").changes()).isNotEmpty();
     }
 
     private InstanceHistory.Remembered of(String service) {
@@ -86,6 +87,7 @@ class InstanceHistoryTest {
         catalog.register(EDITOR, key,
                 new Registration(new Endpoint("10.0.0.1", 1, false, Map.of()), Duration.ofHours(1), status,
                         new Traits(null, null, version, Set.of(), 1, Map.of()), List.of()));
+        history.follow();
         return key;
     }
 }
