@@ -209,7 +209,7 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
 
     /** Saves two thread hand-overs per entry. Only for a standalone member: a slow command would delay heartbeats. */
     void applyOnRaftThread() {
-        APPLY_THREAD.set(getServiceManager(), getThreadContext());
+        APPLY_THREAD.set(getServiceManager(), new InlineContext(getThreadContext()));
     }
 
     CommitNotices notices() {

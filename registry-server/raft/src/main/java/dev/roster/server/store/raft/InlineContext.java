@@ -1,0 +1,41 @@
+package dev.roster.server.store.raft;
+
+import io.atomix.utils.concurrent.AbstractThreadContext;
+import io.atomix.utils.concurrent.Scheduled;
+import io.atomix.utils.concurrent.ThreadContext;
+import java.time.Duration;
+
+/**
+ * Runs tasks on the thread of another context, at once if they come from that thread. Atomix queues the reading of all
+ * committed entries first; applying them behind that would hold the whole log in memory at a restart.
+ */
+final class InlineContext extends AbstractThreadContext {
+    private final ThreadContext thread;
+
+    InlineContext(ThreadContext thread) {
+        this.thread = thread;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        if (thread.isCurrentContext()) {
+            task.run();
+        } else {
+            thread.execute(task);
+        }
+    }
+
+    @Override
+    public Scheduled schedule(Duration delay, Runnable task) {
+        return thread.schedule(delay, task);
+    }
+
+    @Override
+    public Scheduled schedule(Duration delay, Duration interval, Runnable task) {
+        return thread.schedule(delay, interval, task);
+    }
+
+    /** The owner of the thread closes it. */
+    @Override
+    public void close() {}
+}
