@@ -1,5 +1,7 @@
 package dev.roster.benchmarks.server;
 
+import dev.roster.api.security.Role;
+import dev.roster.api.security.TokenRequest;
 import dev.roster.benchmarks.etcd.EtcdGroup;
 import dev.roster.benchmarks.keys.Cluster;
 import dev.roster.benchmarks.keys.Operation;
@@ -8,10 +10,11 @@ import dev.roster.benchmarks.measure.RatioTable;
 import dev.roster.benchmarks.measure.WorkDirectory;
 import dev.roster.benchmarks.nacos.BesideNacos;
 import dev.roster.benchmarks.zookeeper.BesideZooKeeper;
+import dev.roster.client.Credentials;
+import dev.roster.client.RosterClient;
 import dev.roster.test.FreePorts;
 import dev.roster.test.RosterCluster;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,7 +30,7 @@ import java.util.StringJoiner;
  * the time and take turns; a cell is the median ratio of the rounds, with the lowest and highest.
  *
  * <p>Roster's security and audit log are on, and its members use TLS; etcd has neither. Registrations and publications are
- * new ones, sent with a token, and are compared to a put at etcd's JSON gateway. Puts have 256 bytes and use the
+ * new ones, sent with an editor's token, and are compared to a put at etcd's JSON gateway. Puts have 256 bytes and use the
  * anonymous role. A single client talks to the leader, and more are spread over all members.
  *
  * <p>Arguments: cluster sizes (1,3), seconds of warm-up for each operation and member (20), rounds of two seconds (3), the
@@ -61,16 +64,17 @@ public final class Writes {
         Duration warmUp = Duration.ofSeconds(args.length > 1 ? Long.parseLong(args[1]) : 20);
         int rounds = args.length > 2 ? Integer.parseInt(args[2]) : 3;
         try (WorkDirectory work = WorkDirectory.of(new String[0], 0, "writes")) {
+            LaunchedServer server = LaunchedServer.prepare(work.path());
             System.out.println("| Members | Operation | Ratio to etcd, 1 / 16 / 64 clients | Roster, per second |");
             System.out.println("| ---: | --- | ---: | ---: |");
             for (String size : (args.length > 0 ? args[0] : "1,3").split(",", -1)) {
-                new Writes(Integer.parseInt(size), warmUp, rounds).run(work.path());
+                new Writes(Integer.parseInt(size), warmUp, rounds).run(work.path(), server);
             }
             System.out.println();
             BesideZooKeeper.run(work.path(), warmUp.multipliedBy(2),
                     new RatioTable(System.out, "ZooKeeper", "znodes", 1, rounds, 1024));
             System.out.println();
-            IdleServer.print(System.out, rounds, Files.createTempDirectory(work.path(), "start"));
+            IdleServer.print(System.out, rounds, Files.createTempDirectory(work.path(), "start"), server);
         }
         if (args.length > 3) {
             BesideNacos.main(new String[]{args[3]});
@@ -78,14 +82,12 @@ public final class Writes {
         System.exit(0);
     }
 
-    private void run(Path directory) throws IOException, InterruptedException {
+    private void run(Path directory, LaunchedServer server) throws IOException, InterruptedException {
         List<Integer> ports = new ArrayList<>();
         try (EtcdGroup theirs = EtcdGroup.start(directory, members);
                 RosterCluster ours = RosterCluster.start(members, member -> {
                     ports.add(FreePorts.next());
-                    // Like the launcher: this JVM has the options of jvm.options.
-                    member.untunedJvm()
-                            .jvmOptions(ManagementFactory.getRuntimeMXBean().getInputArguments().toArray(String[]::new))
+                    server.configure(member)
                             .property("roster.protocol.enabled", "etcd")
                             .property("roster.protocol.anonymous-role", "editor")
                             .property("roster.protocol.etcd.port", ports.getLast().toString());
@@ -110,7 +112,7 @@ public final class Writes {
 
             List<Integer> api = roster.ports().stream().map(port -> ours.addresses().get(ports.indexOf(port)).getPort())
                     .toList();
-            String token = "Authorization: Bearer " + ours.token() + "\r\n";
+            String token = "Authorization: Bearer " + editorToken(ours) + "\r\n";
             compare("registration", processes, new HttpLoad(api, () -> HttpLoad.request("PUT",
                     nextNamespace() + "/services/s" + sent % 4096 + "/instances/i" + sent, token,
                     "{\"host\":\"127.0.0.1\",\"port\":8080,\"ttl\":\"PT10M\"}"))::run, gatewayPuts(etcd.ports()));
@@ -118,6 +120,13 @@ public final class Writes {
                     nextNamespace() + "/configs/c" + sent, token,
                     "{\"format\":\"yaml\",\"content\":\"greeting: hello\\nnumber: " + sent + "\"}"))::run,
                     gatewayPuts(etcd.ports()));
+        }
+    }
+
+    private static String editorToken(RosterCluster cluster) {
+        try (RosterClient admin = RosterClient.builder().addresses(cluster.addresses())
+                .credentials(Credentials.token(cluster.token())).build()) {
+            return admin.security().issueToken(new TokenRequest("benchmark", Role.EDITOR, Duration.ofDays(1))).secret();
         }
     }
 
