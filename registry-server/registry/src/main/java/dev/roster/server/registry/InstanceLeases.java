@@ -66,8 +66,7 @@ final class InstanceLeases {
         Instant began = clock.instant();
         LeaseId own = instance == null ? LeaseId.NONE : instance.lease();
         // A renewal does not wait for a leader, but a grant does.
-        if (!own.isNone() && !SharedLease.isShared(own)
-                && store.findLease(own).filter(lease -> lease.ttl().equals(ttl)).isPresent()
+        if (!own.isNone() && store.findLease(own).filter(lease -> lease.ttl().equals(ttl)).isPresent()
                 && renew(own) == Renewal.RENEWED) {
             return new Choice(own, completedFuture(own), began.plus(ttl.dividedBy(SLOW_PART)));
         }
@@ -91,37 +90,11 @@ final class InstanceLeases {
         }
     }
 
-    /** Revokes a lease that its instance has left, unless it is shared. It would expire anyway; this frees it sooner. */
+    /** Revokes a lease without keys. It would expire anyway; this only frees it sooner. */
     void abandon(LeaseId lease) {
-        if (!lease.isNone() && !SharedLease.isShared(lease)) {
-            revoke(lease);
+        if (lease.isNone()) {
+            return;
         }
-    }
-
-    /**
-     * Revokes the former lease of an instance, a shared one with its last instance. When a member stops, all its clients
-     * move, and so many overdue leases would trigger self-preservation. If the owner is still there and registers at
-     * this very moment, it has to restore that instance.
-     */
-    void movedFrom(LeaseId lease) {
-        if (SharedLease.isShared(lease)) {
-            revokeIfEmpty(lease);
-        } else {
-            abandon(lease);
-        }
-    }
-
-    void revokeIfEmpty(LeaseId lease) {
-        if (store.findLease(lease).isPresent() && store.keysOf(lease).isEmpty()) {
-            revoke(lease);
-        }
-    }
-
-    SharedLease share(Duration ttl) {
-        return new SharedLease(store, this, random.nextLong(), ttl);
-    }
-
-    private void revoke(LeaseId lease) {
         CompletableFuture<?> _ = store.revokeWithNext(new RevokeLeases(List.of(lease))).whenComplete((_, failure) -> {
             if (failure != null) {
                 log.debug("Lease {} is left to expire", lease, failure);
@@ -138,7 +111,7 @@ final class InstanceLeases {
     }
 
     private LeaseId draw() {
-        LeaseId id = new LeaseId(random.nextLong());
-        return id.isNone() || SharedLease.isShared(id) ? draw() : id;
+        long id = random.nextLong();
+        return id == LeaseId.NONE.value() ? draw() : new LeaseId(id);
     }
 }

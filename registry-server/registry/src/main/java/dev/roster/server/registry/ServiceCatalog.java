@@ -25,7 +25,6 @@ import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.LeaseNotFoundException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -36,7 +35,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
-import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,7 +58,6 @@ import org.slf4j.LoggerFactory;
  * <p>A heartbeat finds the lease through the key, so it renews the current registration; it writes nothing.
  *
  * <p>A persistent instance has no lease: its key lives until it is deleted, and a heartbeat does nothing.
- * Instances that end together can have a {@link SharedLease}.
  */
 public final class ServiceCatalog {
 
@@ -125,7 +122,7 @@ public final class ServiceCatalog {
         admit(registration);
         Seen seen = look(store.view(), instance, registration);
         for (int attempt = 0; attempt < OptimisticChange.MAX_ATTEMPTS; attempt++) {
-            Attempt result = tryToRegister(instance, seen, registration, null, null);
+            Attempt result = tryToRegister(instance, seen, registration, null);
             if (result.registered() != null) {
                 return result.registered();
             }
@@ -156,12 +153,6 @@ public final class ServiceCatalog {
      */
     public Registered merge(Caller caller, InstanceKey instance, @Nullable InstanceKey displaced,
             Predicate<RegisteredInstance> isStale, Function<@Nullable RegisteredInstance, Registration> merge) {
-        return merge(caller, instance, displaced, isStale, null, merge);
-    }
-
-    private Registered merge(Caller caller, InstanceKey instance, @Nullable InstanceKey displaced,
-            Predicate<RegisteredInstance> isStale, @Nullable SharedLease shared,
-            Function<@Nullable RegisteredInstance, Registration> merge) {
         caller.require(Role.APPLICATION, instance.service().place());
         if (displaced != null) {
             caller.require(Role.APPLICATION, displaced.service().place());
@@ -175,32 +166,8 @@ public final class ServiceCatalog {
                 return isPresent ? Optional.of(new Registered(present, true)) : Optional.empty();
             }
             Seen seen = look(view, instance, registration);
-            return Optional.ofNullable(tryToRegister(instance, seen, registration, removed, shared).registered());
+            return Optional.ofNullable(tryToRegister(instance, seen, registration, removed).registered());
         }).orElseThrow(() -> new RegistrationContendedException(instance));
-    }
-
-    /** Merges a registration with a shared lease. It gets its own if that is null or has another TTL. */
-    public Registered mergeSharing(Caller caller, InstanceKey instance, @Nullable SharedLease lease,
-            Function<@Nullable RegisteredInstance, Registration> merge) {
-        return merge(caller, instance, null, _ -> false, lease, merge);
-    }
-
-    /** Returns a lease for {@link #mergeSharing}; nothing is written yet. */
-    public SharedLease newSharedLease(Duration ttl) {
-        return leases.share(ttl);
-    }
-
-    /** Renews those of the leases that are granted. */
-    public void renewShared(List<SharedLease> shared) {
-        shared.stream().filter(SharedLease::exists).map(lease -> lease.id)
-                .gather(Gatherers.windowFixed(MAX_RENEWED_TOGETHER))
-                .forEach(ids -> Outcome.await(store.keepAlive(ids)));
-    }
-
-    /** Returns whether an instance is registered with a shared lease, by the local replica. */
-    public boolean hasSharedLease(InstanceKey instance) {
-        return store.view().find(RegistryKeys.of(instance)).map(KeyValue::lease).filter(SharedLease::isShared)
-                .isPresent();
     }
 
     /**
@@ -394,14 +361,11 @@ public final class ServiceCatalog {
     /** The result of one attempt: the registration, or the conflicting state. */
     private record Attempt(@Nullable Registered registered, Seen present) {}
 
-    private Attempt tryToRegister(InstanceKey which, Seen seen, Registration registration, @Nullable Key removed,
-            @Nullable SharedLease shared) {
+    private Attempt tryToRegister(InstanceKey which, Seen seen, Registration registration, @Nullable Key removed) {
         Key key = RegistryKeys.of(which);
         RegisteredInstance instance = registered(which, seen, registration);
         Value value = InstanceRecord.write(instance);
-        InstanceLeases.Choice lease = shared != null && shared.ttl.equals(registration.ttl())
-                ? shared.choose()
-                : leases.choose(seen.instance(), registration.ttl());
+        InstanceLeases.Choice lease = leases.choose(seen.instance(), registration.ttl());
         Txn txn = transaction(new PutKey(key, value, lease.id()), hostOf(which, registration), seen, removed);
         TxnResult result;
         try {
@@ -422,7 +386,7 @@ public final class ServiceCatalog {
         }
         KeyValue replaced = seen.instance() == null ? seen.unhealthy() : seen.instance();
         if (replaced != null && !replaced.lease().equals(lease.id())) {
-            leases.movedFrom(replaced.lease());
+            leases.abandon(replaced.lease());
         }
         return new Attempt(new Registered(instance.at(result.revision().value()), replaced != null), seen);
     }

@@ -72,48 +72,6 @@ class ServiceCatalogTest {
     }
 
     @Test
-    void instancesWithASharedLeaseLeaveSinglyAndExpireTogether() {
-        SharedLease lease = catalog.newSharedLease(TTL);
-        share(lease, "i1", "i2", "i3", "i4");
-        assertThat(local.leases()).isOne();
-
-        catalog.deregister(APPLICATION, key("orders", "i1"));
-        catalog.register(APPLICATION, key("orders", "i2"), at("127.0.0.1"));
-        lease.release();
-        local.pass(TTL.minusSeconds(1));
-        catalog.renewShared(List.of(lease));
-        local.pass(TTL.minusSeconds(1));
-        assertThat(catalog.getService(READER, service("orders")).instances()).map(RegisteredInstance::key)
-                .containsExactly(key("orders", "i3"), key("orders", "i4"));
-
-        local.pass(TTL);
-        assertThat(lease.instances()).isEmpty();
-        share(lease, "i1");
-        assertThat(lease.instances()).containsExactly(key("orders", "i1"));
-    }
-
-    @Test
-    void aSharedLeaseEndsWhenItsLastInstanceHasMoved() {
-        SharedLease before = catalog.newSharedLease(TTL);
-        SharedLease after = catalog.newSharedLease(TTL);
-        share(before, "i1", "i2");
-
-        share(after, "i1");
-        before.remove(key("orders", "i1"));
-        assertThat(before.instances()).containsExactly(key("orders", "i2"));
-
-        share(after, "i2");
-        assertThat(after.instances()).hasSize(2);
-        assertThat(local.leases()).isOne();
-    }
-
-    private void share(SharedLease lease, String... ids) {
-        for (String id : ids) {
-            catalog.mergeSharing(APPLICATION, key("orders", id), lease, _ -> at("127.0.0.1"));
-        }
-    }
-
-    @Test
     void letsAnInstanceGoWhenItsTimeIsOver() {
         catalog.register(APPLICATION, key("orders", "i1"), at("10.0.0.1"));
 

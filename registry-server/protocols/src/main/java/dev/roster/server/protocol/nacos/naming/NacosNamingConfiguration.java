@@ -1,6 +1,5 @@
 package dev.roster.server.protocol.nacos.naming;
 
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.feed.Namespaces;
 import dev.roster.server.job.Job;
 import dev.roster.server.protocol.CallPipelines;
@@ -40,9 +39,8 @@ class NacosNamingConfiguration {
     }
 
     @Bean
-    Registrants nacosRegistrants(ServiceCatalog catalog, ClusterView cluster, CallPipelines gates,
-            MeterRegistry meters) {
-        return new Registrants(catalog, cluster, gates.of(Protocol.NACOS), Thread::startVirtualThread, meters);
+    Registrants nacosRegistrants(ServiceCatalog catalog, CallPipelines gates, MeterRegistry meters) {
+        return new Registrants(catalog, gates.of(Protocol.NACOS), Thread::startVirtualThread, meters);
     }
 
     /** Only for sending UDP notifications. */

@@ -7,7 +7,6 @@ import dev.roster.server.protocol.nacos.ClientConnection;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.SharedLease;
 import dev.roster.server.security.Caller;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,14 +14,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * The instances that one connection has registered. Its client sends each only once, so they are kept here to be
- * restored. They share one lease.
+ * restored.
  *
  * <p>Thread-safe; methods block on the store. A service is changed under its lock, and only while the connection is
  * open. So once {@link #end} has acquired every lock, nothing more can be registered.
@@ -33,23 +31,15 @@ final class Registrant {
 
     private final ClientConnection connection;
     private final ServiceCatalog catalog;
-    private final SharedLease lease;
-    private final BooleanSupplier mayShare;
     private final List<Lock> locks = Stream.<Lock>generate(ReentrantLock::new).limit(LOCKS).toList();
     private final Map<ServiceKey, Map<InstanceKey, Held>> services = new ConcurrentHashMap<>();
 
     /** An instance, and who has registered it. */
     record Held(Registrant holder, Caller caller, InstanceKey key, NacosInstance instance) {}
 
-    Registrant(ClientConnection connection, ServiceCatalog catalog, BooleanSupplier mayShare) {
+    Registrant(ClientConnection connection, ServiceCatalog catalog) {
         this.connection = connection;
         this.catalog = catalog;
-        this.lease = catalog.newSharedLease(NacosInstance.CONNECTION_TTL);
-        this.mayShare = mayShare;
-    }
-
-    SharedLease lease() {
-        return lease;
     }
 
     ClientConnection connection() {
@@ -101,20 +91,6 @@ final class Registrant {
         });
     }
 
-    /** Returns the instances that have the lease but are not held: a write has failed, or is under way. */
-    Stream<InstanceKey> leftovers() {
-        return lease.instances().stream()
-                .filter(key -> !services.getOrDefault(key.service(), Map.of()).containsKey(key));
-    }
-
-    void removeLeftover(InstanceKey key) {
-        locked(key.service(), present -> {
-            if (!present.containsKey(key)) {
-                lease.remove(key);
-            }
-        });
-    }
-
     /** After a reset the records stay for their time to live, within which the client registers them at another member. */
     void end(ClientConnection.End end) {
         locks.forEach(Lock::lock);
@@ -123,7 +99,6 @@ final class Registrant {
         if (end == ClientConnection.End.CLIENT_GONE) {
             all.forEach(this::remove);
         }
-        lease.release();
     }
 
     private void locked(ServiceKey service, Consumer<Map<InstanceKey, Held>> change) {
@@ -140,7 +115,7 @@ final class Registrant {
         }
     }
 
-    /** Runs before the removal: if the store fails now, the instance expires or is removed as a leftover. */
+    /** Runs before the removal: an instance that is no longer renewed expires, even if the store fails now. */
     private List<Held> forget(Map<InstanceKey, Held> present, Predicate<InstanceKey> which) {
         List<Held> forgotten = present.values().stream().filter(held -> which.test(held.key)).toList();
         for (Held held : forgotten) {
@@ -151,7 +126,7 @@ final class Registrant {
     }
 
     private void register(Held held) {
-        held.instance.register(catalog, held.caller, held.key, mayShare.getAsBoolean() ? lease : null,
+        held.instance.register(catalog, held.caller, held.key,
                 present -> held.instance.connected(connection.id(), present));
     }
 

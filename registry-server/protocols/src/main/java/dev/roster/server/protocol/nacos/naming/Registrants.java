@@ -1,6 +1,5 @@
 package dev.roster.server.protocol.nacos.naming;
 
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.nacos.ClientConnection;
 import dev.roster.server.protocol.nacos.naming.Registrant.Held;
@@ -34,7 +33,6 @@ public final class Registrants {
     private static final Logger log = LoggerFactory.getLogger(Registrants.class);
 
     private final ServiceCatalog catalog;
-    private final ClusterView cluster;
     private final CallPipeline gate;
     private final Executor threads;
     private final LongSupplier nanoTime;
@@ -43,10 +41,8 @@ public final class Registrants {
     private volatile long renewedAtNanos;
 
     /** Takes threads that may block on the store. */
-    public Registrants(ServiceCatalog catalog, ClusterView cluster, CallPipeline gate, Executor threads,
-            MeterRegistry meters) {
+    public Registrants(ServiceCatalog catalog, CallPipeline gate, Executor threads, MeterRegistry meters) {
         this.catalog = catalog;
-        this.cluster = cluster;
         this.gate = gate;
         this.threads = threads;
         this.nanoTime = meters.config().clock()::monotonicTime;
@@ -61,15 +57,9 @@ public final class Registrants {
     /** Renews all instances, and restores those that are gone. To be called every few seconds; waits for the store. */
     public void renew() {
         List<Held> missing = new ArrayList<>();
-        if (attempt("renewed", () -> {
-            catalog.renewShared(all.stream().map(Registrant::lease).toList());
-            batches().forEach(batch -> missing.addAll(renew(batch)));
-        })) {
+        if (attempt("renewed", () -> batches().forEach(batch -> missing.addAll(renew(batch))))) {
             renewedAtNanos = nanoTime.getAsLong();
             missing.stream().takeWhile(_ -> !hasPassed(RESTORING)).forEach(this::restore);
-            all.forEach(registrant -> attempt("removed",
-                    () -> registrant.leftovers().takeWhile(_ -> !hasPassed(RESTORING))
-                            .forEach(registrant::removeLeftover)));
         } else if (hasPassed(GIVE_UP)) {
             log.warn("Nacos instances cannot be renewed here, so {} clients are sent to another member", all.size());
             all.forEach(registrant -> registrant.connection().reset());
@@ -84,7 +74,7 @@ public final class Registrants {
 
     Registrant of(ClientConnection connection) {
         return connection.state(Registrant.class, _ -> {
-            Registrant registrant = new Registrant(connection, catalog, this::membersHaveOneVersion);
+            Registrant registrant = new Registrant(connection, catalog);
             all.add(registrant);
             connection.onEnd(end -> {
                 all.remove(registrant);
@@ -94,18 +84,9 @@ public final class Registrants {
         });
     }
 
-    /** An older member would revoke a shared lease with any of its instances. One that is down reports no version. */
-    private boolean membersHaveOneVersion() {
-        return cluster.state().members().stream().map(ClusterView.ClusterMember::version).distinct().count() == 1;
-    }
-
-    /**
-     * Returns the instances that are missing or have their own lease. Callers with equal rights share a message to the
-     * leader. An instance that another connection has taken over must not keep that connection's lease alive.
-     */
+    /** Callers with equal rights share a message to the leader. */
     private Stream<List<Held>> batches() {
-        return all.stream().flatMap(Registrant::held).filter(held -> !catalog.hasSharedLease(held.key()))
-                .collect(Collectors.groupingBy(held -> held.caller().rights()))
+        return all.stream().flatMap(Registrant::held).collect(Collectors.groupingBy(held -> held.caller().rights()))
                 .values().stream()
                 .flatMap(alike -> alike.stream().gather(Gatherers.windowFixed(ServiceCatalog.MAX_RENEWED_TOGETHER)));
     }
