@@ -126,7 +126,8 @@ public final class Writes {
     private static String editorToken(RosterCluster cluster) {
         try (RosterClient admin = RosterClient.builder().addresses(cluster.addresses())
                 .credentials(Credentials.token(cluster.token())).build()) {
-            return admin.security().issueToken(new TokenRequest("benchmark", Role.EDITOR, Duration.ofDays(1))).secret();
+            return admin.security().issueToken(new TokenRequest("benchmark", Role.EDITOR, Duration.ofHours(6)))
+                    .secret();
         }
     }
 
