@@ -9,7 +9,6 @@ import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.impl.RaftContext;
-import io.atomix.protocols.raft.impl.RaftServiceManager;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.atomix.protocols.raft.session.RaftSession;
@@ -51,7 +50,6 @@ import org.jspecify.annotations.Nullable;
 final class DurableRaftContext extends RaftContext implements ReadIndex.State {
 
     private static final PrivateField EXECUTOR = new PrivateField(SingleThreadContext.class, "executor");
-    private static final PrivateField APPLY_THREAD = new PrivateField(RaftServiceManager.class, "stateContext");
 
     private final VoteLedger votes;
     private final NonVotingRecovery abstention;
@@ -205,11 +203,6 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
         } finally {
             becomingLearner = false;
         }
-    }
-
-    /** Saves two thread hand-overs per entry. Only for a standalone member: a slow command would delay heartbeats. */
-    void applyOnRaftThread() {
-        APPLY_THREAD.set(getServiceManager(), new InlineContext(getThreadContext()));
     }
 
     CommitNotices notices() {

@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft;
 
+import io.atomix.protocols.raft.impl.RaftServiceManager;
 import io.atomix.utils.concurrent.AbstractThreadContext;
 import io.atomix.utils.concurrent.Scheduled;
 import io.atomix.utils.concurrent.ThreadContext;
@@ -10,10 +11,17 @@ import java.time.Duration;
  * committed entries first; applying them behind that would hold the whole log in memory at a restart.
  */
 final class InlineContext extends AbstractThreadContext {
+    private static final PrivateField APPLY_THREAD = new PrivateField(RaftServiceManager.class, "stateContext");
+
     private final ThreadContext thread;
 
-    InlineContext(ThreadContext thread) {
+    private InlineContext(ThreadContext thread) {
         this.thread = thread;
+    }
+
+    /** Saves two thread hand-overs per entry. Only for a standalone member: a slow command would delay heartbeats. */
+    static void applyOnRaftThread(DurableRaftContext raft) {
+        APPLY_THREAD.set(raft.getServiceManager(), new InlineContext(raft.getThreadContext()));
     }
 
     @Override

@@ -6,11 +6,8 @@ import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
-import dev.roster.server.store.StoreException;
 import dev.roster.server.store.codec.BatchMachine.Batch;
 import dev.roster.server.store.codec.CommandCodec;
-import dev.roster.server.store.codec.CommandOutcome;
-import io.netty.util.internal.ThreadExecutorMap;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,10 +16,8 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +30,7 @@ import org.jspecify.annotations.Nullable;
  * caller reads its own write here. The link's result for a batch matters only if it is a failure.
  *
  * <p>On timeout, unsent commands fail as not applied, and sent ones with an unknown outcome, since they may still be
- * applied. Thread-safe; futures are completed by the executor. A command proposed on a Netty event loop completes on that
- * loop, which saves waking a thread in between; so a loop must never wait for it.
+ * applied. Thread-safe; {@link OutcomeDelivery} says on which threads futures complete.
  */
 final class Proposer implements AutoCloseable {
 
@@ -64,10 +58,7 @@ final class Proposer implements AutoCloseable {
     /** The timeout doubles up to this while attempts time out: a new session and a resend only add to an overload. */
     static final Duration MAX_ATTEMPT_TIMEOUT = Duration.ofSeconds(8);
 
-    /** Larger outcomes would hold up the other connections of an event loop. */
-    private static final int MAX_BYTES_FOR_EVENT_LOOPS = 16 * 1024;
-
-    private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+    static final Duration RETRY_AFTER = Duration.ofSeconds(1);
 
     private final long clientId;
     private final LogLink link;
@@ -76,9 +67,10 @@ final class Proposer implements AutoCloseable {
     private final LongSupplier nanoTime;
     private final Executor completions;
     private final LogMetrics metrics;
+    private final OutcomeDelivery delivery;
 
     private final ReentrantLock lock = new ReentrantLock();
-    private final ArrayDeque<Pending> queue = new ArrayDeque<>();
+    private final ArrayDeque<PendingCommand> queue = new ArrayDeque<>();
     private final TreeMap<Long, Flight> flights = new TreeMap<>();
     private long queuedBytes;
     private long nextSequence = 1;
@@ -115,6 +107,7 @@ final class Proposer implements AutoCloseable {
         this.nanoTime = nanoTime;
         this.completions = completions;
         this.metrics = metrics;
+        this.delivery = new OutcomeDelivery(completions, nanoTime, metrics);
     }
 
     /** Proposes a command. */
@@ -132,16 +125,14 @@ final class Proposer implements AutoCloseable {
         if (weight > MAX_COMMAND_BYTES) {
             throw new InvalidCommandException("command", weight + " bytes", "at most " + MAX_COMMAND_BYTES + " bytes");
         }
-        Executor eventLoop = Thread.currentThread().isVirtual() ? null : ThreadExecutorMap.currentExecutor();
-        Pending pending = new Pending(command, weight, nanoTime.getAsLong(),
-                eventLoop == null ? completions : eventLoop);
+        PendingCommand pending = new PendingCommand(command, weight, nanoTime.getAsLong(), delivery.executorOfCaller());
         enqueue(pending, sendNow);
         return pending.result;
     }
 
     /** Completes once this replica has applied an entry that was proposed after this call. */
     CompletableFuture<Void> barrier() {
-        Pending pending = new Pending(null, 0, nanoTime.getAsLong(), completions);
+        PendingCommand pending = new PendingCommand(null, 0, nanoTime.getAsLong(), completions);
         enqueue(pending, true);
         return pending.barrier;
     }
@@ -157,7 +148,7 @@ final class Proposer implements AutoCloseable {
         }
     }
 
-    private void enqueue(Pending pending, boolean sendNow) {
+    private void enqueue(PendingCommand pending, boolean sendNow) {
         lock.lock();
         try {
             if (closed) {
@@ -220,28 +211,8 @@ final class Proposer implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        if (flight == null) {
-            return;
-        }
-        if (outcomes.length > MAX_BYTES_FOR_EVENT_LOOPS) {
-            completions.execute(() -> complete(flight, outcomes, _ -> true));
-            return;
-        }
-        List<Executor> threads = new ArrayList<>(2);
-        for (Pending pending : flight.commands) {
-            Executor thread = pending.completesOn;
-            if (!threads.contains(thread)) {
-                threads.add(thread);
-                runOn(thread, () -> complete(flight, outcomes, thread::equals));
-            }
-        }
-    }
-
-    private void runOn(Executor thread, Runnable task) {
-        try {
-            thread.execute(task);
-        } catch (RejectedExecutionException _) {
-            completions.execute(task);
+        if (flight != null) {
+            delivery.deliver(flight.commands, outcomes);
         }
     }
 
@@ -276,7 +247,7 @@ final class Proposer implements AutoCloseable {
 
     private void failOverdue(long now, List<Runnable> failures) {
         while (!queue.isEmpty() && now - queue.getFirst().since > commandTimeoutNanos) {
-            Pending pending = queue.removeFirst();
+            PendingCommand pending = queue.removeFirst();
             queuedBytes -= pending.weight;
             failures.add(() -> pending.fail(new StoreUnavailableException(RETRY_AFTER)));
         }
@@ -296,11 +267,11 @@ final class Proposer implements AutoCloseable {
 
     private void sendQueued() {
         while (session != null && flights.size() < maxInFlight && !queue.isEmpty() && link.hasLeader()) {
-            List<Pending> commands = new ArrayList<>();
+            List<PendingCommand> commands = new ArrayList<>();
             long bytes = 0;
             while (!queue.isEmpty() && commands.size() < MAX_BATCH_COMMANDS
                     && (commands.isEmpty() || bytes + queue.getFirst().weight <= MAX_BATCH_BYTES)) {
-                Pending pending = queue.removeFirst();
+                PendingCommand pending = queue.removeFirst();
                 commands.add(pending);
                 bytes += pending.weight;
             }
@@ -312,11 +283,11 @@ final class Proposer implements AutoCloseable {
         metrics.recordQueued(queue.size());
     }
 
-    private Flight newFlight(List<Pending> commands) {
+    private Flight newFlight(List<PendingCommand> commands) {
         long sequence = nextSequence++;
         long oldest = flights.isEmpty() ? sequence : flights.firstKey();
         List<Command> proposed = new ArrayList<>(commands.size());
-        for (Pending pending : commands) {
+        for (PendingCommand pending : commands) {
             if (pending.command != null) {
                 proposed.add(pending.command);
             }
@@ -393,32 +364,10 @@ final class Proposer implements AutoCloseable {
         }
     }
 
-    private void complete(Flight flight, byte[] outcomes, Predicate<Executor> isOwn) {
-        long now = nanoTime.getAsLong();
-        Iterator<CommandOutcome> next = flight.decoded(outcomes).iterator();
-        for (Pending pending : flight.commands) {
-            CommandOutcome outcome = pending.command != null && next.hasNext() ? next.next() : null;
-            if (!isOwn.test(pending.completesOn)) {
-                continue;
-            }
-            if (pending.command == null) {
-                pending.barrier.complete(null);
-                continue;
-            }
-            metrics.recordCommand(now - pending.since);
-            switch (outcome) {
-                case null ->
-                    pending.fail(new OutcomeUnknownException("the outcome was discarded before it could be returned"));
-                case CommandOutcome.Done done -> pending.result.complete(done.result());
-                case CommandOutcome.Refused refused -> pending.fail(refused.reason());
-            }
-        }
-    }
-
     /** Fails queued commands as not applied, and commands in flight with an unknown outcome. */
     @Override
     public void close() {
-        List<Pending> unsent;
+        List<PendingCommand> unsent;
         List<Flight> sent;
         lock.lock();
         try {
@@ -440,53 +389,20 @@ final class Proposer implements AutoCloseable {
                         .fail(new OutcomeUnknownException("this member stopped before the outcome was known"))));
     }
 
-    /** A command that waits, or a barrier when there is no command. */
-    private static final class Pending {
-
-        final @Nullable Command command;
-        final int weight;
-        final long since;
-        final Executor completesOn;
-        final CompletableFuture<CommandResult> result = new CompletableFuture<>();
-        final CompletableFuture<Void> barrier = new CompletableFuture<>();
-
-        Pending(@Nullable Command command, int weight, long since, Executor completesOn) {
-            this.command = command;
-            this.weight = weight;
-            this.since = since;
-            this.completesOn = completesOn;
-        }
-
-        void fail(StoreException reason) {
-            result.completeExceptionally(reason);
-            // A barrier changes nothing, so its outcome is never unknown.
-            barrier.completeExceptionally(
-                    reason instanceof OutcomeUnknownException ? new StoreUnavailableException(RETRY_AFTER) : reason);
-        }
-    }
-
     /** A batch that was sent and has not been applied here yet. */
     private static final class Flight {
 
         final long sequence;
         final byte[] bytes;
-        final List<Pending> commands;
+        final List<PendingCommand> commands;
         final long firstSentAt;
         long sentAt;
-        private @Nullable List<CommandOutcome> outcomes;
 
-        Flight(long sequence, byte[] bytes, List<Pending> commands, long firstSentAt) {
+        Flight(long sequence, byte[] bytes, List<PendingCommand> commands, long firstSentAt) {
             this.firstSentAt = firstSentAt;
             this.sequence = sequence;
             this.bytes = bytes;
             this.commands = commands;
-        }
-
-        synchronized List<CommandOutcome> decoded(byte[] encoded) {
-            if (outcomes == null) {
-                outcomes = CommandCodec.decodeOutcomes(encoded);
-            }
-            return outcomes;
         }
     }
 

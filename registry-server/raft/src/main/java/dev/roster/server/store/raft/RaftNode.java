@@ -141,7 +141,7 @@ final class RaftNode implements AutoCloseable {
             raft.setElectionTimeout(config.isStandalone() ? STANDALONE_ELECTION_TIMEOUT : config.electionTimeout());
             raft.setHeartbeatInterval(config.heartbeatInterval());
             if (config.isStandalone()) {
-                raft.applyOnRaftThread();
+                InlineContext.applyOnRaftThread(raft);
             }
             SnapshotInspection.check(raft);
             raft.beginLogBehindSnapshot();
