@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the recent history of instances in this member's memory. It reads the store's changes in bulk, periodically
@@ -41,6 +43,8 @@ public final class InstanceHistory implements AutoCloseable {
      * <p>Total limit, about 10 MB. Beyond it, the least recently changed service is evicted.
      */
     private static final int MAX_CHANGES = 20_000;
+
+    private static final Logger log = LoggerFactory.getLogger(InstanceHistory.class);
 
     private final Store store;
     private final InstantSource clock;
@@ -90,7 +94,10 @@ public final class InstanceHistory implements AutoCloseable {
             while (cursor != null && upTo.isAfter(cursor.position())) {
                 cursor.read(upTo.value(), this::record);
             }
-        } catch (RevisionCompactedException | CorruptStateException _) {
+        } catch (RevisionCompactedException _) {
+            close();
+        } catch (CorruptStateException e) {
+            log.warn("The instance timeline has a gap, because a record cannot be read", e);
             close();
         }
     }
