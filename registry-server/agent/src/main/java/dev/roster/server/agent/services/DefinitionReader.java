@@ -60,7 +60,7 @@ final class DefinitionReader {
         } catch (MarkedYAMLException e) {
             throw new DefinitionException(e.getProblemMark().getLine() + 1,
                     "this is neither YAML nor JSON: " + e.getProblem());
-        } catch (YAMLException e) {
+        } catch (YAMLException | NumberFormatException e) {
             throw new DefinitionException(1, "this is neither YAML nor JSON: " + e.getMessage());
         }
         if (all.isEmpty()) {

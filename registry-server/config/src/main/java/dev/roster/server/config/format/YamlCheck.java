@@ -77,9 +77,9 @@ final class YamlCheck {
     private static Optional<DocumentError> shapeAndValues(String content) {
         LoaderOptions options = options();
         TracingConstructor constructor = new TracingConstructor(options);
+        StreamReader reader = new StreamReader(content);
         try {
-            Composer composer = new Composer(
-                    new BoundedEvents(new ParserImpl(new StreamReader(content), options)), RESOLVER, options);
+            Composer composer = new Composer(new BoundedEvents(new ParserImpl(reader, options)), RESOLVER, options);
             List<Node> documents = new ArrayList<>();
             while (composer.checkNode()) {
                 documents.add(composer.getNode());
@@ -96,6 +96,9 @@ final class YamlCheck {
         } catch (YAMLException e) {
             // Thrown without a position for malformed numbers and for deep nesting.
             return flaw(content, constructor.mark(), e.getMessage());
+        } catch (NumberFormatException _) {
+            // The scanner does not check that an escape has digits, or that they fit an int.
+            return flaw(content, reader.getMark(), "found an escape sequence without a valid character code");
         }
     }
 

@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a document holds, it is either good or refused with a place that it has; the parsers never fail otherwise. */
 class DocumentFormatPropertyTest {
@@ -40,6 +42,12 @@ class DocumentFormatPropertyTest {
                 assertThat(found.column()).as("seed %d: %s in %s", seed, found, content).isPositive();
             });
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"x", "u", "U", "UFFFFFFFF\""})
+    void rejectsAYamlEscapeWithoutAValidNumber(String escape) {
+        assertThat(DocumentFormat.YAML.check("a: 1\nb: \"\\" + escape).map(DocumentError::line)).contains(2);
     }
 
     private static Optional<DocumentError> check(DocumentFormat format, String content, long seed) {
