@@ -27,8 +27,14 @@ public record DataVersion(int number) implements Comparable<DataVersion> {
     /** Introduced federation: data copied from other data centers, failover instances, and link state. */
     public static final DataVersion FEDERATION = new DataVersion(5);
 
+    /**
+     * Introduced the formats for large clusters. No write raises the data to this version: a new cluster has it from
+     * the start, an upgraded one once an operator finalizes the upgrade. Until then the earlier formats are written.
+     */
+    public static final DataVersion SCALE = new DataVersion(6);
+
     /** The newest version that this program supports. */
-    public static final DataVersion NEWEST = FEDERATION;
+    public static final DataVersion NEWEST = SCALE;
 
     public DataVersion {
         if (number < 1) {
