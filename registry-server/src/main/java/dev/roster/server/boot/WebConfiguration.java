@@ -8,6 +8,7 @@ import dev.roster.server.jetty.BodyRateLimit;
 import dev.roster.server.jetty.InnerHttpClient;
 import dev.roster.server.jetty.JettyProblems;
 import dev.roster.server.jetty.ShortcutHandler;
+import dev.roster.server.jetty.StreamHandover;
 import dev.roster.server.jetty.TrustedProxies;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.HttpProperties;
@@ -74,11 +75,14 @@ class WebConfiguration {
     }
 
     @Bean
-    WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> acceptQueue() {
+    WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> manyConnections() {
         return factory -> factory.addServerCustomizers(server -> {
             for (Connector connector : server.getConnectors()) {
                 if (connector instanceof ServerConnector network) {
                     network.setAcceptQueueSize(ACCEPT_QUEUE);
+                    // The cache takes 100 KB for each connection, from its second request on.
+                    network.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration()
+                            .setHeaderCacheSize(0);
                 }
             }
         });
@@ -155,7 +159,8 @@ class WebConfiguration {
         Predicate<String> servedHost = properties.security().enabled() ? _ -> true : ApiSecurity.localNames()::contains;
         return factory -> factory.addServerCustomizers(server -> {
             server.setHandler(new BodyRateLimit(
-                    new ShortcutHandler(server.getHandler(), SingletonSupplier.of(shortcuts::getObject),
+                    new ShortcutHandler(new StreamHandover(server.getHandler()),
+                            SingletonSupplier.of(shortcuts::getObject),
                             SingletonSupplier.of(meters::getObject), isPlain ? servedHost : _ -> false),
                     Runtime.getRuntime().availableProcessors()));
             traced.ifPresent(commits -> server.setHandler(new TracedRequests(server.getHandler(), commits)));

@@ -8,7 +8,7 @@
  *
  * <p>A member holds thousands of idle streams. On JDK 25 each took 10 KB of heap with Jetty, 12 KB with WebFlux on
  * Netty and 101 KB with Tomcat. WebFlux needs the least CPU time, but virtual threads allow plain blocking code. Spring
- * Boot 4 does not support Undertow. Jetty at ten thousand streams has not been benchmarked.
+ * Boot 4 does not support Undertow. An open stream leaves the servlet container, see {@code StreamHandover}.
  *
  * <h2>Shortcuts</h2>
  *

@@ -24,11 +24,10 @@ import dev.roster.server.subscriber.Subscribers;
 import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
+import dev.roster.server.web.ResponseStream;
 import dev.roster.server.web.RevisionHeader;
-import jakarta.servlet.AsyncContext;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.function.Function;
@@ -48,9 +47,6 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @RestController
 final class WatchController {
-
-    /** A stream is open-ended. */
-    private static final long NO_TIMEOUT = 0;
 
     /** Names the stream, for acknowledgements. */
     private static final String WATCH_HEADER = "Roster-Watch";
@@ -88,7 +84,7 @@ final class WatchController {
             @RequestHeader(name = "Roster-Snapshot-For", required = false) @Nullable String snapshotFor,
             @RequestHeader(name = WatchRequestReader.LOG_LEVELS_HEADER, required = false) @Nullable String logLevelsFor,
             @RequestBody WatchRequest body, HttpServletRequest request,
-            HttpServletResponse response) throws IOException {
+            HttpServletResponse response) {
         SecretsAccess access = SecretsAccess.of(caller, secrets);
         WatchSelection interest = WatchRequestReader.interest(body, caller.address(), snapshotFor,
                 WatchRequestReader.logLevels(caller, logLevelsFor));
@@ -170,16 +166,12 @@ final class WatchController {
                 : PacedSubscription.begin(stream, budget, source, since));
     }
 
-    private static void connect(WatchStream stream, HttpServletRequest request, HttpServletResponse response)
-            throws IOException {
+    private static void connect(WatchStream stream, HttpServletRequest request, HttpServletResponse response) {
         response.setContentType(MediaType.TEXT_EVENT_STREAM_VALUE);
         response.setCharacterEncoding(StandardCharsets.UTF_8);
         response.setHeader("Cache-Control", "no-store");
         // Makes buffering reverse proxies (nginx) forward each event immediately.
         response.setHeader("X-Accel-Buffering", "no");
-        response.flushBuffer();
-        AsyncContext context = request.startAsync();
-        context.setTimeout(NO_TIMEOUT);
-        stream.connect(context, response.getOutputStream());
+        ResponseStream.open(request, stream);
     }
 }

@@ -6,12 +6,7 @@ import dev.roster.server.config.ItemStatus;
 import dev.roster.server.feed.ChangeFeed.Change;
 import dev.roster.server.feed.ChangeFeed.ChangeListener;
 import dev.roster.server.feed.ChangeFeed.Subscription;
-import jakarta.servlet.AsyncContext;
-import jakarta.servlet.AsyncEvent;
-import jakarta.servlet.AsyncListener;
-import jakarta.servlet.ServletOutputStream;
-import jakarta.servlet.WriteListener;
-import java.io.IOException;
+import dev.roster.server.web.ResponseStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -30,8 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One long-lived event stream. It holds no thread: the store's threads add events, and the thread that adds one, or
- * learns that the connection is writable again, writes as much as it can without blocking (Servlet 6.1, non-blocking
- * IO).
+ * learns that the connection is writable again, writes as much as it can without blocking.
  *
  * <p>Configuration changes may be {@linkplain Jitter delayed} briefly. Changes of services and instances are never
  * delayed, and flush the delayed ones to keep the order. Queued changes of the same item are coalesced to the last.
@@ -40,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * is called. Only {@link #pump} touches the response, and {@link #work} admits one thread at a time: others increment
  * the count, and the one inside loops again. {@link #end} only requests the end; {@link #pump} performs it.
  */
-final class WatchStream implements ChangeListener, WriteListener, AsyncListener {
+final class WatchStream implements ChangeListener, ResponseStream.Listener {
     private static final Logger log = LoggerFactory.getLogger(WatchStream.class);
 
     private final String reader;
@@ -50,7 +44,7 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
     private final Instant deadline;
     private final WatchStreams streams;
 
-    private final Deque<Pending> pending = new ArrayDeque<>();
+    private final Deque<Pending> pending = new ArrayDeque<>(2);
     private long pendingBytes;
 
     /** Whether queued events are delayed until {@link #release}. Guarded by {@link #pending}. */
@@ -63,11 +57,9 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
     private volatile @Nullable Subscription subscription;
     private volatile @Nullable Runnable atEnd;
     private volatile @Nullable Supplier<byte[]> logLevels;
-    private volatile @Nullable Connection connection;
+    private volatile @Nullable ResponseStream connection;
 
-    /** Whether the connection is ready for the first byte. The next three fields are confined to the pump. */
-    private volatile boolean open;
-    private boolean unflushed;
+    /** This field and the next are confined to the pump. */
     private boolean completed;
     private @Nullable Pending writing;
 
@@ -95,8 +87,6 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
             this.items = items;
         }
     }
-
-    private record Connection(AsyncContext context, ServletOutputStream output) {}
 
     /**
      * Makes a stream.
@@ -152,13 +142,6 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         if (ended.get()) {
             task.run();
         }
-    }
-
-    /** Attaches the response. */
-    void connect(AsyncContext context, ServletOutputStream output) {
-        connection = new Connection(context, output);
-        context.addListener(this);
-        output.setWriteListener(this);
     }
 
     /** Adds an event, which also flushes delayed ones; ends the stream instead if the queue is full. */
@@ -304,34 +287,15 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
     }
 
     @Override
-    public void onWritePossible() {
-        open = true;
+    public void onReady(ResponseStream response) {
+        connection = response;
         pump();
     }
 
     @Override
-    public void onError(Throwable failure) {
-        log.debug("The client of the watch of {} has disconnected", reader, failure);
+    public void onClosed() {
         end();
     }
-
-    @Override
-    public void onError(AsyncEvent event) {
-        end();
-    }
-
-    @Override
-    public void onComplete(AsyncEvent event) {
-        end();
-    }
-
-    @Override
-    public void onTimeout(AsyncEvent event) {
-        end();
-    }
-
-    @Override
-    public void onStartAsync(AsyncEvent event) {}
 
     private boolean enqueue(Pending added, Duration delay) {
         boolean first;
@@ -391,7 +355,7 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         }
         int seen = 1;
         do {
-            Connection present = connection;
+            ResponseStream present = connection;
             if (present != null) {
                 pump(present);
             }
@@ -399,38 +363,26 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         } while (seen != 0);
     }
 
-    private void pump(Connection to) {
+    /** Writes while the connection is ready; {@link #onReady} is called when it is again. */
+    private void pump(ResponseStream to) {
         if (ended.get()) {
             complete(to);
             return;
         }
-        try {
-            write(to.output());
-        } catch (IOException | IllegalStateException e) {
-            onError(e);
-        }
-    }
-
-    /** Writes while the connection is writable; {@link #onWritePossible} is called when it is again. */
-    private void write(ServletOutputStream output) throws IOException {
-        while (open && output.isReady()) {
+        while (to.isReady()) {
             written();
-            writing = dequeue();
-            if (writing != null) {
-                output.write(writing.event);
-                unflushed = true;
-                if (writing.published != 0) {
-                    streams.sent(writing.published);
-                }
-            } else if (unflushed) {
-                unflushed = false;
-                output.flush();
-            } else {
+            Pending next = dequeue();
+            if (next == null) {
                 Runnable task = whenDrained.getAndSet(null);
                 if (task != null) {
                     task.run();
                 }
                 return;
+            }
+            writing = next;
+            to.write(next.event);
+            if (next.published != 0 && !ended.get()) {
+                streams.sent(next.published);
             }
         }
     }
@@ -442,16 +394,11 @@ final class WatchStream implements ChangeListener, WriteListener, AsyncListener 
         }
     }
 
-    private void complete(Connection to) {
-        if (completed) {
-            return;
-        }
-        completed = true;
-        written();
-        try {
-            to.context().complete();
-        } catch (IllegalStateException e) {
-            log.debug("The watch of {} was completed already", reader, e);
+    private void complete(ResponseStream to) {
+        if (!completed) {
+            completed = true;
+            written();
+            to.end();
         }
     }
 }

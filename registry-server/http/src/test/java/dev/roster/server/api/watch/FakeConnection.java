@@ -1,40 +1,31 @@
 package dev.roster.server.api.watch;
 
-import jakarta.servlet.ServletOutputStream;
-import jakarta.servlet.WriteListener;
+import dev.roster.server.web.ResponseStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.springframework.mock.web.MockAsyncContext;
-import org.springframework.mock.web.MockHttpServletRequest;
-import org.springframework.mock.web.MockHttpServletResponse;
 
 /** A connection whose other side takes bytes only when a test lets it, and that notices when two threads write at once. */
-final class FakeConnection extends ServletOutputStream {
+final class FakeConnection implements ResponseStream {
     final AtomicInteger completions = new AtomicInteger();
     private final ByteArrayOutputStream flushed = new ByteArrayOutputStream();
-    private final ByteArrayOutputStream buffered = new ByteArrayOutputStream();
     private final AtomicInteger inside = new AtomicInteger();
-    private volatile WriteListener listener;
+    private volatile Listener listener;
     private volatile boolean ready;
     private volatile boolean broken;
 
     /** Connects a stream. */
     void connect(WatchStream stream) {
-        stream.connect(new MockAsyncContext(new MockHttpServletRequest(), new MockHttpServletResponse()) {
-            @Override
-            public void complete() {
-                completions.incrementAndGet();
-            }
-        }, this);
+        listener = stream;
+        stream.onReady(this);
     }
 
     /** Lets the other side read, or stop reading. */
     void ready(boolean now) throws IOException {
         ready = now;
         if (now) {
-            listener.onWritePossible();
+            listener.onReady(this);
         }
     }
 
@@ -54,32 +45,22 @@ final class FakeConnection extends ServletOutputStream {
     }
 
     @Override
-    public void setWriteListener(WriteListener given) {
-        listener = given;
-    }
-
-    @Override
-    public void write(int b) {
-        throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public void write(byte[] bytes) throws IOException {
+    public void write(byte[] bytes) {
         if (inside.incrementAndGet() != 1 || !ready) {
             throw new AssertionError("written by two at once, or when not ready");
         }
         if (broken) {
-            throw new IOException("gone");
-        }
-        synchronized (this) {
-            buffered.writeBytes(bytes);
+            listener.onClosed();
+        } else {
+            synchronized (this) {
+                flushed.writeBytes(bytes);
+            }
         }
         inside.decrementAndGet();
     }
 
     @Override
-    public synchronized void flush() {
-        flushed.writeBytes(buffered.toByteArray());
-        buffered.reset();
+    public void end() {
+        completions.incrementAndGet();
     }
 }
