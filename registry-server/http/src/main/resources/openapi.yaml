@@ -6288,6 +6288,29 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/cluster/finalize:
+    post:
+      operationId: finalizeUpgrade
+      tags: [cluster]
+      summary: Finalize an upgrade
+      description: >-
+        Raises the data version to the newest one. Earlier releases can then neither join the cluster nor open its data. Every member
+        must be reachable and upgraded. Does nothing if the upgrade is finalized already. Role admin.
+      responses:
+        '200':
+          description: The cluster afterwards
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClusterStatus'}
+              example: {member: a, leader: a, term: 3, revision: 4711, members: [{id: a, voter: true, reachable: true}], dataVersion: 6, finalized: true}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/cluster/notifications:
     get:
       operationId: getNotifications
@@ -11021,6 +11044,7 @@ components:
           type: integer
           format: int32
           description: Newest data version that all members have agreed to write
+        finalized: {type: boolean, description: False after an upgrade until it is finalized; absent while the member catches up}
     ClusterMember:
       type: object
       required: [id, voter, reachable]

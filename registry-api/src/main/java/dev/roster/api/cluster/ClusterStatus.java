@@ -13,11 +13,19 @@ import org.jspecify.annotations.Nullable;
  * @param revision the last store revision that the answering member has applied
  * @param members all members, ordered by id
  * @param dataVersion newest data version that all members have agreed to write; null from release d517db3
+ * @param finalized false after an upgrade, until an operator finalizes it; null from older servers, and from a member
+ *     that has not caught up
  */
 public record ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
-        List<Member> members, @Nullable Integer dataVersion) {
+        List<Member> members, @Nullable Integer dataVersion, @Nullable Boolean finalized) {
     public ClusterStatus {
         members = List.copyOf(members);
+    }
+
+    /** Makes a status as release ad65d1c reports it, which has no upgrades to finalize. */
+    public ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
+            List<Member> members, @Nullable Integer dataVersion) {
+        this(cluster, member, leader, term, revision, members, dataVersion, null);
     }
 
     /** Makes a status without a data version, as release d517db3 reports it. */

@@ -2,8 +2,10 @@ package dev.roster.server.boot;
 
 import dev.roster.server.audit.sink.AuditAppenders;
 import dev.roster.server.backup.RestoreSeed;
+import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.FirstAdminTask;
+import dev.roster.server.lifecycle.InitialDataVersion;
 import dev.roster.server.lifecycle.StartReport;
 import dev.roster.server.security.Applications;
 import dev.roster.server.security.AuditLog;
@@ -144,9 +146,11 @@ class SecurityConfiguration {
 
         /** Starts before the web server, and waits for a restore, which may bring admins. */
         @Bean
-        Job firstAdminJob(FirstAdminTask task, RestoreSeed seed) {
+        Job firstAdminJob(FirstAdminTask task, RestoreSeed seed, InitialDataVersion initial, ClusterView cluster) {
             return Job.loop("first-admin", Duration.ofMillis(500), () -> {
-                task.attempt();
+                if (initial.settle(cluster)) {
+                    task.attempt();
+                }
                 return false;
             }).onlyIf(() -> seed.isSettled() && !task.isSettled()).shutdown(Job.Shutdown.ABANDON);
         }

@@ -8,6 +8,7 @@ import dev.roster.server.cluster.Peers;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.DeployedRevision;
 import dev.roster.server.lifecycle.FirstAdminTask;
+import dev.roster.server.lifecycle.InitialDataVersion;
 import dev.roster.server.lifecycle.ProtectedMode;
 import dev.roster.server.lifecycle.Readiness;
 import dev.roster.server.lifecycle.StartReport;
@@ -93,9 +94,10 @@ class ServerConfiguration {
 
     @Bean
     Readiness readiness(ClusterView cluster, ObjectProvider<FirstAdminTask> task, RestoreSeed seed, DataDirectory data,
-            RosterProperties properties, WriteReadiness room) {
+            RosterProperties properties, WriteReadiness room, InitialDataVersion initial) {
         FirstAdminTask firstAdmin = task.getIfAvailable();
-        return new Readiness(cluster, () -> seed.isSettled() && (firstAdmin == null || firstAdmin.isSettled()),
+        return new Readiness(cluster,
+                () -> initial.isSettled() && seed.isSettled() && (firstAdmin == null || firstAdmin.isSettled()),
                 new DeployedRevision(data, properties.cluster().deployedRevision()), room);
     }
 

@@ -1,18 +1,22 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.argument.StartRefusedException;
+import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cli.ForceNewClusterCommand;
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
+import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.LeaseExpiry;
 import dev.roster.server.cluster.Members;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.cluster.UpgradeFinalizer;
 import dev.roster.server.cluster.bootstrap.ClusterMembers;
 import dev.roster.server.cluster.bootstrap.UrlDiscovery;
+import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.EngineMembers;
 import dev.roster.server.lifecycle.GracefulLeave;
 import dev.roster.server.lifecycle.HaltOnFatal;
+import dev.roster.server.lifecycle.InitialDataVersion;
 import dev.roster.server.lifecycle.LocalMembership;
 import dev.roster.server.lifecycle.MemberRejoin;
 import dev.roster.server.lifecycle.ServedContext;
@@ -39,6 +43,7 @@ import dev.roster.server.trust.MasterKeys;
 import dev.roster.server.trust.MemberTrust;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -182,9 +187,28 @@ class StoreConfiguration {
     }
 
     @Bean
-    Store store(Replicator replicator, @Qualifier("watchExecutor") Executor watchExecutor, AuditWriter audit,
-            Optional<Commits> traced) {
-        Store store = new AuditedStore(new ReplicatedStore(replicator, watchExecutor), audit);
+    InitialDataVersion initialDataVersion(Replicator replicator, @Qualifier("watchExecutor") Executor watchExecutor,
+            DataDirectory data, InstantSource clock) {
+        return new InitialDataVersion(new ReplicatedStore(replicator, watchExecutor),
+                Files.exists(data.path().resolve(RestoreSeed.FILE)), clock);
+    }
+
+    @Bean
+    Job initialDataVersionJob(InitialDataVersion initial, ClusterView cluster) {
+        return Job.loop("initial-data-version", Duration.ofMillis(500), () -> {
+            initial.settle(cluster);
+            return false;
+        }).onlyIf(() -> !initial.isSettled()).shutdown(Job.Shutdown.ABANDON);
+    }
+
+    @Bean
+    UpgradeFinalizer upgradeFinalizer(Store store) {
+        return new UpgradeFinalizer(store);
+    }
+
+    @Bean
+    Store store(InitialDataVersion initial, AuditWriter audit, Optional<Commits> traced) {
+        Store store = new AuditedStore(initial.guardedStore(), audit);
         return traced.isPresent() ? new TracedStore(store, traced.get()) : store;
     }
 

@@ -100,6 +100,20 @@ final class ClusterCommand {
         }
     }
 
+    @Command(name = "finalize", description = "Finalizes an upgrade. Earlier releases can no longer read the data afterwards.", footer = "%nExample: bin/roster cluster finalize --url=https://a.example.org:7400 --token-file=admin.token")
+    String finalizeUpgrade() throws IOException, Refused {
+        ClusterStatus before = read("/api/v1/cluster", ClusterStatus.class);
+        if (before.finalized() == null) {
+            throw new Refused(before.member() + " runs an older version or is still starting. Nothing was changed:"
+                    + " upgrade all members, and wait until they are ready.");
+        }
+        try (InputStream response = server.call("POST", "/api/v1/cluster/finalize", "")) {
+            return (before.finalized() ? "There is nothing to finalize" : "The upgrade is finalized")
+                    + ": the cluster writes data version "
+                    + JsonMapper.shared().readValue(response, ClusterStatus.class).dataVersion() + ".";
+        }
+    }
+
     private <T> T read(String path, Class<T> type) throws IOException, Refused {
         try (InputStream answer = server.get(path)) {
             return JsonMapper.shared().readValue(answer, type);

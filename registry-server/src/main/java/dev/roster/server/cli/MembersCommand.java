@@ -61,7 +61,10 @@ final class MembersCommand implements Callable<String> {
                 member.id().equals(status.leader()) ? "leader" : member.voter() ? "voter" : "learner",
                 version(member), trouble(member)).stripTrailing())
                 .collect(Collectors.joining("\n"));
-        return status.dataVersion() == null ? members : members + "\ndata version " + status.dataVersion();
+        String pending = Boolean.FALSE.equals(status.finalized())
+                ? "\nThe upgrade is not finalized: see 'bin/roster cluster finalize --help'."
+                : "";
+        return status.dataVersion() == null ? members : members + pending + "\ndata version " + status.dataVersion();
     }
 
     private static String trouble(ClusterStatus.Member member) {

@@ -100,6 +100,9 @@ final class RollingUpgrade {
             done.add(next.get());
             restarted++;
         }
+        if (Boolean.FALSE.equals(of(leader()).status().finalized())) {
+            say.accept("The upgrade is not finalized. Once you need no rollback, run 'bin/roster cluster finalize'.");
+        }
         return "Restarted " + restarted + " of " + members.size() + " members. All are healthy, and " + leader()
                 + " leads.";
     }

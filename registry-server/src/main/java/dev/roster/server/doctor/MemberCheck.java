@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.time.Instant;
@@ -174,7 +174,12 @@ final class MemberCheck {
             return Finding.bad("versions", found, "at most " + DataVersion.NEWEST + ", which this program knows",
                     "This program cannot be a member of that cluster: install the version that its members run.");
         }
-        return new Finding(there.stream().map(MemberCheck::program).distinct().count() > 1 ? Level.WARNING : Level.GOOD,
+        boolean mixed = there.stream().map(MemberCheck::program).distinct().count() > 1;
+        if (!mixed && Boolean.FALSE.equals(status.finalized())) {
+            return Finding.warning("versions", found, "a finalized upgrade",
+                    "Once you need no rollback, run 'bin/roster cluster finalize' (docs/operating/upgrade.md).");
+        }
+        return new Finding(mixed ? Level.WARNING : Level.GOOD,
                 "versions", found, "the same on all", "Finish the upgrade (docs/operating/upgrade.md).");
     }
 

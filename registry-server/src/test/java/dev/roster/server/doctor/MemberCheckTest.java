@@ -3,8 +3,8 @@ package dev.roster.server.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterStatus.Member;
+import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.MemberUsage;
 import dev.roster.server.doctor.Finding.Level;
 import java.io.IOException;
@@ -81,6 +81,13 @@ class MemberCheckTest {
                 line -> assertThat(line).startsWith("skipped store-room"),
                 line -> assertThat(line).startsWith("bad clock that of a is 10 minutes behind this one"),
                 line -> assertThat(line).startsWith("skipped clock that of b, c was not compared"));
+    }
+
+    @Test
+    void warnsOfAnUpgradeThatIsNotFinalized() {
+        Finding finding = MemberCheck.versions(new ClusterStatus("one", "a", "a", 1, 1, List.of(A, B), 1, false));
+
+        assertThat(finding.line()).startsWith("warning").contains("cluster finalize");
     }
 
     @Test

@@ -11,13 +11,15 @@ import dev.roster.api.security.Role;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
+import dev.roster.server.store.DataVersion;
+import dev.roster.system.operations.ServerCommand;
 import dev.roster.test.RosterProcess;
 import dev.roster.test.RosterProcessBuilder;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -38,7 +40,8 @@ import tools.jackson.databind.JsonNode;
 /**
  * A server of each release understands all that today's stores: it joins today's as a member and takes its snapshot,
  * and it opens the data directory in which today's has run. Whoever stores something in a new form that it can't read
- * fails here. All begin with the sample of the oldest release, so the cluster stays at data version 1.
+ * fails here. All begin with the sample of the oldest release, so the cluster stays at data version 1 until
+ * the upgrade is finalized.
  */
 @Tag("long")
 class OlderMemberIT {
@@ -76,12 +79,30 @@ class OlderMemberIT {
             second.start().awaitReady();
             assertThat(snapshots(joined.resolve("raft"))).as("what it took its state from").isNotEmpty();
             assertUnderstood(release, "joined today's server", second.address(), madeByToken, stored);
+            ServerCommand early = ReleasedData.finalizeUpgrade(first, token, directory);
+            assertThat(early.exitCode()).isNotZero();
+            assertThat(early.output()).contains("member-2", "upgrade or start them first");
 
             first.stop();
             todays.serverJar(released);
             first.restart();
             assertUnderstood(release, "opened today's directory", first.address(), madeByToken, stored);
-            assertRefusesALaterDataVersion(release, first, data);
+
+            second.stop();
+            first.stop();
+            todays.ownServerJar();
+            older.ownServerJar();
+            first.restart();
+            second.restart();
+            assertThat(ReleasedData.isFinalized(first, token)).isFalse();
+            assertThat(ReleasedData.finalizeUpgrade(first, token, directory).output())
+                    .contains("The upgrade is finalized");
+            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
+                    StoredState.ask(first.address(), token, "/audit?action=cluster.finalize&outcome=done")
+                            .path("items"))
+                    .hasSize(1));
+            todays.serverJar(released);
+            assertRefusesFinalizedData(first);
         }
     }
 
@@ -159,12 +180,9 @@ class OlderMemberIT {
         assertThat(audit.path("intact").asBoolean()).as("%s", audit).isTrue();
     }
 
-    /** What today's server writes into its directory when all have agreed on a later version. */
-    private static void assertRefusesALaterDataVersion(ReleasedServer release, RosterProcess older, Path data)
-            throws IOException {
+    private static void assertRefusesFinalizedData(RosterProcess older) {
         older.stop();
-        String format = "format=" + (release.dataVersion().number() + 1);
-        Files.writeString(data.resolve("member"), format + "\nmember=member-1\n");
+        String format = "format=" + DataVersion.NEWEST;
 
         older.start();
 

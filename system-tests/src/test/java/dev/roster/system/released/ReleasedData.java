@@ -4,6 +4,7 @@ import dev.roster.api.security.Role;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
+import dev.roster.system.operations.ServerCommand;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +34,19 @@ final class ReleasedData {
     static RosterClient client(URI server, Credentials credentials) {
         return RosterClient.builder().address(server.toString()).credentials(credentials)
                 .requestTimeout(Duration.ofSeconds(30)).build();
+    }
+
+    /** Returns whether a server reports its upgrade as finalized. */
+    static boolean isFinalized(RosterProcess server, String token) {
+        try (RosterClient admin = client(server.address(), Credentials.token(token))) {
+            return Objects.requireNonNull(admin.cluster().status().finalized());
+        }
+    }
+
+    /** Runs {@code cluster finalize}, with its files in a directory. */
+    static ServerCommand finalizeUpgrade(RosterProcess server, String token, Path directory) throws IOException {
+        return ServerCommand.run(directory, Duration.ofMinutes(2), "cluster", "finalize", "--url=" + server.address(),
+                "--token-file=" + Files.writeString(directory.resolve("token"), token));
     }
 
     static Path unpack(ReleasedServer release, Path directory) throws IOException {

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.api.security.Role;
-import dev.roster.api.security.TokenRequest;
 import dev.roster.api.security.UserRequest;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
@@ -73,10 +72,16 @@ class ReleasedDataIT {
             String token = ReleasedData.token(server, data);
             assertWhole(release, server, token, AUDITED_IN_DATA.get(release));
             try (RosterClient client = ReleasedData.client(server.address(), Credentials.token(token))) {
+                assertThat(ReleasedData.isFinalized(server, token)).isFalse();
+                assertThat(ReleasedData.finalizeUpgrade(server, token, directory).output())
+                        .contains("The upgrade is finalized");
                 client.configs().create("after", new PublishRequest(ConfigFormat.TEXT, "by today's server", null));
+                Map<String, JsonNode> finalized = read(release, server.address(), token);
                 server.kill();
                 server.restart();
                 assertThat(client.configs().get("after").content()).isEqualTo("by today's server");
+                assertThat(ReleasedData.isFinalized(server, token)).isTrue();
+                assertThat(StoredState.missing(finalized, read(release, server.address(), token))).isEmpty();
             }
         }
     }
@@ -93,7 +98,9 @@ class ReleasedDataIT {
         Files.copy(before.resolve("master-key"), data.resolve("master-key"));
 
         try (RosterProcess server = start(settings(data))) {
-            assertWhole(release, server, ReleasedData.token(server, before), AUDITED_IN_BACKUP.get(release));
+            String token = ReleasedData.token(server, before);
+            assertWhole(release, server, token, AUDITED_IN_BACKUP.get(release));
+            assertThat(ReleasedData.isFinalized(server, token)).isFalse();
         }
     }
 

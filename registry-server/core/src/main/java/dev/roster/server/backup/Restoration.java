@@ -13,8 +13,8 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.DataVersionUnknownException;
+import dev.roster.server.store.StoreException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.io.IOException;
@@ -148,11 +148,17 @@ public final class Restoration {
      * @param ontoEmpty whether to fail unless the store is empty
      * @throws dev.roster.server.store.StoreException.InvalidCommandException if {@code ontoEmpty} and it is not, with
      *     the field {@code store}
-     * @throws UnusableBackupException if not all members know its data version, or it exceeds the memory limit, which
-     *     would exhaust every member
+     * @throws UnusableBackupException if its data version is unknown to a member or needs a finalized upgrade, or it
+     *     exceeds the memory limit, which would exhaust every member
      * @throws StoreException for the reasons of any write
      */
     public Restored restore(BackupFile file, boolean ontoEmpty) throws IOException {
+        if (!ontoEmpty && DataVersion.SCALE.isAfter(store.dataVersion())
+                && file.contents().dataVersion().equals(DataVersion.SCALE)) {
+            throw new UnusableBackupException("The backup has data of version " + file.contents().dataVersion()
+                    + ", and the upgrade of this cluster is not finalized.",
+                    "Nothing was changed. Run 'bin/roster cluster finalize' first.");
+        }
         if (!isKnownByAll(file)) {
             throw new UnusableBackupException("The backup has data of version " + file.contents().dataVersion()
                     + ", which not all members know.",

@@ -1,5 +1,6 @@
 package dev.roster.server.cluster;
 
+import dev.roster.server.store.DataVersion;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,11 @@ public interface ClusterView {
         /** Returns whether this member leads. */
         public boolean isLedByMember() {
             return member.equals(leader);
+        }
+
+        /** Returns whether the cluster writes the newest data version that this member supports. */
+        public boolean isFinalized() {
+            return dataVersion >= DataVersion.NEWEST.number();
         }
 
         /** Returns whether this member can serve: it knows a leader, has caught up, and is not stalled. */

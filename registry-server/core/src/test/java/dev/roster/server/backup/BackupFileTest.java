@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.backup.BackupFile.UnusableBackupException;
 import dev.roster.server.backup.Restoration.RestoreOutcome;
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
+import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.store.BackupReader;
 import dev.roster.server.store.Command.GrantLease;
@@ -95,6 +95,19 @@ class BackupFileTest {
         maxBytes = file.contents().bytes();
         restoration().restore(file, true);
         assertThat(valueOf(target, "large")).hasSize(5000);
+    }
+
+    @Test
+    void aRestoreDoesNotFinalizeAnUpgrade() throws IOException {
+        Outcome.await(source.store.agreeOn(DataVersion.SCALE));
+        BackupFile file = BackupFile.check(backup());
+
+        assertThatThrownBy(() -> restoration().restore(file, false)).hasMessageContaining("is not finalized");
+        assertThat(target.store.dataVersion()).isEqualTo(DataVersion.FIRST);
+
+        Outcome.await(target.store.agreeOn(DataVersion.SCALE));
+        restoration().restore(file, false);
+        assertThat(valueOf(target, "k")).isEqualTo("1");
     }
 
     private Restoration restoration() {

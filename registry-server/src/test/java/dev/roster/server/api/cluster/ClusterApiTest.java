@@ -1,26 +1,27 @@
 package dev.roster.server.api.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
 import dev.roster.api.cluster.BackupContents;
+import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
+import dev.roster.api.cluster.LeaseStatus;
+import dev.roster.server.ServerTest;
 import dev.roster.server.problem.ProblemException;
+import dev.roster.server.store.DataVersion;
+import jakarta.servlet.ServletOutputStream;
 import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpServletResponseWrapper;
 import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.util.Arrays;
+import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.mock.web.MockHttpServletResponse;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
-import dev.roster.api.cluster.ClusterStatus;
-import dev.roster.api.cluster.LeaseStatus;
-import dev.roster.server.ServerTest;
-import jakarta.servlet.ServletOutputStream;
-import jakarta.servlet.http.HttpServletResponseWrapper;
-import java.net.http.HttpResponse;
-import org.junit.jupiter.api.Test;
 
 class ClusterApiTest extends ServerTest {
 
@@ -33,6 +34,8 @@ class ClusterApiTest extends ServerTest {
         assertThat(status.member()).isEqualTo("member-1");
         assertThat(status.leader()).isEqualTo("member-1");
         assertThat(status.revision()).isPositive();
+        assertThat(status.dataVersion()).isEqualTo(DataVersion.NEWEST.number());
+        assertThat(status.finalized()).isTrue();
         assertThat(status.members()).singleElement().satisfies(member -> {
             assertThat(member.id()).isEqualTo("member-1");
             assertThat(member.reachable()).isTrue();

@@ -3,15 +3,19 @@ package dev.roster.server.api.cluster;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.MemberUsage;
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.UpgradeFinalizer;
 import dev.roster.server.cluster.UsageSurvey;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Role;
+import dev.roster.server.web.Audited;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Reports the cluster status as this member sees it. */
@@ -19,10 +23,12 @@ import org.springframework.web.bind.annotation.RestController;
 final class ClusterController {
     private final ClusterView cluster;
     private final UsageSurvey survey;
+    private final UpgradeFinalizer finalizer;
 
-    ClusterController(ClusterView cluster, UsageSurvey survey) {
+    ClusterController(ClusterView cluster, UsageSurvey survey, UpgradeFinalizer finalizer) {
         this.cluster = cluster;
         this.survey = survey;
+        this.finalizer = finalizer;
     }
 
     /** Accepts and ignores the read options that clients send with every read: it must work without a leader. */
@@ -35,7 +41,18 @@ final class ClusterController {
                         .map(member -> new ClusterStatus.Member(member.id(), member.address(), member.voter(),
                                 member.reachable(), member.version(), member.dataVersion(), member.stalled()))
                         .toList(),
-                state.dataVersion());
+                state.dataVersion(), state.caughtUp() ? state.isFinalized() : null);
+    }
+
+    @PostMapping("/api/v1/cluster/finalize")
+    @RequiresRole(Role.ADMIN)
+    @Audited("cluster.finalize")
+    ClusterStatus finalizeUpgrade() {
+        int before = cluster.state().dataVersion();
+        finalizer.finalizeUpgrade();
+        ClusterStatus status = status(ReadOptions.LOCAL);
+        AuditContext.note("data version", Integer.toString(before), String.valueOf(status.dataVersion()));
+        return status;
     }
 
     @GetMapping("/api/v1/cluster/usage")

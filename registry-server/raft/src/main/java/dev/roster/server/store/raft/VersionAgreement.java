@@ -1,7 +1,7 @@
 package dev.roster.server.store.raft;
 
-import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.RaiseDataVersion;
+import dev.roster.server.store.Command;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.StoreException.DataVersionUnknownException;
 import dev.roster.server.store.state.StateMachine;
@@ -117,8 +117,7 @@ final class VersionAgreement {
                         .failedFuture(new DataVersionUnknownException(version, List.copyOf(unknowing)));
             }
             LOG.info(
-                    "All members support data version {}, and a write needs it: they agree on it, and older"
-                            + " versions can no longer join",
+                    "All members support data version {} and agree on it: older versions can no longer join",
                     version);
             return propose.apply(new RaiseDataVersion(version)).thenAccept(_ -> {});
         });
