@@ -21,6 +21,12 @@ public record Lease(LeaseId id, Duration ttl) {
     public static final Key PUNCTUAL_PREFIX = Key.of("kv/");
 
     /**
+     * Keys with this prefix are instances. Self-preservation counts a lease once for each that it holds, and at least
+     * once. {@link TxnLeases#released} depends on it, so it can never change.
+     */
+    public static final Key INSTANCE_PREFIX = Key.of("registry/");
+
+    /**
      * A lease and how long it has to live.
      *
      * @param lease the lease

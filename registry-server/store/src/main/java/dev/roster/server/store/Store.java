@@ -94,6 +94,9 @@ public interface Store {
     /** Returns the keys that are attached to a lease in this member's replica, in key order. */
     List<Key> keysOf(LeaseId id);
 
+    /** Returns how many {@linkplain Lease#INSTANCE_PREFIX instances} a lease holds in this member's replica. */
+    int instanceCount(LeaseId id);
+
     /** Returns all leases of this member's replica, ordered by id. */
     List<Lease> leases();
 

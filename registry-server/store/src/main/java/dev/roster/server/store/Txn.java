@@ -11,8 +11,9 @@ import java.util.List;
  * @param compares all must hold for {@code then}; empty means that they do
  * @param then done when the compares hold
  * @param otherwise done when they do not
+ * @param leases changed when the compares hold; not in a nested transaction
  */
-public record Txn(List<Compare> compares, List<Operation> then, List<Operation> otherwise)
+public record Txn(List<Compare> compares, List<Operation> then, List<Operation> otherwise, TxnLeases leases)
         implements
             Command,
             Operation {
@@ -35,6 +36,11 @@ public record Txn(List<Compare> compares, List<Operation> then, List<Operation> 
         check("nesting", 1 + Math.max(depth(then), depth(otherwise)), MAX_DEPTH);
     }
 
+    /** Creates a transaction that changes no lease. */
+    public Txn(List<Compare> compares, List<Operation> then, List<Operation> otherwise) {
+        this(compares, then, otherwise, TxnLeases.NONE);
+    }
+
     private static void check(String field, int given, int most) {
         if (given > most) {
             throw new InvalidCommandException(field, given, "at most " + most);
@@ -45,6 +51,9 @@ public record Txn(List<Compare> compares, List<Operation> then, List<Operation> 
         int count = list.size();
         for (Operation operation : list) {
             if (operation instanceof Txn inner) {
+                if (!inner.leases.isEmpty()) {
+                    throw new InvalidCommandException("leases", inner.leases, "none in a nested transaction");
+                }
                 count += operations(inner.then) + operations(inner.otherwise);
             }
         }

@@ -46,7 +46,7 @@ public final class AuditedStore extends ForwardingStore {
             // The action is not marked as stored, so the code that began it adds the entry afterwards.
             return super.commit(txn);
         }
-        return super.commit(new Txn(txn.compares(), then, otherwise)).thenApply(result -> {
+        return super.commit(new Txn(txn.compares(), then, otherwise, txn.leases())).thenApply(result -> {
             List<Operation> branch = result.succeeded() ? txn.then() : txn.otherwise();
             if (!mayChange(branch)) {
                 return result;

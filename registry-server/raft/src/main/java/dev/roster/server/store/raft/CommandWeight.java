@@ -1,6 +1,5 @@
 package dev.roster.server.store.raft;
 
-import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.CommitParts;
 import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.Command.ExpireLeases;
@@ -8,14 +7,15 @@ import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RaiseDataVersion;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.Command.RevokeLeases;
+import dev.roster.server.store.Command;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.QueryKeys;
 import dev.roster.server.store.Operation.ReadKeys;
 import dev.roster.server.store.Operation.UpdateKey;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Txn;
 import java.util.List;
 
@@ -42,6 +42,9 @@ final class CommandWeight {
 
     private static int ofTxn(Txn txn) {
         int bytes = PART_BYTES;
+        if (!txn.leases().isEmpty()) {
+            bytes += 2 * PART_BYTES + txn.leases().released().size() * Long.BYTES;
+        }
         for (Compare compare : txn.compares()) {
             bytes += PART_BYTES + ofRange(compare.range()) + (compare.value() == null ? 0 : compare.value().size());
         }

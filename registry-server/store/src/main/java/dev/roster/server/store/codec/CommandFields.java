@@ -1,6 +1,5 @@
 package dev.roster.server.store.codec;
 
-import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.CommitParts;
 import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.Command.ExpireLeases;
@@ -8,19 +7,21 @@ import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RaiseDataVersion;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.Command.RevokeLeases;
+import dev.roster.server.store.Command;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.LeaseId;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.QueryKeys;
 import dev.roster.server.store.Operation.ReadKeys;
 import dev.roster.server.store.Operation.UpdateKey;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Txn;
+import dev.roster.server.store.TxnLeases;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
@@ -48,6 +49,9 @@ final class CommandFields {
     /** Since version 5. */
     private static final int RAISE_DATA_VERSION = 8;
 
+    /** Since version 6. */
+    private static final int TXN_WITH_LEASES = 9;
+
     private static final int PUT_KEY = 1;
     private static final int DELETE_KEYS = 2;
     private static final int READ_KEYS = 3;
@@ -68,6 +72,7 @@ final class CommandFields {
     /** Returns the oldest format version that can represent a command. */
     static int versionOf(Command command) {
         return switch (command) {
+            case Txn txn when !txn.leases().isEmpty() -> 6;
             case Txn txn -> isNewer(txn.then()) || isNewer(txn.otherwise()) ? 2 : 1;
             case GrantLease _,RevokeLeases _,Compact _ -> 1;
             case Restore _ -> 2;
@@ -95,6 +100,7 @@ final class CommandFields {
 
     static void write(ValueWriter writer, Command command) {
         switch (command) {
+            case Txn txn when !txn.leases().isEmpty() -> writeTxnWithLeases(writer.octet(TXN_WITH_LEASES), txn);
             case Txn txn -> writeTxn(writer.octet(TXN), txn);
             case GrantLease grant -> writer.octet(GRANT_LEASE).fixed(grant.id().value()).duration(grant.ttl());
             case RevokeLeases revoke -> writeLeases(writer.octet(REVOKE_LEASES), revoke.ids());
@@ -112,6 +118,7 @@ final class CommandFields {
         int kind = reader.octet("kind of command");
         return switch (kind) {
             case TXN -> readTxn(reader, 1);
+            case TXN_WITH_LEASES -> readTxnWithLeases(reader);
             case GRANT_LEASE -> new GrantLease(readLease(reader), reader.duration("time to live"));
             case REVOKE_LEASES -> new RevokeLeases(readLeases(reader));
             case EXPIRE_LEASES -> new ExpireLeases(reader.number("term"), readLeases(reader));
@@ -120,7 +127,7 @@ final class CommandFields {
                     new PutKey(reader.key("mark"), reader.value("mark")));
             case COMMIT_PARTS -> new CommitParts(reader.key("parts"), readLimit(reader));
             case RAISE_DATA_VERSION -> new RaiseDataVersion(new DataVersion(readLimit(reader)));
-            default -> throw reader.damaged("kind of command", start, "is " + kind + ", expected 1 to 8");
+            default -> throw reader.damaged("kind of command", start, "is " + kind + ", expected 1 to 9");
         };
     }
 
@@ -135,6 +142,25 @@ final class CommandFields {
             ids.add(readLease(reader));
         }
         return ids;
+    }
+
+    private static void writeTxnWithLeases(ValueWriter writer, Txn txn) {
+        writeTxn(writer, txn);
+        GrantLease grant = txn.leases().grant();
+        writer.flag(grant != null);
+        if (grant != null) {
+            writer.fixed(grant.id().value()).duration(grant.ttl());
+        }
+        writeLeases(writer.fixed(txn.leases().renewed().value()), txn.leases().released());
+    }
+
+    private static Txn readTxnWithLeases(ValueReader reader) {
+        Txn txn = readTxn(reader, 1);
+        GrantLease grant = reader.flag("grant")
+                ? new GrantLease(readLease(reader), reader.duration("time to live"))
+                : null;
+        return new Txn(txn.compares(), txn.then(), txn.otherwise(),
+                new TxnLeases(grant, readLease(reader), readLeases(reader)));
     }
 
     private static void writeTxn(ValueWriter writer, Txn txn) {

@@ -1,7 +1,6 @@
 package dev.roster.server.store.state;
 
 import dev.roster.server.store.ChangeSink;
-import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.CommitParts;
 import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.Command.ExpireLeases;
@@ -9,12 +8,13 @@ import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RaiseDataVersion;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.Command.RevokeLeases;
-import dev.roster.server.store.CommandResult;
+import dev.roster.server.store.Command;
 import dev.roster.server.store.CommandResult.Compacted;
 import dev.roster.server.store.CommandResult.LeaseGranted;
 import dev.roster.server.store.CommandResult.LeasesRevoked;
 import dev.roster.server.store.CommandResult.Restored;
 import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Lease;
@@ -22,16 +22,16 @@ import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.RevisionCause;
-import dev.roster.server.store.StoreException;
-import dev.roster.server.store.StoreException.LeaseExistsException;
 import dev.roster.server.store.StoreException.RevisionAheadException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
+import dev.roster.server.store.StoreException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.state.Contents.HistoryLimits;
 import dev.roster.server.store.state.KeyIndex.KeyChain;
 import java.io.DataInput;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -85,10 +85,7 @@ final class KeySpace implements StateMachine {
     }
 
     private LeaseGranted grant(GrantLease command) {
-        if (contents.leases.find(command.id()) != null) {
-            throw new LeaseExistsException(command.id());
-        }
-        contents.leases.add(new Lease(command.id(), command.ttl()));
+        new RevisionWriter(contents).grant(command);
         return new LeaseGranted(command.id(), command.ttl(), contents.revision());
     }
 
@@ -200,6 +197,28 @@ final class KeySpace implements StateMachine {
     public boolean isPunctual(LeaseId id) {
         LeaseTable.Holding holding = contents.leases.find(id);
         return holding != null && holding.punctual;
+    }
+
+    @Override
+    public int keyCount(LeaseId id) {
+        LeaseTable.Holding holding = contents.leases.find(id);
+        return holding == null ? 0 : holding.size();
+    }
+
+    @Override
+    public int instanceCount(LeaseId id) {
+        LeaseTable.Holding holding = contents.leases.find(id);
+        return holding == null ? 0 : holding.instances();
+    }
+
+    @Override
+    public int leaseWeight() {
+        return contents.leases.weight();
+    }
+
+    @Override
+    public Iterator<LeaseId> leaseIds() {
+        return contents.leases.ids();
     }
 
     @Override

@@ -1,17 +1,20 @@
 package dev.roster.server.store.state;
 
-import dev.roster.server.store.Command;
+import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
-import dev.roster.server.store.CommandResult;
+import dev.roster.server.store.Command;
 import dev.roster.server.store.CommandResult.Compacted;
 import dev.roster.server.store.CommandResult.LeaseGranted;
 import dev.roster.server.store.CommandResult.LeasesRevoked;
 import dev.roster.server.store.CommandResult.Restored;
 import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.LeaseId;
-import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
+import dev.roster.server.store.StoreException;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.TxnLeases;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -197,10 +200,20 @@ public final class LocalReplicator implements Replicator {
                 deadlines.clear();
                 machine.leases().forEach(lease -> deadlines.put(lease.id(), now.plus(lease.ttl())));
             }
+            case TxnResult done when done.succeeded() && command instanceof Txn txn -> track(txn.leases());
             case TxnResult _,Compacted _ -> {
             }
         }
         return result;
+    }
+
+    private void track(TxnLeases leases) {
+        GrantLease grant = leases.grant();
+        if (grant != null) {
+            deadlines.put(grant.id(), time.plus(grant.ttl()));
+        }
+        machine.findLease(leases.renewed()).ifPresent(lease -> deadlines.put(lease.id(), time.plus(lease.ttl())));
+        leases.released().stream().filter(id -> machine.findLease(id).isEmpty()).forEach(deadlines::remove);
     }
 
     private Set<LeaseId> renew(Collection<LeaseId> ids) {

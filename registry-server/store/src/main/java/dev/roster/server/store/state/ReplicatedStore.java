@@ -108,6 +108,11 @@ public final class ReplicatedStore implements Store {
     }
 
     @Override
+    public int instanceCount(LeaseId id) {
+        return machine.instanceCount(id);
+    }
+
+    @Override
     public List<Key> keysOf(LeaseId id) {
         return machine.keysOf(id);
     }

@@ -1,9 +1,12 @@
 package dev.roster.server.store.state;
 
+import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Revision;
+import dev.roster.server.store.StoreException.LeaseExistsException;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.state.KeyIndex.KeyChain;
 import org.jspecify.annotations.Nullable;
@@ -64,6 +67,19 @@ final class RevisionWriter {
             link(version);
         }
         return before;
+    }
+
+    /** Adds a lease, or throws {@link LeaseExistsException} without a change. */
+    void grant(GrantLease grant) {
+        if (contents.leases.find(grant.id()) != null) {
+            throw new LeaseExistsException(grant.id());
+        }
+        contents.leases.add(new Lease(grant.id(), grant.ttl()));
+    }
+
+    /** Removes a lease whose keys are deleted. */
+    void removeLease(LeaseId id) {
+        contents.leases.remove(id);
     }
 
     /** Publishes the changes, if any, as the next revision. Returns the resulting revision. */

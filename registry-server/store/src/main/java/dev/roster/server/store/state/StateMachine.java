@@ -1,8 +1,8 @@
 package dev.roster.server.store.state;
 
 import dev.roster.server.store.ChangeSink;
-import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.ExpireLeases;
+import dev.roster.server.store.Command;
 import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.DataVersion;
@@ -13,11 +13,12 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.RevisionCause;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
+import dev.roster.server.store.StoreException;
 import java.io.DataInput;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -71,6 +72,18 @@ public interface StateMachine {
 
     /** Tells whether a lease is {@linkplain Lease#PUNCTUAL_PREFIX punctual}. */
     boolean isPunctual(LeaseId id);
+
+    /** Returns how many keys a lease holds, in constant time. */
+    int keyCount(LeaseId id);
+
+    /** Returns how many {@linkplain Lease#INSTANCE_PREFIX instances} a lease holds, in constant time. */
+    int instanceCount(LeaseId id);
+
+    /** Counts the leases that are not punctual, each once per instance and at least once, in constant time. */
+    int leaseWeight();
+
+    /** Iterates over the leases without copying them. It may or may not show later grants and revocations. */
+    Iterator<LeaseId> leaseIds();
 
     /** Returns all leases, in no order, as a copy. */
     List<Lease> leases();

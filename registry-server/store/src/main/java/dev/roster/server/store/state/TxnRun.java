@@ -1,27 +1,30 @@
 package dev.roster.server.store.state;
 
+import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.QueryKeys;
 import dev.roster.server.store.Operation.ReadKeys;
 import dev.roster.server.store.Operation.UpdateKey;
-import dev.roster.server.store.OperationResult;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.OperationResult.KeyPut;
 import dev.roster.server.store.OperationResult.KeysDeleted;
 import dev.roster.server.store.OperationResult.KeysFound;
+import dev.roster.server.store.OperationResult;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.StoreException.KeyNotFoundException;
+import dev.roster.server.store.StoreException.LeaseExistsException;
 import dev.roster.server.store.StoreException.LeaseNotFoundException;
 import dev.roster.server.store.StoreException.RevisionAheadException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.store.Txn;
+import dev.roster.server.store.TxnLeases;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.state.KeyIndex.KeyChain;
 import java.util.ArrayList;
@@ -37,6 +40,7 @@ final class TxnRun {
     private final Contents contents;
     private final List<Key> puts = new ArrayList<>();
     private final List<KeyRange> deletes = new ArrayList<>();
+    private TxnLeases leases = TxnLeases.NONE;
 
     private TxnRun(Contents contents) {
         this.contents = contents;
@@ -47,6 +51,7 @@ final class TxnRun {
      *
      * @throws InvalidCommandException if the operations that would run write a key more than once
      * @throws LeaseNotFoundException if one of them names a lease that does not exist
+     * @throws LeaseExistsException if it grants a lease that exists
      * @throws KeyNotFoundException if one of them keeps the value or lease of a key that does not exist
      * @throws RevisionAheadException if one of them looks at a revision that is not there yet
      * @throws RevisionCompactedException if one of them looks at a revision that is no longer kept
@@ -56,7 +61,13 @@ final class TxnRun {
         Branch branch = run.plan(txn);
         run.checkKeysWrittenOnce();
         RevisionWriter writer = new RevisionWriter(contents);
+        GrantLease grant = run.leases.grant();
+        if (grant != null) {
+            // The last step that can fail, and the first that writes.
+            writer.grant(grant);
+        }
         List<OperationResult> results = run.carryOut(branch, writer);
+        run.leases.released().forEach(lease -> run.release(lease, writer));
         return new TxnResult(branch.holds, results, writer.publish());
     }
 
@@ -85,6 +96,9 @@ final class TxnRun {
 
     private Branch plan(Txn txn) {
         boolean holds = CompareCheck.allHold(contents.keys, txn.compares(), Long.MAX_VALUE);
+        if (holds && !txn.leases().isEmpty()) {
+            leases = txn.leases();
+        }
         List<Operation> operations = holds ? txn.then() : txn.otherwise();
         List<Branch> nested = List.of();
         for (Operation operation : operations) {
@@ -105,18 +119,34 @@ final class TxnRun {
     }
 
     private void planPut(Key key, LeaseId lease) {
-        if (!lease.isNone() && contents.leases.find(lease) == null) {
+        GrantLease grant = leases.grant();
+        if (!lease.isNone() && contents.leases.find(lease) == null && (grant == null || !grant.id().equals(lease))) {
             throw new LeaseNotFoundException(lease);
+        }
+        if (leases.released().contains(lease)) {
+            throw writtenTwice(key);
         }
         puts.add(key);
     }
 
+    private void release(LeaseId lease, RevisionWriter writer) {
+        LeaseTable.Holding holding = contents.leases.find(lease);
+        if (holding != null && holding.instances() == 0) {
+            holding.keys().forEach(key -> delete(KeyRange.of(key), writer));
+            writer.removeLease(lease);
+        }
+    }
+
     /** The kept value or lease is the one from before the transaction: no other operation writes the key. */
     private void planUpdate(UpdateKey update) {
-        if (present(update.key()) == null) {
+        KeyValue kept = present(update.key());
+        if (kept == null) {
             throw new KeyNotFoundException(update.key());
         }
         LeaseId lease = update.lease();
+        if (lease == null && leases.released().contains(kept.lease())) {
+            throw writtenTwice(update.key());
+        }
         planPut(update.key(), lease == null ? LeaseId.NONE : lease);
     }
 

@@ -111,6 +111,7 @@ final class WatchHub implements ApplyListener {
         }
         long present = machine.view().revision().value();
         if (dispatched == present - 1 && command instanceof Txn txn && result instanceof TxnResult done
+                && txn.leases().released().isEmpty()
                 && marksNothing(done.succeeded() ? txn.then() : txn.otherwise())) {
             dispatched = present;
         } else if (command == null || dispatched != present) {

@@ -227,10 +227,10 @@ class CommandCodecTest {
                 .hasMessage("kind is 0x42, expected 0x43 for COMMAND, at offset 0");
         assertThatThrownBy(() -> CommandCodec.decodeBatch(Arrays.copyOf(batch, 30)))
                 .hasMessage("BATCH has a length of " + (batch.length - HEADER_BYTES) + ", but 21 bytes, at offset 1");
-        assertThatThrownBy(() -> CommandCodec.decodeCommand(sealed((byte) 'C', new byte[]{6, 1})))
-                .hasMessage("version is 6, expected 1 to 5, at offset 0");
-        assertThatThrownBy(() -> CommandCodec.decodeCommand(sealed((byte) 'C', new byte[]{1, 9})))
-                .hasMessage("kind of command is 9, expected 1 to 8, at offset 1");
+        assertThatThrownBy(() -> CommandCodec.decodeCommand(sealed((byte) 'C', new byte[]{7, 1})))
+                .hasMessage("version is 7, expected 1 to 6, at offset 0");
+        assertThatThrownBy(() -> CommandCodec.decodeCommand(sealed((byte) 'C', new byte[]{1, 10})))
+                .hasMessage("kind of command is 10, expected 1 to 9, at offset 1");
     }
 
     @Test

@@ -2,8 +2,8 @@ package dev.roster.server.store.state;
 
 import dev.roster.server.store.ChangeSink;
 import dev.roster.server.store.Command;
-import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Lease;
@@ -13,6 +13,7 @@ import dev.roster.server.store.Revision;
 import dev.roster.server.store.RevisionCause;
 import java.io.DataInput;
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,6 +60,26 @@ final class TimeRecorder implements StateMachine {
     @Override
     public boolean isPunctual(LeaseId id) {
         return empty.isPunctual(id);
+    }
+
+    @Override
+    public int keyCount(LeaseId id) {
+        return empty.keyCount(id);
+    }
+
+    @Override
+    public int instanceCount(LeaseId id) {
+        return empty.instanceCount(id);
+    }
+
+    @Override
+    public int leaseWeight() {
+        return empty.leaseWeight();
+    }
+
+    @Override
+    public Iterator<LeaseId> leaseIds() {
+        return empty.leaseIds();
     }
 
     @Override
