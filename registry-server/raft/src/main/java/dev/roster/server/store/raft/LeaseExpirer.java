@@ -1,13 +1,16 @@
 package dev.roster.server.store.raft;
 
-import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.ExpireLeases;
-import dev.roster.server.store.CommandResult;
+import dev.roster.server.store.Command.GrantLease;
+import dev.roster.server.store.Command;
 import dev.roster.server.store.CommandResult.LeaseGranted;
 import dev.roster.server.store.CommandResult.LeasesRevoked;
 import dev.roster.server.store.CommandResult.Restored;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
+import dev.roster.server.store.Txn;
 import dev.roster.server.store.state.StateMachine;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -16,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -42,32 +46,49 @@ final class LeaseExpirer {
 
     private static final Logger LOG = LoggerFactory.getLogger(LeaseExpirer.class);
 
-    /** Leases expired by one command: a thousand instances of a crashed host fit in one log entry. */
-    private static final int MAX_REVOKED_TOGETHER = 1024;
+    /** Keys that one command deletes, which bounds how long it delays the writes behind it. */
+    static final int MAX_KEYS_PER_COMMAND = 1024;
+
+    /** Commands after one check of the majority. They are proposed one by one, so that other writes get in between. */
+    private static final int COMMANDS_PER_ROUND = 8;
 
     private final StateMachine replica;
     private final Function<Command, CompletableFuture<CommandResult>> proposals;
-    private final LeaseDeadlines deadlines;
+    private final LongSupplier nanoTime;
     private final SelfPreservation holdBack;
     private final LeaseGracePeriod silence;
     private final LeaseMetrics metrics;
 
     /** Expiry proposals with an unknown outcome; they may still be applied. */
-    private final Queue<ExpireLeases> unresolved = new ConcurrentLinkedQueue<>();
+    private final Queue<Expiry> unresolved = new ConcurrentLinkedQueue<>();
 
     private final AtomicBoolean claiming = new AtomicBoolean();
 
     /** The term in which this member leads, 0 if it does not. Written under the lock. */
     private volatile long term;
 
-    /** Whether the claim for the term is applied, and none for a later one. Written under the lock. */
-    private volatile boolean judging;
+    /** Null unless the claim for the term is applied, and none for a later one. Written under the lock. */
+    private volatile @Nullable LeaseDeadlines current;
+
+    private volatile CompletableFuture<Boolean> round = CompletableFuture.completedFuture(true);
+
+    /** The leases of one command, with their weights. */
+    private record Expiry(long term, LeaseDeadlines deadlines, Map<LeaseId, Integer> leases, boolean punctual) {
+
+        int weightOf(Collection<LeaseId> ids) {
+            return ids.stream().mapToInt(id -> leases.getOrDefault(id, 0)).sum();
+        }
+
+        int preservedWeight() {
+            return punctual ? 0 : weightOf(leases.keySet());
+        }
+    }
 
     LeaseExpirer(StateMachine replica, Function<Command, CompletableFuture<CommandResult>> proposals,
             LeaseGracePeriod silence, LongSupplier nanoTime, HoldBackRules rules, MeterRegistry meters) {
         this.replica = replica;
         this.proposals = proposals;
-        this.deadlines = new LeaseDeadlines(nanoTime, replica::isPunctual);
+        this.nanoTime = nanoTime;
         this.holdBack = new SelfPreservation(rules, nanoTime);
         this.silence = silence;
         this.metrics = new LeaseMetrics(meters, this::state);
@@ -94,16 +115,16 @@ final class LeaseExpirer {
     }
 
     private void stop() {
-        judging = false;
+        current = null;
         unresolved.clear();
         silence.forgetQuestion();
         holdBack.begin();
-        deadlines.end();
+        round = CompletableFuture.completedFuture(true);
     }
 
     /** Returns whether this member is in charge of lease expiry, according to its replica. */
     boolean isLeading() {
-        return judging;
+        return current != null;
     }
 
     private void claim() {
@@ -116,9 +137,10 @@ final class LeaseExpirer {
 
     /** Gives leases a full TTL and returns those that are unknown to this member or already expiring. */
     List<LeaseId> renew(Collection<LeaseId> ids) {
+        LeaseDeadlines deadlines = current;
         List<LeaseId> unknown = new ArrayList<>();
         for (LeaseId id : ids) {
-            if (!deadlines.renew(id)) {
+            if (deadlines == null || !deadlines.renew(id)) {
                 unknown.add(id);
             }
         }
@@ -127,12 +149,12 @@ final class LeaseExpirer {
 
     /** Returns how long a lease has to live, 0 or more; empty if this member does not know it (yet, or any more). */
     Optional<Duration> remaining(LeaseId id) {
-        return deadlines.remaining(id);
+        return Optional.ofNullable(current).flatMap(deadlines -> deadlines.remaining(id));
     }
 
     /** Returns this member's expiry state as of the last tick. */
     ExpiryState state() {
-        return judging ? holdBack.state() : ExpiryState.NONE;
+        return isLeading() ? holdBack.state() : ExpiryState.NONE;
     }
 
     /** Expires the leases kept by self-preservation, starting with the next tick. */
@@ -146,23 +168,25 @@ final class LeaseExpirer {
      */
     void tick() {
         long judgedIn = term;
-        if (!judging || judgedIn == 0) {
+        LeaseDeadlines deadlines = current;
+        if (deadlines == null || judgedIn == 0 || judgedIn != term) {
             claim();
             return;
         }
-        for (ExpireLeases again = unresolved.poll(); again != null; again = unresolved.poll()) {
-            end(new ExpireLeases(again.term(), again.ids().stream().filter(deadlines::isEnding).toList()));
+        for (int left = unresolved.size(); left > 0; left--) {
+            Optional.ofNullable(unresolved.poll()).ifPresent(again -> round = round.thenCompose(_ -> propose(again)));
         }
         if (silence.takeOtherServes()) {
             deadlines.extendToHalfPeriod();
         }
         boolean wasSilent = silence.isOn();
-        if (wasSilent && !endSilence()) {
+        if (wasSilent && !endSilence(deadlines)) {
             return;
         }
         LeaseDeadlines.Census census = deadlines.census();
-        boolean mayEnd = holdBack.mayEnd(census.live(), census.overdue()) && census.overdue() > 0;
-        if (!mayEnd && census.punctualOverdue() == 0) {
+        // A partial count could hide a mass failure.
+        boolean mayEnd = census.complete() && holdBack.mayEnd(census.live(), census.overdue()) && census.overdue() > 0;
+        if (!round.isDone() || (!mayEnd && census.punctualOverdue() == 0)) {
             silence.forgetQuestion();
             return;
         }
@@ -171,18 +195,33 @@ final class LeaseExpirer {
             // isOn() is checked again: the process may have paused since, which makes all leases overdue.
             return;
         }
+        round = CompletableFuture.completedFuture(true);
+        expire(judgedIn, deadlines, true);
         if (mayEnd) {
-            ExpireLeases expired = new ExpireLeases(judgedIn, deadlines.takeExpired(MAX_REVOKED_TOGETHER, false));
-            holdBack.ended(expired.ids().size());
-            end(expired);
+            expire(judgedIn, deadlines, false);
         }
-        if (census.punctualOverdue() > 0) {
-            end(new ExpireLeases(judgedIn, deadlines.takeExpired(MAX_REVOKED_TOGETHER, true)));
+    }
+
+    private void expire(long judgedIn, LeaseDeadlines deadlines, boolean punctual) {
+        for (int i = 0; i < COMMANDS_PER_ROUND; i++) {
+            Expiry expiry = new Expiry(judgedIn, deadlines, deadlines.takeExpired(MAX_KEYS_PER_COMMAND, punctual),
+                    punctual);
+            if (expiry.leases.isEmpty()) {
+                return;
+            }
+            holdBack.ended(expiry.preservedWeight());
+            round = round.thenCompose(succeeded -> {
+                if (succeeded) {
+                    return propose(expiry);
+                }
+                putBack(expiry);
+                return CompletableFuture.completedFuture(false);
+            });
         }
     }
 
     /** If the silence is over, extends leases so that clients can renew them; returns whether it is over. */
-    private boolean endSilence() {
+    private boolean endSilence(LeaseDeadlines deadlines) {
         LeaseGracePeriod.Gap gap = silence.end();
         if (gap == null) {
             return false;
@@ -196,19 +235,31 @@ final class LeaseExpirer {
         return true;
     }
 
-    private void end(ExpireLeases expired) {
-        var _ = proposals.apply(expired).whenComplete((result, error) -> {
+    /** Completes with whether the command was applied. */
+    private CompletableFuture<Boolean> propose(Expiry expiry) {
+        if (!expiry.deadlines.equals(current)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        List<LeaseId> ids = expiry.leases.keySet().stream().filter(expiry.deadlines::isEnding).toList();
+        return proposals.apply(new ExpireLeases(expiry.term, ids)).handle((result, error) -> {
             if (result instanceof LeasesRevoked revoked) {
-                metrics.recordExpired(revoked.ids().size());
+                metrics.recordExpired(expiry.weightOf(revoked.ids()));
             } else if (error instanceof OutcomeUnknownException) {
                 // They may expire at any moment, so a keep-alive must not succeed.
-                unresolved.add(expired);
+                unresolved.add(expiry);
             } else {
-                LOG.debug("{} expired leases could not be revoked, retrying", expired.ids().size(), error);
-                deadlines.putBack(expired.ids());
-                holdBack.ended(-(int) expired.ids().stream().filter(id -> !replica.isPunctual(id)).count());
+                LOG.debug("{} expired leases could not be revoked, retrying", ids.size(), error);
+                putBack(expiry);
             }
+            return error == null;
         });
+    }
+
+    private void putBack(Expiry expiry) {
+        if (expiry.deadlines.equals(current)) {
+            expiry.deadlines.putBack(expiry.leases.keySet());
+            holdBack.ended(-expiry.preservedWeight());
+        }
     }
 
     private synchronized void onApplied(@Nullable Command command, @Nullable CommandResult result) {
@@ -216,16 +267,24 @@ final class LeaseExpirer {
             return;
         }
         if (replica.judgingTerm() != term) {
-            judging = false;
+            current = null;
             return;
         }
-        if (!judging || command == null || result instanceof Restored) {
-            deadlines.begin(replica.leases());
-            judging = true;
+        LeaseDeadlines deadlines = current;
+        if (deadlines == null || command == null || result instanceof Restored) {
+            current = new LeaseDeadlines(replica, nanoTime);
         } else if (result instanceof LeaseGranted granted) {
-            deadlines.start(granted.id(), granted.ttl());
+            deadlines.renew(granted.id());
         } else if (result instanceof LeasesRevoked revoked) {
-            deadlines.remove(revoked.ids());
+            deadlines.removeEnded(revoked.ids());
+        } else if (command instanceof Txn txn && !txn.leases().isEmpty() && result instanceof TxnResult done
+                && done.succeeded()) {
+            GrantLease grant = txn.leases().grant();
+            if (grant != null) {
+                deadlines.renew(grant.id());
+            }
+            deadlines.renew(txn.leases().renewed());
+            deadlines.removeEnded(txn.leases().released());
         }
     }
 

@@ -3,17 +3,20 @@ package dev.roster.server.store.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.ExpireLeases;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
+import dev.roster.server.store.Command;
 import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.Txn;
+import dev.roster.server.store.TxnLeases;
 import dev.roster.server.store.Value;
 import java.time.Duration;
 import java.time.Instant;
@@ -277,6 +280,64 @@ class LeaseExpirerTest extends LeaseWardenFixture {
         assertThatThrownBy(() -> new HoldBackRules(true, 1, 0, TTL, TTL)).hasMessageContaining("minimum");
         assertThatThrownBy(() -> new HoldBackRules(true, 1, 1, Duration.ZERO, TTL)).hasMessageContaining("window");
         assertThatThrownBy(() -> new HoldBackRules(true, 1, 1, TTL, Duration.ZERO)).hasMessageContaining("maxHold");
+    }
+
+    private void attachInstances(List<LeaseId> ids, int each) {
+        for (LeaseId id : ids) {
+            for (int i = 0; i < each; i++) {
+                apply(Txn.of(new PutKey(Key.of("registry/shop/" + id + "!" + i), Value.EMPTY, id)));
+            }
+        }
+    }
+
+    @Test
+    void selfPreservationCountsTheInstancesOfASharedLease() {
+        grant(101);
+        attachInstances(ids(1, 1), 50);
+        pass(Duration.ofSeconds(20));
+        warden.renew(ids(2, 101));
+        pass(Duration.ofSeconds(11));
+        assertThat(warden.state()).extracting(ExpiryState::leases, ExpiryState::overdue, ExpiryState::heldBack)
+                .containsExactly(150, 50, true);
+
+        apply(Txn.of(new DeleteKeys(new KeyRange(Key.of("registry/shop/1!0"), Key.of("registry/shop/1!5")))));
+        pass(LOOK);
+        assertThat(alive()).as("five instances are no mass failure").isEqualTo(100);
+        assertThat(meters.get("roster.lease.expired").counter().count()).isEqualTo(5);
+    }
+
+    @Test
+    void expiresABoundedNumberOfKeysAtATime() {
+        grant(25);
+        attachInstances(ids(1, 25), 100);
+        pass(TTL.plus(LOOK));
+        List<Proposal> proposals = new ArrayList<>();
+        held = proposals;
+        warden.release();
+
+        for (int left : List.of(15, 5, 0)) {
+            pass(Duration.ofSeconds(1));
+            assertThat(proposals).hasSize(1);
+            Proposal next = proposals.removeFirst();
+            next.result().complete(replica.apply(Instant.EPOCH, next.command()));
+            assertThat(alive()).isEqualTo(left);
+        }
+    }
+
+    @Test
+    void tracksTheLeasesThatTransactionsGrantAndRenew() {
+        LeaseId id = new LeaseId(1);
+        pass(LOOK);
+        apply(new Txn(List.of(), List.of(), List.of(),
+                new TxnLeases(new GrantLease(id, TTL), LeaseId.NONE, List.of())));
+        pass(Duration.ofSeconds(20));
+        assertThat(warden.remaining(id)).contains(Duration.ofSeconds(10));
+
+        apply(new Txn(List.of(), List.of(), List.of(), new TxnLeases(null, id, List.of())));
+        assertThat(warden.remaining(id)).contains(TTL);
+
+        apply(new Txn(List.of(), List.of(), List.of(), new TxnLeases(null, LeaseId.NONE, List.of(id))));
+        assertThat(warden.renew(List.of(id))).containsExactly(id);
     }
 
     private void attachKeysOfClients(List<LeaseId> ids) {
