@@ -31,8 +31,6 @@ server:
   jetty:
     # A watch sends progress every 10 s, so a connection that is silent for a minute is dead.
     connection-idle-timeout: 60s
-    # 10,000 watches and as much again for requests; a connection costs some 10 KB.
-    max-connections: 20000
     # A form of the console: a document of 1 MiB, percent-encoded.
     max-http-form-post-size: 4MB
     threads:

@@ -13,6 +13,7 @@ import dev.roster.server.config.gray.RegisteredIds;
 import dev.roster.server.job.Job;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.security.Role;
+import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -32,8 +33,9 @@ class DeliveryConfiguration {
 
     @Bean
     DeliveryReports deliveryReports(Store store, RosterProperties properties, InstantSource clock,
-            MeterRegistry meters) {
-        return new DeliveryReports(store, properties.cluster().member(), new RegisteredHealth(store), clock, meters);
+            MeterRegistry meters, MemberCapacity capacity) {
+        return new DeliveryReports(store, properties.cluster().member(), new RegisteredHealth(store),
+                capacity.reports(), clock, meters);
     }
 
     @Bean

@@ -4,12 +4,12 @@ import dev.roster.server.kv.KeyBrowser;
 import dev.roster.server.kv.KeyEdits;
 import dev.roster.server.kv.KeyElections;
 import dev.roster.server.kv.KeyLeases;
-import dev.roster.server.kv.KeyLimits;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.KeyWatches;
 import dev.roster.server.kv.Keys;
 import dev.roster.server.kv.Scans;
 import dev.roster.server.security.Reauthorization;
+import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.raft.AtomixReplicator;
 import io.micrometer.core.instrument.Gauge;
@@ -62,8 +62,9 @@ class KeysConfiguration {
     }
 
     @Bean
-    KeyWatches keyWatches(Store store, Reauthorization reauthorization, InstantSource clock, MeterRegistry meters) {
-        return new KeyWatches(store, reauthorization, clock, KeyLimits.MAX_WATCHES, meters);
+    KeyWatches keyWatches(Store store, Reauthorization reauthorization, InstantSource clock, MeterRegistry meters,
+            MemberCapacity capacity) {
+        return new KeyWatches(store, reauthorization, clock, capacity.keyWatches(), meters);
     }
 
     @Bean

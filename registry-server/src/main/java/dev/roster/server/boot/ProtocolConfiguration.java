@@ -27,6 +27,7 @@ import dev.roster.server.security.CallerResolver;
 import dev.roster.server.security.LoginRequirements;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Tickets;
+import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
@@ -72,8 +73,8 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    OpenStreams lastingCalls(RosterProperties properties, Reauthorization reauthorization, MeterRegistry meters) {
-        return new OpenStreams(properties.watch().maxStreams(), reauthorization, meters);
+    OpenStreams lastingCalls(MemberCapacity capacity, Reauthorization reauthorization, MeterRegistry meters) {
+        return new OpenStreams(capacity.streams(), reauthorization, meters);
     }
 
     @Bean
@@ -105,8 +106,8 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    Connections protocolConnections(ProtocolProperties properties, MeterRegistry meters) {
-        return new Connections(properties.maxConnections(), properties.memoryBytes(Runtime.getRuntime().maxMemory()),
+    Connections protocolConnections(ProtocolProperties properties, MeterRegistry meters, MemberCapacity capacity) {
+        return new Connections(capacity.protocolConnections(), properties.memoryBytes(Runtime.getRuntime().maxMemory()),
                 meters);
     }
 

@@ -17,6 +17,7 @@ import dev.roster.server.registry.KnownServices;
 import dev.roster.server.registry.LoadBalancing;
 import dev.roster.server.registry.OperatorActions;
 import dev.roster.server.registry.RegistryCounts;
+import dev.roster.server.registry.RegistryRules;
 import dev.roster.server.registry.SelfReports;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceDefinitions;
@@ -25,6 +26,7 @@ import dev.roster.server.registry.check.CheckEvaluator;
 import dev.roster.server.rollout.routing.RoutingReports;
 import dev.roster.server.rollout.routing.RuleSplits;
 import dev.roster.server.security.Reauthorization;
+import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.subscriber.ClusterSubscribers;
@@ -50,15 +52,20 @@ import org.springframework.context.annotation.Import;
 class RegistryConfiguration {
 
     @Bean
+    RegistryRules registryRules(RosterProperties properties, MemberCapacity capacity) {
+        return new RegistryRules(capacity.instances(), properties.check().allowUnverifiedTls());
+    }
+
+    @Bean
     ServiceCatalog serviceCatalog(Store store, InstantSource clock, SecureRandom random,
-            RosterProperties properties) {
-        return new ServiceCatalog(store, clock, random, properties.registry().rules(properties.check()));
+            RegistryRules rules) {
+        return new ServiceCatalog(store, clock, random, rules);
     }
 
     @Bean
     UnhealthyInstances unhealthyInstances(Store store, InstantSource clock, SecureRandom random,
-            RosterProperties properties) {
-        return new UnhealthyInstances(store, clock, random, properties.registry().rules(properties.check()));
+            RegistryRules rules) {
+        return new UnhealthyInstances(store, clock, random, rules);
     }
 
     @Bean
@@ -67,8 +74,8 @@ class RegistryConfiguration {
     }
 
     @Bean
-    KnownServices knownServices(Store store, MeterRegistry meters) {
-        return new KnownServices(store, meters);
+    KnownServices knownServices(Store store, MeterRegistry meters, RegistryRules rules) {
+        return new KnownServices(store, meters, rules.maxKnownServices());
     }
 
     @Bean
@@ -84,8 +91,8 @@ class RegistryConfiguration {
 
     @Bean
     Subscribers subscribers(RosterProperties properties, InstantSource clock, SecureRandom random,
-            MeterRegistry meters) {
-        return new Subscribers(properties.cluster().member(), clock, random, meters);
+            MeterRegistry meters, MemberCapacity capacity) {
+        return new Subscribers(properties.cluster().member(), capacity.subscriptions(), clock, random, meters);
     }
 
     @Bean

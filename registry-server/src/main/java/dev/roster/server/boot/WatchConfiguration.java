@@ -9,6 +9,7 @@ import dev.roster.server.overview.NamespaceSummaries;
 import dev.roster.server.overview.Search;
 import dev.roster.server.overview.Timeline;
 import dev.roster.server.security.Reauthorization;
+import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import java.security.SecureRandom;
@@ -35,9 +36,9 @@ class WatchConfiguration {
     }
 
     @Bean
-    WatchLimits watchLimits(RosterProperties properties) {
+    WatchLimits watchLimits(RosterProperties properties, MemberCapacity capacity) {
         RosterProperties.Watch watch = properties.watch();
-        return new WatchLimits(watch.maxStreams(), watch.maxPendingEvents(),
+        return new WatchLimits(capacity.streams(), watch.maxPendingEvents(),
                 watch.maxPendingSize().toBytes(),
                 watch.maxSnapshotSize().toBytes(), watch.progressInterval(), watch.maxSpread(), watch.maxLifetime());
     }

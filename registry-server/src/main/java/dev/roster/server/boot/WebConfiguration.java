@@ -7,11 +7,13 @@ import dev.roster.server.cpu.FairCpuExecutor;
 import dev.roster.server.jetty.BodyRateLimit;
 import dev.roster.server.jetty.InnerHttpClient;
 import dev.roster.server.jetty.JettyProblems;
+import dev.roster.server.jetty.KeepAliveLimit;
 import dev.roster.server.jetty.ShortcutHandler;
 import dev.roster.server.jetty.StreamHandover;
 import dev.roster.server.jetty.TrustedProxies;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.HttpProperties;
+import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.tracing.Commits;
 import dev.roster.server.tracing.TracedRequests;
@@ -33,6 +35,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.jackson.autoconfigure.JsonFactoryBuilderCustomizer;
 import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
 import org.springframework.boot.jetty.ConfigurableJettyWebServerFactory;
+import org.springframework.boot.jetty.autoconfigure.JettyServerProperties;
 import org.springframework.boot.jetty.servlet.JettyServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
@@ -86,6 +89,24 @@ class WebConfiguration {
                 }
             }
         });
+    }
+
+    /** Runs before Spring Boot applies its properties, which it also does for a separate management port. */
+    @Bean
+    @Order(Ordered.HIGHEST_PRECEDENCE)
+    WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> connectionLimit(JettyServerProperties jetty,
+            MemberCapacity capacity) {
+        return factory -> {
+            jetty.setMaxConnections(capacity.connections());
+            factory.addServerCustomizers(server -> {
+                for (Connector connector : server.getConnectors()) {
+                    if (connector instanceof ServerConnector network && capacity.connections() > 0) {
+                        network.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration()
+                                .addCustomizer(new KeepAliveLimit(capacity.connections()));
+                    }
+                }
+            });
+        };
     }
 
     @Bean

@@ -1,7 +1,7 @@
 package dev.roster.server.doctor;
 
 import com.sun.management.OperatingSystemMXBean;
-import com.sun.management.UnixOperatingSystemMXBean;
+import dev.roster.server.settings.MemberCapacity;
 import java.lang.management.ManagementFactory;
 import java.time.LocalDate;
 import java.util.OptionalLong;
@@ -27,8 +27,6 @@ public record Machine(@Nullable String roster, String java, LocalDate javaReleas
         return new Machine(Machine.class.getPackage().getImplementationVersion(), System.getProperty("java.version"),
                 LocalDate.parse(System.getProperty("java.version.date")), System.getProperty("user.name"),
                 Runtime.getRuntime().maxMemory(), system.getTotalMemorySize(),
-                system instanceof UnixOperatingSystemMXBean unix
-                        ? OptionalLong.of(unix.getMaxFileDescriptorCount())
-                        : OptionalLong.empty());
+                MemberCapacity.openFiles());
     }
 }

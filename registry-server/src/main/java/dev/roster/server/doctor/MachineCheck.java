@@ -1,6 +1,7 @@
 package dev.roster.server.doctor;
 
 import dev.roster.server.doctor.Finding.Level;
+import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.raft.AtomixReplicator;
 import java.time.Duration;
@@ -66,7 +67,11 @@ final class MachineCheck {
     }
 
     Optional<Finding> openFiles() {
-        long wanted = settings.maxConnections();
+        MemberCapacity capacity = MemberCapacity.of(settings.roster(), settings.protocols(), settings.maxConnections(),
+                machine.heap(), machine.openFiles());
+        long http = Objects.requireNonNullElse(settings.maxConnections(),
+                Math.max(MemberCapacity.BASE_CONNECTIONS, Math.max(capacity.connections(), capacity.streams())));
+        long wanted = http + (settings.protocols().protocols().isEmpty() ? 0 : capacity.protocolConnections());
         return machine.openFiles().stream()
                 .mapToObj(limit -> new Finding(
                         limit >= wanted ? Level.GOOD : limit < LEAST_OPEN_FILES ? Level.BAD : Level.WARNING,

@@ -1,5 +1,6 @@
 package dev.roster.server.doctor;
 
+import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
 import java.net.InetAddress;
@@ -18,10 +19,10 @@ import org.springframework.boot.web.server.Ssl;
  *
  * @param web where API and console are served
  * @param management where Actuator is, if it has a port of its own
- * @param maxConnections the total limit of all client ports
+ * @param maxConnections the configured limit of the HTTP port, null if there is none
  */
 record ServerSettings(RosterProperties roster, ProtocolProperties protocols, Listener web,
-        Optional<Listener> management, long maxConnections, SslProperties bundles) {
+        Optional<Listener> management, @Nullable Integer maxConnections, SslProperties bundles) {
 
     /**
      * An HTTP port.
@@ -41,12 +42,13 @@ record ServerSettings(RosterProperties roster, ProtocolProperties protocols, Lis
 
     static ServerSettings of(Binder binder) {
         ProtocolProperties protocols = binder.bindOrCreate("roster.protocol", ProtocolProperties.class);
+        // Rejects an unknown protocol, as the server does.
+        var _ = protocols.protocols();
         Listener web = Listener.of(binder, "server");
         return new ServerSettings(binder.bindOrCreate("roster", RosterProperties.class), protocols, web,
                 Optional.of(Listener.of(binder, "management.server"))
                         .filter(own -> own.port() == 0 || (own.port() > 0 && own.port() != web.port())),
-                binder.bind("server.jetty.max-connections", Long.class).orElseGet(() -> 0L)
-                        + (protocols.protocols().isEmpty() ? 0 : protocols.maxConnections()),
+                binder.bind(MemberCapacity.CONNECTIONS, Integer.class).orElse(null),
                 binder.bindOrCreate("spring.ssl", SslProperties.class));
     }
 

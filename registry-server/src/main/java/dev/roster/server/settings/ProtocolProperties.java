@@ -46,6 +46,7 @@ import org.springframework.validation.annotation.Validated;
  *     for the anonymous role when the server listens beyond loopback.
  * @param audit Audit detail for ordinary writes: {@code summary} or {@code every}.
  * @param maxConnections Maximum number of connections to all these ports together. One address may have half of them.
+ *     By default one for each 56 KB of heap and at least 10,000, as far as the limit of open files allows.
  * @param maxMemory Maximum memory that requests and unsent responses hold together, {@code 64MB} or more. By default an
  *     eighth of the heap.
  * @param threads Number of threads that serve connections. By default one per core.
@@ -64,7 +65,7 @@ public record ProtocolProperties(@DefaultValue List<String> enabled,
         @DefaultValue("0") @Min(0) @Max(65535) int portOffset, @Nullable String advertisedHost,
         @DefaultValue("none") Role anonymousRole,
         @DefaultValue List<String> anonymousNetworks, @DefaultValue("summary") AuditDetail audit,
-        @DefaultValue("10000") @Min(2) int maxConnections, @Nullable DataSize maxMemory,
+        @Min(2) @Nullable Integer maxConnections, @Nullable DataSize maxMemory,
         @Min(1) @Max(256) @Nullable Integer threads,
         @DefaultValue @Valid @NestedConfigurationProperty EtcdProperties etcd,
         @DefaultValue @Valid @NestedConfigurationProperty EurekaProperties eureka,

@@ -3,7 +3,6 @@ package dev.roster.server.settings;
 import dev.roster.server.argument.Secret;
 import dev.roster.server.audit.sink.SyslogReceiver;
 import dev.roster.server.cpu.FairCpuExecutor.WorkLimits;
-import dev.roster.server.registry.RegistryRules;
 import dev.roster.server.registry.check.AddressPolicy;
 import dev.roster.server.registry.check.CallPolicy;
 import dev.roster.server.store.raft.AtomixReplicator;
@@ -158,6 +157,7 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * Streams by which clients follow changes.
      *
      * @param maxStreams Maximum number of streams of this member at once; further ones are rejected with status 503.
+     *     By default one for each 56 KB of heap, and at most 90% of the connections.
      * @param maxPendingEvents Maximum number of events that wait for one reader. A reader that is further behind is cut
      *     off.
      * @param maxPendingSize Maximum data that waits for one reader. A reader that is further behind is cut off.
@@ -167,7 +167,7 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      *     all at once.
      * @param maxLifetime Time after which a stream ends and the client must authenticate again.
      */
-    public record Watch(@DefaultValue("10000") @Min(1) int maxStreams,
+    public record Watch(@Min(1) @Nullable Integer maxStreams,
             @DefaultValue("256") @Min(1) int maxPendingEvents, @DefaultValue("4MB") DataSize maxPendingSize,
             @DefaultValue("32MB") DataSize maxSnapshotSize,
             @DefaultValue("8s") @DurationMin(millis = 100) @DurationMax(seconds = 10) Duration progressInterval,
@@ -290,18 +290,12 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * Services and instances.
      *
      * @param maxInstancesPerNamespace Maximum number of instances of a namespace; further ones are rejected with status
-     *     409.
+     *     409. By default one for each 2 KB of heap, and at least 200,000.
      * @param keepEmptyServices How long a service that is defined, and not persistent, stays without an instance.
      */
     public record Registry(
-            @DefaultValue("200000") @Min(1) int maxInstancesPerNamespace,
-            @DefaultValue("3d") @DurationMin(seconds = 1) Duration keepEmptyServices) {
-
-        /** Returns what instances may ask for. */
-        public RegistryRules rules(Check check) {
-            return new RegistryRules(maxInstancesPerNamespace, check.allowUnverifiedTls());
-        }
-    }
+            @Min(1) @Nullable Integer maxInstancesPerNamespace,
+            @DefaultValue("3d") @DurationMin(seconds = 1) Duration keepEmptyServices) {}
 
     /**
      * Certificates of your own for the members, instead of a token.

@@ -63,7 +63,8 @@ public final class KeyLimits {
     public static final int MAX_CHECKED_LEASE_KEYS = 10_000;
 
     /**
-     * Limit (Key-value store): etcd v3 watches of a member; one user at one address may have half.
+     * Limit (Key-value store): etcd v3 watches of a member; or one for each 20 KiB of heap, if that is more. One user at
+     * one address may have 25,000.
      *
      * <p>About 50 MB.
      */

@@ -8,9 +8,9 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
@@ -37,14 +37,16 @@ import org.slf4j.LoggerFactory;
  */
 public final class KnownServices {
     /**
-     * Limit (Service discovery): Services of a namespace that are reported when they lose their last instance.
+     * Limit (Service discovery): Services of a namespace that are reported when they lose their last instance; or a
+     * twentieth of its instance limit, if that is more.
      *
      * <p>Concurrent registrations may exceed both limits.
      */
     static final int MAX_OF_A_NAMESPACE = 10_000;
 
     /**
-     * Limit (Service discovery): Services of the cluster that are reported when they lose their last instance.
+     * Limit (Service discovery): Services of the cluster that are reported when they lose their last instance; or twice
+     * the limit of a namespace, if that is more.
      *
      * <p>About 20 MB, without original names.
      */
@@ -65,12 +67,16 @@ public final class KnownServices {
         this(store, meters, MAX_OF_A_NAMESPACE);
     }
 
-    KnownServices(Store store, MeterRegistry meters, int maxOfANamespace) {
+    public KnownServices(Store store, MeterRegistry meters, int maxOfANamespace) {
         this.store = store;
         this.maxOfANamespace = maxOfANamespace;
         Gauge.builder("roster.registry.services.untracked", this, known -> known.unremembered)
                 .description("Services beyond the limit of lost-service tracking; leader only")
                 .register(meters);
+    }
+
+    static int maxOfTheCluster(int maxOfANamespace) {
+        return Math.max(MAX_SERVICES, 2 * maxOfANamespace);
     }
 
     static Operation remember(ServiceKey service, @Nullable String originalName) {
@@ -111,7 +117,7 @@ public final class KnownServices {
         ReadView view = store.view();
         List<Operation> writes = new ArrayList<>();
         Map<NamespaceName, Long> counts = new HashMap<>();
-        long room = MAX_SERVICES - view.count(RegistryKeys.known());
+        long room = maxOfTheCluster(maxOfANamespace) - view.count(RegistryKeys.known());
         int left = 0;
         for (ServiceKey service : new RegistryView(view).serviceKeys()) {
             if (service.isLanes() || view.find(RegistryKeys.known(service)).isPresent()

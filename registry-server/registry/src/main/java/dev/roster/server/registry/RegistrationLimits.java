@@ -46,8 +46,8 @@ final class RegistrationLimits {
     /** Returns the write that remembers a service; empty if it is known already, or too many are. */
     Optional<Operation> remember(ServiceKey service, Registration registration, ReadView view) {
         return service.isLanes() || view.find(RegistryKeys.known(service)).isPresent()
-                || count.isFull(RegistryKeys.known(service.namespace()), view, KnownServices.MAX_OF_A_NAMESPACE)
-                || count.isFull(RegistryKeys.known(), view, KnownServices.MAX_SERVICES)
+                || count.isFull(RegistryKeys.known(service.namespace()), view, rules.maxKnownServices())
+                || count.isFull(RegistryKeys.known(), view, KnownServices.maxOfTheCluster(rules.maxKnownServices()))
                         ? Optional.empty()
                         : Optional.of(KnownServices.remember(service, OriginalNames.of(service, registration)));
     }

@@ -10,10 +10,15 @@ import dev.roster.server.argument.InvalidArgumentException;
  */
 public record RegistryRules(int maxInstances, boolean unverifiedTls) {
 
-    /** The default limit per namespace: twice what the largest clusters have been seen to have. */
+    /** The default limit per namespace with a small heap. */
     public static final int DEFAULT_MAX_INSTANCES = 200_000;
 
     public static final RegistryRules DEFAULT = new RegistryRules(DEFAULT_MAX_INSTANCES, false);
+
+    /** Returns how many services of a namespace are {@linkplain KnownServices remembered}. */
+    public int maxKnownServices() {
+        return Math.max(KnownServices.MAX_OF_A_NAMESPACE, maxInstances / 20);
+    }
 
     /** Rejects a registration that breaks these rules with {@link InvalidArgumentException}. */
     void check(Registration registration) {

@@ -39,7 +39,8 @@ public final class Subscribers {
     public static final Duration MEMORY = Duration.ofSeconds(5);
 
     /**
-     * Limit (Service discovery): Service subscriptions of all streams of a member.
+     * Limit (Service discovery): Service subscriptions of all streams of a member; or one for each KiB of heap, if that
+     * is more.
      *
      * <p>About 200 MB.
      */
@@ -49,6 +50,7 @@ public final class Subscribers {
     static final int MAX_REMEMBERED = 10_000;
 
     private final String member;
+    private final int maxFollowed;
     private final InstantSource clock;
     private final RandomGenerator random;
     private final Counter acknowledgements;
@@ -68,6 +70,13 @@ public final class Subscribers {
      * @param random generates stream ids, which must be unguessable
      */
     public Subscribers(String member, InstantSource clock, RandomGenerator random, MeterRegistry meters) {
+        this(member, MAX_FOLLOWED, clock, random, meters);
+    }
+
+    /** Creates an empty set of streams with a limit of subscriptions. */
+    public Subscribers(String member, int maxFollowed, InstantSource clock, RandomGenerator random,
+            MeterRegistry meters) {
+        this.maxFollowed = maxFollowed;
         this.member = member;
         this.clock = clock;
         this.random = random;
@@ -129,14 +138,14 @@ public final class Subscribers {
      *
      * @param name the client's name, null if it does not acknowledge
      * @param acknowledged the revision that the client claims to have seen, 0 for none
-     * @throws TooManyFollowedException if all streams would follow more than {@link #MAX_FOLLOWED} services
+     * @throws TooManyFollowedException if all streams would exceed the limit of subscriptions
      */
     public synchronized Connection connect(Caller caller, @Nullable SubscriberName name,
             Collection<ServiceKey> services,
             long acknowledged) {
         forgetOld();
-        if (followed + services.size() > MAX_FOLLOWED) {
-            throw new TooManyFollowedException();
+        if (followed + services.size() > maxFollowed) {
+            throw new TooManyFollowedException(maxFollowed);
         }
         Reader reader = name == null ? null : new Reader(caller.name(), name);
         Connection connection = new Connection(new WatchId(random.nextLong(), member), reader, caller, clock.instant(),
@@ -253,9 +262,9 @@ public final class Subscribers {
     public static final class TooManyFollowedException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
-        TooManyFollowedException() {
-            super("the streams of this member follow " + Subscribers.MAX_FOLLOWED
-                    + " services, counted for each stream");
+        TooManyFollowedException(int limit) {
+            super("This member has reached its limit of service subscriptions, " + limit
+                    + ". Add members, or give it a larger heap");
         }
     }
 }

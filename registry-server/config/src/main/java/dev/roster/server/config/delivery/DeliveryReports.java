@@ -52,7 +52,7 @@ public final class DeliveryReports {
     public static final Duration LIFETIME = Duration.ofMinutes(3);
 
     /**
-     * Limit (Configuration): Client reports that a member keeps.
+     * Limit (Configuration): Client reports that a member keeps; or one for each 28 KiB of heap, if that is more.
      *
      * <p>Beyond that the oldest is evicted.
      */
@@ -85,6 +85,7 @@ public final class DeliveryReports {
     private final String self;
     private final ClientHealth health;
     private final InstantSource clock;
+    private final int maxReports;
     private final Counter received;
     private final Counter refused;
 
@@ -112,6 +113,13 @@ public final class DeliveryReports {
      * @param clock expires reports
      */
     public DeliveryReports(Store store, String self, ClientHealth health, InstantSource clock, MeterRegistry meters) {
+        this(store, self, health, MAX_REPORTS, clock, meters);
+    }
+
+    /** Creates an empty instance that keeps a given number of reports. */
+    public DeliveryReports(Store store, String self, ClientHealth health, int maxReports, InstantSource clock,
+            MeterRegistry meters) {
+        this.maxReports = maxReports;
         this.store = store;
         this.self = self;
         this.health = health;
@@ -156,7 +164,7 @@ public final class DeliveryReports {
             byState.merge(bounded.state(), 1, Integer::sum);
             reports.put(reporter, kept);
             change(kept);
-            if (reports.size() > MAX_REPORTS) {
+            if (reports.size() > maxReports) {
                 Iterator<Kept> oldest = reports.values().iterator();
                 forget(oldest.next());
                 oldest.remove();

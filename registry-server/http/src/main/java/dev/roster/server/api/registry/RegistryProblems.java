@@ -4,7 +4,6 @@ import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemMapping;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.registry.HostMaintenances;
-import dev.roster.server.registry.RegistryException;
 import dev.roster.server.registry.RegistryException.CheckNotFoundException;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.RegistryException.InstanceServingException;
@@ -14,6 +13,7 @@ import dev.roster.server.registry.RegistryException.ServiceFullException;
 import dev.roster.server.registry.RegistryException.ServiceInUseException;
 import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
 import dev.roster.server.registry.RegistryException.TooManyHostsException;
+import dev.roster.server.registry.RegistryException;
 import dev.roster.server.registry.ServiceCatalog;
 import org.springframework.stereotype.Component;
 
@@ -38,7 +38,8 @@ final class RegistryProblems implements ProblemMapping<RegistryException> {
                     + ServiceCatalog.MAX_INSTANCES + " instances, which is the limit");
             case NamespaceFullException e ->
                 ProblemReport.of(ProblemKind.CONFLICT, "Namespace " + e.namespace() + " has " + e.maxInstances()
-                        + " instances, which is the limit set by its quota and roster.registry.max-instances-per-namespace");
+                        + " instances, which is the limit set by its quota and roster.registry.max-instances-per-namespace"
+                        + " (by default it follows the heap)");
             case InstanceServingException _,ServiceInUseException _ -> ProblemReport.of(ProblemKind.CONFLICT,
                     String.valueOf(exception.getMessage()));
             case TooManyHostsException e ->

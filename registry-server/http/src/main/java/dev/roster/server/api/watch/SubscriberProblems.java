@@ -22,7 +22,7 @@ final class SubscriberProblems implements ProblemMapping<TooManyFollowedExceptio
     @Override
     public ProblemReport report(TooManyFollowedException exception) {
         return ProblemReport
-                .of(ProblemKind.OVERLOADED, "This member has reached its limit of service subscriptions")
+                .of(ProblemKind.OVERLOADED, String.valueOf(exception.getMessage()))
                 .withRetryAfter(RETRY_AFTER);
     }
 }

@@ -90,7 +90,8 @@ final class WatchStreams implements SmartLifecycle {
         // Racing requests may exceed the limit by their number, which the server's threads bound.
         if (streams.size() >= limits.maxStreams() && !endOneWithOnlyLogLevels()) {
             callerStreams.give(reader);
-            throw refused("This member has " + limits.maxStreams() + " watches, its limit");
+            throw refused("This member has " + limits.maxStreams()
+                    + " watches, its limit. Add members, or raise its heap, its open files or roster.watch.max-streams");
         }
         WatchStream stream = new WatchStream(reader, access, limits, encoder, clock.instant().plus(lifetime), this);
         streams.add(stream);
@@ -125,7 +126,9 @@ final class WatchStreams implements SmartLifecycle {
     }
 
     private static ProblemException refused(String why) {
-        return new ProblemException(ProblemReport.of(ProblemKind.OVERLOADED, why).withRetryAfter(RETRY_AFTER));
+        return new ProblemException(ProblemReport.of(ProblemKind.OVERLOADED, why).withRetryAfter(RETRY_AFTER)
+                // Behind a load balancer, only a new connection reaches another member.
+                .withHeader("Connection", "close"));
     }
 
     void remove(WatchStream stream) {
