@@ -4984,6 +4984,7 @@ paths:
         soon as the reader's permissions are reduced. A reader that gives itself a name (`subscriber`) acknowledges what
         it has applied, and is waited for when an instance is drained. Role reader.
       parameters:
+        - {name: Roster-Movable, in: header, description: 'With `true`, the stream may have events `move` (WatchMove, without `id`), which ask the client to resume at another member. The stream stays open. Agents send `agent`.', schema: {type: string}, example: 'true'}
         - {name: Roster-Log-Levels-For, in: header, description: 'An instance, as `namespace/service/id`. If the caller may register it, the stream also has events `log-levels` (InstanceLogLevels, without `id`): one at the start and one after each change. The body may then be empty.', schema: {type: string}, example: default/inventory/inventory-0:8081}
         - {name: Roster-Snapshot-For, in: header, description: 'For a request without `subscriber`: get the gray versions of this subscriber, without replacing its stream. Agents send it.', schema: {type: string}}
         - $ref: '#/components/parameters/secrets'
@@ -10932,6 +10933,10 @@ components:
         namespace: {type: string}
         name: {type: string}
         item: {$ref: '#/components/schemas/ConfigItem', description: Absent when there is no such item}
+    WatchMove:
+      type: object
+      properties:
+        address: {type: string, description: URL of a member with room; absent if it advertises none}
     WatchProgress:
       type: object
       required: [revision]

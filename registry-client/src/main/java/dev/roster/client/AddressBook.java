@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The addresses of the server and how they are doing. One address is used as long as it works; one that fails rests, longer
@@ -25,6 +26,9 @@ final class AddressBook {
     private final RandomGenerator random;
     private final List<Entry> entries = new ArrayList<>();
     private Entry current;
+
+    /** An address that a member has named. It is forgotten when it fails, because replicas come and go. */
+    private @Nullable Entry learned;
     private volatile Runnable onRecovery = () -> {};
 
     AddressBook(List<URI> addresses, InstantSource clock, RandomGenerator random) {
@@ -38,7 +42,7 @@ final class AddressBook {
         current = entries.get(0);
     }
 
-    int size() {
+    synchronized int size() {
         return entries.size();
     }
 
@@ -72,6 +76,28 @@ final class AddressBook {
         return entries.stream().anyMatch(entry -> !entry.restsAt(now) && !tried.contains(entry.address));
     }
 
+    /**
+    * Returns a random configured address that works, other than the given one. If there is none it returns the given one,
+    * which may be a load balancer.
+    */
+    synchronized URI other(URI address) {
+        Instant now = clock.instant();
+        List<Entry> others = entries.stream()
+                .filter(entry -> entry != learned && !entry.restsAt(now) && !entry.address.equals(address)).toList();
+        return others.isEmpty() ? address : others.get(random.nextInt(others.size())).address;
+    }
+
+    /** Uses an address from now on, which need not be a configured one. */
+    synchronized void moveTo(URI address) {
+        Entry entry = find(address);
+        if (!entries.contains(entry)) {
+            entries.remove(learned);
+            entries.add(entry);
+            learned = entry;
+        }
+        current = entry;
+    }
+
     /** Sets what is told when an address that has failed works again, without a lock held. */
     void onRecovery(Runnable listener) {
         onRecovery = listener;
@@ -92,6 +118,12 @@ final class AddressBook {
 
     synchronized void failed(URI address) {
         Entry entry = find(address);
+        if (entry == learned) {
+            entries.remove(entry);
+            learned = null;
+            current = current == entry ? entries.get(0) : current;
+            return;
+        }
         Duration rest = FIRST_REST.multipliedBy(1L << Math.min(entry.failures, 10));
         entry.failures++;
         rest = rest.compareTo(LONGEST_REST) > 0 ? LONGEST_REST : rest;
@@ -111,8 +143,10 @@ final class AddressBook {
         return entryTried == bestTried ? entry.restUntil.isBefore(best.restUntil) : bestTried;
     }
 
+    /** Returns a detached entry for an address that is not, or no longer, in the book. */
     private Entry find(URI address) {
-        return entries.stream().filter(entry -> entry.address.equals(address)).findFirst().orElseThrow();
+        return entries.stream().filter(entry -> entry.address.equals(address)).findFirst()
+                .orElseGet(() -> new Entry(address));
     }
 
     private static final class Entry {

@@ -65,7 +65,7 @@ final class ClientRuntime {
         listeners = Executors.newSingleThreadExecutor(daemons("roster-listeners"));
         Path file = settings.lastGoodFile;
         lastGood = file == null ? LastGood.none() : new LastGoodFile(file, scheduler, settings.credentials);
-        RevisionFloor floor = new RevisionFloor(settings.addresses.size(), clock);
+        RevisionFloor floor = new RevisionFloor(settings.addresses, clock);
         addresses = new AddressBook(settings.addresses, clock, random);
         HttpClient http = settings.httpClient;
         Transport transport = new Transport(http == null ? newHttpClient(settings) : http, settings.requestTimeout,

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,12 +23,12 @@ final class RevisionFloor {
     private static final Logger LOG = LoggerFactory.getLogger(RevisionFloor.class);
     private static final int PATIENCE_SECONDS = 10;
 
-    private final int addresses;
+    private final List<URI> addresses;
     private final InstantSource clock;
     private final Map<URI, Instant> behindSince = new HashMap<>();
     private volatile long revision;
 
-    RevisionFloor(int addresses, InstantSource clock) {
+    RevisionFloor(List<URI> addresses, InstantSource clock) {
         this.addresses = addresses;
         this.clock = clock;
     }
@@ -55,9 +56,12 @@ final class RevisionFloor {
      * @return whether the floor was given up
      */
     synchronized boolean behind(URI address) {
+        if (!addresses.contains(address)) {
+            return false;
+        }
         Instant now = clock.instant();
         behindSince.putIfAbsent(address, now);
-        boolean all = behindSince.size() == addresses && behindSince.values().stream()
+        boolean all = behindSince.size() == addresses.size() && behindSince.values().stream()
                 .allMatch(since -> Duration.between(since, now).toSeconds() >= PATIENCE_SECONDS);
         if (all) {
             LOG.warn(

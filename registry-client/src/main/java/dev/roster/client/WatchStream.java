@@ -1,12 +1,12 @@
 package dev.roster.client;
 
-import dev.roster.api.Problem;
 import dev.roster.api.logging.InstanceLogLevels;
 import dev.roster.api.watch.WatchChange;
 import dev.roster.api.watch.WatchProgress;
 import dev.roster.api.watch.WatchRequest;
 import dev.roster.api.watch.WatchSnapshot;
 import dev.roster.client.ServerEvents.Event;
+import dev.roster.client.StreamOpener.Opening;
 import dev.roster.client.Transport.Attempt;
 import java.io.IOException;
 import java.net.URI;
@@ -54,10 +54,9 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     /** The server says something every 10 s. */
     static final Duration SILENCE = Duration.ofSeconds(30);
 
-    private final Transport transport;
+    private final StreamOpener opener;
     private final AddressBook addresses;
     private final RevisionFloor floor;
-    private final Supplier<Credentials> credentials;
     private final InstantSource clock;
     private final ScheduledExecutorService scheduler;
     private final Dispatcher dispatcher;
@@ -89,10 +88,9 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     WatchStream(RosterClientBuilder settings, Supplier<Credentials> credentials, Transport transport,
             AddressBook addresses, RevisionFloor floor, ScheduledExecutorService scheduler, Dispatcher dispatcher,
             Function<Subscriptions.Listener, F> followed, Runnable onConnection) {
-        this.transport = transport;
+        this.opener = new StreamOpener(transport, addresses, floor, credentials);
         this.addresses = addresses;
         this.floor = floor;
-        this.credentials = credentials;
         this.clock = settings.clock;
         this.silence = settings.silence;
         this.scheduler = scheduler;
@@ -233,24 +231,21 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
 
     private void follow(WatchRequest request, @Nullable LogLevelReceiver logLevels) throws InterruptedException {
         URI address = addresses.choose(Set.of());
-        long atLeast = floor.revision();
-        Call call = Call.watch(named(request));
-        if (logLevels != null) {
-            call = call.withHeader("Roster-Log-Levels-For", logLevels.instance());
-        }
-        Transport.Opened opened;
+        Opening opening;
         try {
-            opened = transport.open(address, call, credentials);
+            opening = opener.open(address, named(request), logLevels);
         } catch (RosterException e) {
             health.disconnected(e);
             pause();
             return;
         }
-        Attempt attempt = opened.attempt();
+        Attempt attempt = opening.response().attempt();
         if (attempt instanceof Attempt.Answered) {
-            acknowledgements.begin(address, opened.watch());
-            read(new WatchConnection(address, opened.body(), clock, silence, scheduler), atLeast, logLevels);
-        } else if (optional && isDeclined(attempt)) {
+            Opening next = opening;
+            while (next != null) {
+                next = read(next, logLevels);
+            }
+        } else if (optional && opening.isDeclined()) {
             LOG.debug("{} opens no stream for log levels alone: {}", address.getAuthority(), attempt);
             pause(STANDBY);
         } else if (attempt instanceof Attempt.Refused refused) {
@@ -258,12 +253,6 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
         } else if (attempt instanceof Attempt.Failed failed) {
             failed(address, failed);
         }
-    }
-
-    private static boolean isDeclined(Attempt attempt) {
-        Problem problem = attempt instanceof Attempt.Failed failed ? failed.problem() : null;
-        return attempt instanceof Attempt.Refused
-                || (problem != null && (problem.status() == 429 || problem.code().equals("overloaded")));
     }
 
     /** A stream of keys has no name: it acknowledges nothing, and would be taken for the successor of the one that does. */
@@ -279,26 +268,33 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
         return new WatchRequest(request.services(), request.configs(), since, request.client(), streamSubscriber);
     }
 
-    private void read(WatchConnection stream, long atLeast, @Nullable LogLevelReceiver logLevels)
-            throws InterruptedException {
+    /** Reads a stream to its end, and returns its successor if it has moved. */
+    private @Nullable Opening read(Opening opening, @Nullable LogLevelReceiver logLevels) throws InterruptedException {
+        acknowledgements.begin(opening.address(), opening.response().watch());
+        var stream = new WatchConnection(opening.address(), opening.response().body(), clock, silence, scheduler);
         connection = stream;
         boolean told = false;
         try (stream) {
             reopenIfOutdated();
             for (Optional<Event> event = stream.next(); event.isPresent() && !closed; event = stream.next()) {
                 if (!told) {
-                    if (revisionOf(event.get()) < atLeast) {
+                    if (revisionOf(event.get()) < opening.atLeast()) {
                         stream.hangUp();
-                        broken(stream, "the member is behind revision " + atLeast, true, true);
-                        return;
+                        broken(stream, "the member is behind revision " + opening.atLeast(), true, true);
+                        return null;
                     }
                     told = true;
                     connected(stream.address());
                 }
                 if (logLevels != null && event.get().type().equals("log-levels")) {
                     receive(event.get(), logLevels);
+                } else if (event.get().type().equals("move")) {
+                    Opening next = move(stream.address(), event.get(), logLevels);
+                    if (next != null) {
+                        return next;
+                    }
                 } else if (!apply(event.get())) {
-                    return;
+                    return null;
                 }
                 dispatcher.awaitRoom();
             }
@@ -311,6 +307,13 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
         } finally {
             connection = null;
         }
+        return null;
+    }
+
+    private @Nullable Opening move(URI from, Event event, @Nullable LogLevelReceiver logLevels)
+            throws InterruptedException {
+        WatchRequest request = followed.wanted().map(Followed.Wanted::request).orElse(null);
+        return request == null || isOutdated() ? null : opener.move(from, event.data(), named(request), logLevels);
     }
 
     /** A member ends a stream now and then, to see the credentials anew or to stop: that alone is no outage. */

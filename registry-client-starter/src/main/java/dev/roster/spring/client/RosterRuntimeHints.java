@@ -237,6 +237,7 @@ import dev.roster.api.security.UserRequest;
 import dev.roster.api.watch.AcknowledgementRequest;
 import dev.roster.api.watch.ConfigState;
 import dev.roster.api.watch.WatchChange;
+import dev.roster.api.watch.WatchMove;
 import dev.roster.api.watch.WatchProgress;
 import dev.roster.api.watch.WatchRequest;
 import dev.roster.api.watch.WatchSnapshot;
@@ -316,7 +317,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             DataCenters.class, FollowRequest.class, FollowedChanges.class,
             KeyListing.class, KeyTrees.class, KeyWritten.class, KeysDeleted.class, KeyLease.class,
             KeyTransactionRequest.class, KeyTransactionResult.class,
-            AcknowledgementRequest.class, ConfigState.class, WatchChange.class, WatchProgress.class, WatchRequest.class,
+            AcknowledgementRequest.class, ConfigState.class, WatchChange.class, WatchMove.class, WatchProgress.class,
+            WatchRequest.class,
             WatchSnapshot.class};
 
     private final BindingReflectionHintsRegistrar binding = new BindingReflectionHintsRegistrar();

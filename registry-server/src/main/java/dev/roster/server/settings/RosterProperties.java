@@ -1,5 +1,6 @@
 package dev.roster.server.settings;
 
+import dev.roster.api.watch.WatchMove;
 import dev.roster.server.argument.Secret;
 import dev.roster.server.audit.sink.SyslogReceiver;
 import dev.roster.server.cpu.FairCpuExecutor.WorkLimits;
@@ -15,6 +16,7 @@ import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import jakarta.validation.constraints.Pattern;
 import java.net.InetAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -166,13 +168,24 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * @param maxSpread Maximum time over which a configuration change is spread to more than 1,000 clients; 0 notifies
      *     all at once.
      * @param maxLifetime Time after which a stream ends and the client must authenticate again.
+     * @param rebalance Whether this member takes part in spreading streams over the members.
+     * @param advertisedUrl URL by which clients reach this member directly. Other members then send clients to it even if
+     *     it is not among their addresses.
      */
     public record Watch(@Min(1) @Nullable Integer maxStreams,
             @DefaultValue("256") @Min(1) int maxPendingEvents, @DefaultValue("4MB") DataSize maxPendingSize,
             @DefaultValue("32MB") DataSize maxSnapshotSize,
             @DefaultValue("8s") @DurationMin(millis = 100) @DurationMax(seconds = 10) Duration progressInterval,
             @DefaultValue("2s") @DurationMin(seconds = 0) @DurationMax(minutes = 1) Duration maxSpread,
-            @DefaultValue("1h") @DurationMin(seconds = 10) Duration maxLifetime) {}
+            @DefaultValue("1h") @DurationMin(seconds = 10) Duration maxLifetime,
+            @DefaultValue("true") boolean rebalance, @Nullable URI advertisedUrl) {
+        public Watch {
+            if (advertisedUrl != null && new WatchMove(advertisedUrl.toString()).target(advertisedUrl).isEmpty()) {
+                throw new IllegalArgumentException(
+                        "advertised-url is " + advertisedUrl + ", expected a URL such as https://a.example.org:7400");
+            }
+        }
+    }
 
     /**
      * How leases end, by which instances live.

@@ -1,6 +1,8 @@
 package dev.roster.server.agent.relay;
 
+import dev.roster.api.watch.WatchMove;
 import dev.roster.server.agent.FailureSource;
+import dev.roster.server.agent.Wire;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
@@ -17,6 +19,8 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
@@ -25,10 +29,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
 
 /**
  * The servers and their reachability. One server is used as long as it works. Each is probed by its own thread, so no
- * request waits for a server known to be down, and a recovered one is used within a second. Thread-safe.
+ * request waits for a server known to be down, and a recovered one is used within a second. A server
+ * with too many streams asks the agent to move on. Thread-safe.
  */
 public final class Servers implements FailureSource, AutoCloseable {
     private static final UpstreamRequest PROBE = UpstreamRequest.get("/actuator/health/readers", "",
@@ -42,19 +48,27 @@ public final class Servers implements FailureSource, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Servers.class);
 
     private final InstantSource clock;
-    private final List<Thread> probers;
+    private final HttpClient http;
+    private final ThreadFactory threads;
+    private final Map<Upstream, Thread> probers = new ConcurrentHashMap<>();
 
     // Guarded by this. Servers are tried in this order.
     private final List<Upstream> order = new ArrayList<>();
     private final Map<Upstream, String> away = new LinkedHashMap<>();
     private @Nullable Instant allAwaySince;
     private CountDownLatch back = new CountDownLatch(0);
+    private boolean closed;
+
+    /** A server that another one has named. It is forgotten when it fails, because replicas come and go. */
+    private @Nullable Upstream learned;
 
     /** Starts probing. A server counts as reachable until a probe fails. */
     public Servers(List<URI> addresses, HttpClient http, InstantSource clock, RandomGenerator random,
             ThreadFactory threads,
             MeterRegistry meters) {
         this.clock = clock;
+        this.http = http;
+        this.threads = threads;
         addresses.forEach(address -> order.add(new Upstream(address, http)));
         Collections.shuffle(order, random);
         Gauge.builder("roster.agent.servers.reachable", () -> reachable().size())
@@ -62,8 +76,13 @@ public final class Servers implements FailureSource, AutoCloseable {
                 .register(meters);
         Gauge.builder("roster.agent.servers.away", this::awaySeconds).baseUnit("seconds")
                 .description("Time for which no server has been reachable").register(meters);
-        probers = order.stream().map(server -> threads.newThread(() -> keepProbing(server))).toList();
-        probers.forEach(Thread::start);
+        List.copyOf(order).forEach(this::startProbing);
+    }
+
+    private void startProbing(Upstream server) {
+        Thread prober = threads.newThread(() -> keepProbing(server));
+        probers.put(server, prober);
+        prober.start();
     }
 
     /**
@@ -78,6 +97,9 @@ public final class Servers implements FailureSource, AutoCloseable {
         for (Upstream server : reachable()) {
             try {
                 UpstreamResponse reply = server.send(request);
+                if (reply.status() == 200 && request.opensStream()) {
+                    return reply.withBody(new MovableStream(reply.body(), event -> move(server, event)));
+                }
                 if (!reply.isUnavailable()) {
                     return reply;
                 }
@@ -119,15 +141,56 @@ public final class Servers implements FailureSource, AutoCloseable {
         return order.stream().filter(server -> !away.containsKey(server)).toList();
     }
 
+    private synchronized boolean isAway(Upstream server) {
+        return away.containsKey(server);
+    }
+
     private synchronized void askLast(Upstream server) {
-        order.remove(server);
-        order.add(server);
+        if (order.remove(server)) {
+            order.add(server);
+        }
+    }
+
+    /** Prefers the server that a {@code move} event names if it responds, and else the next one. */
+    private void move(Upstream from, String event) {
+        askLast(from);
+        try {
+            Optional<URI> address = Wire.JSON.readValue(event, WatchMove.class).target(from.address());
+            if (address.isPresent()) {
+                Upstream named = new Upstream(address.get(), http);
+                try (UpstreamResponse reply = named.send(PROBE)) {
+                    if (!reply.isUnavailable()) {
+                        askFirst(named);
+                    }
+                }
+            }
+        } catch (IOException | JacksonException e) {
+            log.debug("The server that {} has named cannot be used", from, e);
+        }
+    }
+
+    private synchronized void askFirst(Upstream named) {
+        if (closed) {
+            return;
+        }
+        Upstream server = order.stream().filter(known -> known.address().equals(named.address())).findFirst()
+                .orElse(named);
+        if (!order.remove(server)) {
+            order.remove(learned);
+            learned = server;
+            startProbing(server);
+        }
+        order.addFirst(server);
+    }
+
+    private synchronized boolean isInUse(Upstream server) {
+        return order.contains(server) || server.hasCalls();
     }
 
     private void keepProbing(Upstream server) {
         int unanswered = 0;
         try {
-            while (!Thread.currentThread().isInterrupted()) {
+            while (!Thread.currentThread().isInterrupted() && isInUse(server)) {
                 try (UpstreamResponse reply = server.send(PROBE)) {
                     reply.body().transferTo(OutputStream.nullOutputStream());
                     unanswered = 0;
@@ -146,29 +209,38 @@ public final class Servers implements FailureSource, AutoCloseable {
                         server.cutCalls();
                     }
                 }
-                Thread.sleep(unanswered == 0 && reachable().contains(server) ? PAUSE_WHILE_UP : PAUSE_WHILE_AWAY);
+                Thread.sleep(unanswered == 0 && !isAway(server) ? PAUSE_WHILE_UP : PAUSE_WHILE_AWAY);
             }
         } catch (InterruptedException e) {
             log.debug("{} is no longer probed", server);
+        } finally {
+            probers.remove(server);
         }
     }
 
     /** @param why the reason that it is unreachable; null if it is reachable */
     private synchronized void note(Upstream server, @Nullable String why) {
+        if (!order.contains(server)) {
+            return;
+        }
         if (why == null) {
             if (away.remove(server) != null) {
                 log.info("The server {} is reachable again", server);
             }
             allAwaySince = null;
             back.countDown();
+        } else if (server.equals(learned)) {
+            log.info("The server {} is no longer used: {}", server, why);
+            order.remove(server);
+            learned = null;
         } else if (away.put(server, why) == null) {
             log.warn("The server {} is unreachable: {}", server, why);
             askLast(server);
-            if (away.size() == order.size()) {
-                log.warn("No server is reachable. Lookups, configuration and DNS are served from the cache");
-                allAwaySince = clock.instant();
-                back = new CountDownLatch(1);
-            }
+        }
+        if (allAwaySince == null && away.size() == order.size()) {
+            log.warn("No server is reachable. Lookups, configuration and DNS are served from the cache");
+            allAwaySince = clock.instant();
+            back = new CountDownLatch(1);
         }
     }
 
@@ -187,7 +259,10 @@ public final class Servers implements FailureSource, AutoCloseable {
 
     @Override
     public synchronized void close() {
-        probers.forEach(Thread::interrupt);
-        order.forEach(Upstream::cutCalls);
+        closed = true;
+        probers.forEach((server, prober) -> {
+            prober.interrupt();
+            server.cutCalls();
+        });
     }
 }

@@ -8,8 +8,8 @@ import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -55,6 +55,14 @@ final class Upstream {
             call.close();
             throw e;
         }
+    }
+
+    URI address() {
+        return address;
+    }
+
+    boolean hasCalls() {
+        return !calls.isEmpty();
     }
 
     /** Aborts all calls, which an unresponsive server would hold until TCP times out. */

@@ -1,9 +1,10 @@
 package dev.roster.server.agent.relay;
 
+import dev.roster.api.watch.WatchMove;
 import java.net.URI;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,10 +46,17 @@ record UpstreamRequest(String method, String target, List<Map.Entry<String, Stri
                 patience);
     }
 
+    boolean opensStream() {
+        return method.equals("POST") && (target.equals(Streams.PATH) || target.startsWith(Streams.PATH + "?"));
+    }
+
     HttpRequest to(URI server) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + target)).method(method, body)
                 .header("Via", VIA);
         headers.forEach(header -> request.header(header.getKey(), header.getValue()));
+        if (opensStream()) {
+            request.setHeader(WatchMove.HEADER, "agent");
+        }
         if (!authorization.isEmpty()) {
             request.header("Authorization", authorization);
         }

@@ -53,6 +53,10 @@ record UpstreamResponse(int status, HttpHeaders headers, InputStream body, Strin
         return isUnavailable() && !code.equals("revision-ahead");
     }
 
+    UpstreamResponse withBody(InputStream other) {
+        return new UpstreamResponse(status, headers, other, code, notDone);
+    }
+
     String header(String name) {
         return headers.firstValue(name).orElse("");
     }

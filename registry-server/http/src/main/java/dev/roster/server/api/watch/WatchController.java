@@ -1,13 +1,14 @@
 package dev.roster.server.api.watch;
 
+import dev.roster.api.watch.WatchMove;
 import dev.roster.api.watch.WatchRequest;
 import dev.roster.server.admission.CallerQuota;
 import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.admission.NamespaceLoad;
 import dev.roster.server.api.wire.ResponseBudget;
 import dev.roster.server.config.ItemKey;
-import dev.roster.server.feed.ChangeFeed;
 import dev.roster.server.feed.ChangeFeed.Snapshot;
+import dev.roster.server.feed.ChangeFeed;
 import dev.roster.server.feed.KeySelection;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.feed.WatchSelection;
@@ -30,6 +31,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -83,6 +85,7 @@ final class WatchController {
     void watch(Caller caller, ReadOptions options, @RequestParam(required = false) @Nullable String secrets,
             @RequestHeader(name = "Roster-Snapshot-For", required = false) @Nullable String snapshotFor,
             @RequestHeader(name = WatchRequestReader.LOG_LEVELS_HEADER, required = false) @Nullable String logLevelsFor,
+            @RequestHeader(name = WatchMove.HEADER, required = false) @Nullable String movable,
             @RequestBody WatchRequest body, HttpServletRequest request,
             HttpServletResponse response) {
         SecretsAccess access = SecretsAccess.of(caller, secrets);
@@ -111,6 +114,9 @@ final class WatchController {
             });
             response.setHeader(WATCH_HEADER, subscriber.id().toString());
             RevisionHeader.set(response, begin(stream, access, interest, since, revision));
+            if (isMovable(movable, request)) {
+                streams.allowMove(stream);
+            }
             connect(stream, request, response);
             begun = true;
         } finally {
@@ -119,6 +125,12 @@ final class WatchController {
                 stream.end();
             }
         }
+    }
+
+    /** An older agent forwards the header of its application, which must not be sent past the agent. */
+    private static boolean isMovable(@Nullable String header, HttpServletRequest request) {
+        return "agent".equals(header) || ("true".equals(header)
+                && Collections.list(request.getHeaders("Via")).stream().noneMatch(via -> via.contains("roster-agent")));
     }
 
     private WatchStream open(Caller caller, SecretsAccess access, WatchSelection interest, Runnable taken) {

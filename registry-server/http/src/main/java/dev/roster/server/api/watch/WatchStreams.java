@@ -12,8 +12,10 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -46,6 +48,9 @@ final class WatchStreams implements SmartLifecycle {
     private final ScheduledExecutorService ticker;
     private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
     private final Queue<WatchStream> levelsOnly = new ConcurrentLinkedQueue<>();
+
+    /** Streams whose clients can move, the one that was asked last at the end. Guarded by itself. */
+    private final SequencedSet<WatchStream> movable = new LinkedHashSet<>();
     private final Counter dropped;
     private final Counter coalesced;
     private final Jitter jitter;
@@ -134,7 +139,38 @@ final class WatchStreams implements SmartLifecycle {
     void remove(WatchStream stream) {
         if (streams.remove(stream)) {
             levelsOnly.remove(stream);
+            synchronized (movable) {
+                movable.remove(stream);
+            }
             callerStreams.give(stream.reader());
+        }
+    }
+
+    int size() {
+        return streams.size();
+    }
+
+    /** Records that the client of a stream understands {@code move} events. */
+    void allowMove(WatchStream stream) {
+        synchronized (movable) {
+            if (streams.contains(stream)) {
+                movable.add(stream);
+            }
+        }
+    }
+
+    int movable() {
+        synchronized (movable) {
+            return movable.size();
+        }
+    }
+
+    /** Returns the movable streams in turn. */
+    Optional<WatchStream> nextMovable() {
+        synchronized (movable) {
+            Optional<WatchStream> next = movable.stream().findFirst();
+            next.ifPresent(movable::addLast);
+            return next;
         }
     }
 

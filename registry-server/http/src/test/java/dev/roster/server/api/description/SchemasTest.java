@@ -88,7 +88,8 @@ class SchemasTest {
         defined.removeAll(references);
         assertThat(defined).containsExactlyInAnyOrder("#/components/securitySchemes/password",
                 "#/components/securitySchemes/token", "#/components/schemas/WatchSnapshot",
-                "#/components/schemas/WatchChange", "#/components/schemas/WatchProgress");
+                "#/components/schemas/WatchChange", "#/components/schemas/WatchProgress",
+                "#/components/schemas/WatchMove");
     }
 
     @Test

@@ -1,0 +1,109 @@
+package dev.roster.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.roster.api.watch.WatchMove;
+import dev.roster.client.StubServer.Answer;
+import dev.roster.client.StubServer.Stream;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** What the client does when a member asks it to move. */
+class StreamMoveTest {
+
+    @AutoClose
+    private final StubServer one = new StubServer();
+    @AutoClose
+    private final StubServer other = new StubServer();
+    private RosterClient client = RosterClient.builder().address(one.address()).build();
+
+    StreamMoveTest() throws IOException {}
+
+    @AfterEach
+    void close() {
+        client.close();
+    }
+
+    private static Stream begin(StubServer server) {
+        return server.stream().send("snapshot", 5, """
+                {"revision":5,"services":[],"configs":[{"namespace":"default","name":"app"}]}""");
+    }
+
+    private void assertReceives(StubServer server, Stream stream, long revision) {
+        stream.send("progress", revision, "{\"revision\":" + revision + "}");
+        await().atMost(Duration.ofSeconds(30)).until(() -> client.watch().status().revision() == revision);
+        assertThat(client.watch().status().address()).hasToString(server.address());
+    }
+
+    private Stream assertResumes(StubServer server, long since) {
+        Stream stream = server.stream();
+        assertThat(stream.request()).contains("\"since\":" + since);
+        assertThat(stream.header("Roster-Movable")).isEqualTo("true");
+        assertReceives(server, stream, since + 1);
+        return stream;
+    }
+
+    @Test
+    void movesToAnotherAddressOfItsList() {
+        client.close();
+        client = RosterClient.builder().addresses(List.of(URI.create(one.address()), URI.create(other.address())))
+                .build();
+        client.watch().config("app");
+        await().atMost(Duration.ofSeconds(30)).until(() -> one.hasStream() || other.hasStream());
+        List<StubServer> order = one.hasStream() ? List.of(one, other) : List.of(other, one);
+
+        begin(order.get(0)).send("move", 5, "{}");
+
+        assertResumes(order.get(1), 5);
+    }
+
+    @Test
+    void reconnectsToItsOnlyAddress() {
+        client.watch().config("app");
+        begin(one).send("move", 5, "{}");
+
+        assertResumes(one, 5);
+    }
+
+    @Test
+    void usesAnAdvertisedAddressUntilItFails() {
+        client.watch().config("app");
+        begin(one).send("move", 5, "{\"address\":\"" + other.address() + "\"}");
+        Stream moved = assertResumes(other, 5);
+        client.registry().deregister("orders", "a");
+        assertThat(other.asked()).anyMatch(request -> request.method().equals("DELETE"));
+
+        other.watchAnswer(Answer.problem(503, "no-leader", ""));
+        moved.end();
+
+        assertResumes(one, 6);
+    }
+
+    @Test
+    void keepsItsStreamIfItCannotMove() {
+        client.watch().config("app");
+        Stream stream = begin(one);
+        one.watchAnswer(Answer.problem(503, "overloaded", ""));
+        other.watchAnswer(Answer.broken());
+
+        stream.send("move", 5, "{\"address\":\"" + other.address() + "\"}").send("move", 5, "not JSON");
+
+        assertReceives(one, stream, 6);
+        assertThat(other.asked()).isNotEmpty();
+    }
+
+    @Test
+    void ignoresAWeakerOrMalformedAddress() {
+        URI sender = URI.create("https://127.0.0.1:1");
+
+        assertThat(new WatchMove("https://127.0.0.1:2/").target(sender)).contains(URI.create("https://127.0.0.1:2"));
+        assertThat(List.of("http://127.0.0.1:2", "https://ann@127.0.0.1", "https://127.0.0.1:70000", "/path", "a b"))
+                .allSatisfy(address -> assertThat(new WatchMove(address).target(sender)).isEmpty());
+    }
+}

@@ -1,0 +1,106 @@
+package dev.roster.server.agent.relay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.sun.net.httpserver.HttpServer;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What the agent does when a server asks it to move. The stubs send one change and then a move event. */
+class ServerMoveTest {
+
+    private static final String CHANGE = "id: 7\nevent: change\ndata: {\"text\":\"event: move\"}\n\n";
+
+    private final List<HttpServer> stubs = new ArrayList<>();
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private volatile String move = "{}";
+    private volatile String unavailable = "";
+
+    @AfterEach
+    void stop() {
+        http.shutdownNow();
+        stubs.forEach(stub -> stub.stop(0));
+    }
+
+    private URI stub(String name) throws IOException {
+        HttpServer stub = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/",
+                exchange -> {
+                    try (exchange) {
+                        exchange.getResponseHeaders().set("Name", name);
+                        exchange.sendResponseHeaders(name.equals(unavailable) ? 503 : 200, 0);
+                        if (List.of("agent").equals(exchange.getRequestHeaders().get("Roster-Movable"))) {
+                            exchange.getResponseBody()
+                                    .write((CHANGE + "event: move\ndata: " + move + "\n\n" + CHANGE).getBytes(UTF_8));
+                        }
+                    }
+                });
+        stub.start();
+        stubs.add(stub);
+        return URI.create("http://127.0.0.1:" + stub.getAddress().getPort());
+    }
+
+    private Servers servers(URI... addresses) {
+        return new Servers(List.of(addresses), http, InstantSource.system(), new Random(1),
+                Thread.ofVirtual().factory(), new SimpleMeterRegistry());
+    }
+
+    /** Reads a stream to its end, and returns the name of its server. */
+    private static String watch(Servers servers) throws IOException, RelayError {
+        try (UpstreamResponse response = servers.send(new UpstreamRequest("POST", Streams.PATH,
+                List.of(Map.entry("Roster-Movable", "true")), "", BodyPublishers.noBody(), true, null))) {
+            assertThat(response.body().readAllBytes()).asString(UTF_8).isEqualTo(CHANGE + "event: move\ndata:");
+            return response.header("Name");
+        }
+    }
+
+    @Test
+    void movesToTheNextServer() throws Exception {
+        try (Servers servers = servers(stub("a"), stub("b"))) {
+            assertThat(List.of(watch(servers), watch(servers))).containsExactlyInAnyOrder("a", "b");
+        }
+    }
+
+    @Test
+    void usesAnAdvertisedServerWhileItIsAvailable() throws Exception {
+        move = "{\"address\":\"" + stub("replica") + "\"}";
+        try (Servers servers = servers(stub("a"))) {
+            assertThat(watch(servers)).isEqualTo("a");
+            await().atMost(Duration.ofSeconds(30)).until(() -> watch(servers).equals("replica"));
+
+            unavailable = "replica";
+            assertThat(List.of(watch(servers), watch(servers))).containsOnly("a");
+        }
+    }
+
+    @Test
+    void findsAnEventThatIsSplitAnywhere() throws IOException {
+        byte[] bytes = (CHANGE + "event: move\ndata: {}\n\n").getBytes(UTF_8);
+        for (int split = 1; split < bytes.length; split++) {
+            List<String> moves = new ArrayList<>();
+            InputStream pieces = new SequenceInputStream(new ByteArrayInputStream(bytes, 0, split),
+                    new ByteArrayInputStream(bytes, split, bytes.length));
+
+            assertThat(new MovableStream(pieces, moves::add).readAllBytes()).asString(UTF_8)
+                    .isEqualTo(CHANGE + "event: move\ndata:");
+            assertThat(moves).containsExactly(" {}");
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.roster.server.api.watch;
+
+import dev.roster.api.watch.WatchMove;
+import dev.roster.server.cluster.Peers;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.random.RandomGenerator;
+import org.springframework.stereotype.Component;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Spreads streams over the members by sending {@code move} events. It ends no stream, so a client that finds no other
+ * member stays connected. The members decide because a client behind a load balancer does not know them.
+ */
+@Component
+public final class StreamBalancer {
+
+    /** The time between two calls of {@link #rebalance}. */
+    public static final Duration ROUND = Duration.ofSeconds(2);
+
+    private static final String SUBJECT = "watch/load";
+
+    /** Rounds that are skipped after one without moves. */
+    private static final int IDLE_ROUNDS = 4;
+
+    private final WatchStreams streams;
+    private final WatchLimits limits;
+    private final Peers peers;
+    private final JsonMapper json;
+    private final ScheduledExecutorService ticker;
+    private final MovePlanner planner;
+    private final Counter moves;
+    private int skipped;
+
+    StreamBalancer(WatchStreams streams, WatchLimits limits, Peers peers, JsonMapper json,
+            ScheduledExecutorService ticker,
+            InstantSource clock, RandomGenerator random, MeterRegistry meters) {
+        this.streams = streams;
+        this.limits = limits;
+        this.peers = peers;
+        this.json = json;
+        this.ticker = ticker;
+        this.planner = new MovePlanner(clock, random);
+        this.moves = Counter.builder("roster.watch.moves")
+                .description("Requests to clients to move their stream to another member").register(meters);
+    }
+
+    /**
+     * Starts reporting this member's load, after which the others send clients to it.
+     *
+     * @param url where clients reach it directly; empty for none
+     * @param ready whether it can serve clients now
+     */
+    public void advertise(String url, BooleanSupplier ready) {
+        peers.answer(SUBJECT, _ -> ready.getAsBoolean() && streams.isRunning() ? own(url).encode() : new byte[0]);
+    }
+
+    /** Runs one round. Blocks for up to two seconds; call it from one thread at a time. */
+    public void rebalance() {
+        if (skipped > 0) {
+            skipped--;
+        } else if (streams.size() > MovePlanner.TOLERATED_STREAMS && streams.movable() > 0) {
+            List<MemberLoad> others = askOthers();
+            List<MemberLoad> targets = planner.plan(own(""), streams.movable(), others);
+            skipped = targets.isEmpty() ? IDLE_ROUNDS : 0;
+            for (int i = 0; i < targets.size(); i++) {
+                String url = targets.get(i).url();
+                var _ = ticker.schedule(() -> move(url), ROUND.toMillis() * i / targets.size(), TimeUnit.MILLISECONDS);
+            }
+        }
+    }
+
+    private MemberLoad own(String url) {
+        return new MemberLoad(peers.self(), streams.size(), limits.maxStreams(), url);
+    }
+
+    /** Omits members that are unreachable, not ready or older, or that take no part. */
+    private List<MemberLoad> askOthers() {
+        List<CompletableFuture<Optional<MemberLoad>>> responses = peers.others().stream()
+                .map(member -> peers.ask(member, SUBJECT, new byte[0])
+                        .thenApply(response -> Optional.of(response).filter(bytes -> bytes.length > 0)
+                                .map(bytes -> MemberLoad.decode(member, bytes)))
+                        .exceptionally(_ -> Optional.empty()))
+                .toList();
+        return responses.stream().flatMap(response -> response.join().stream()).toList();
+    }
+
+    private void move(String url) {
+        streams.nextMovable().ifPresent(stream -> {
+            String data = json.writeValueAsString(new WatchMove(url.isEmpty() ? null : url));
+            moves.increment();
+            stream.add(("event: move\ndata: " + data + "\n\n").getBytes(StandardCharsets.UTF_8));
+        });
+    }
+}
