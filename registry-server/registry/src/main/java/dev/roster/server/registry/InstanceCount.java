@@ -22,6 +22,9 @@ final class InstanceCount {
 
     /** Smaller services are counted each time. */
     private static final int LARGE = 32;
+    /** One caller counts a range of this size again, while the others go by the last count. */
+    private static final int SLOW_TO_COUNT = 10_000;
+
     private static final int MAX_REMEMBERED = 10_000;
 
     private final InstantSource clock;
@@ -62,6 +65,10 @@ final class InstanceCount {
         if (known != null && (known.isYoungerThan(BELIEVED, now) || known.leavesRoom(view, most, now))) {
             return known.instances() >= most;
         }
+        if (known != null && known.instances() >= SLOW_TO_COUNT
+                && !counts.replace(range, known, new Count(now, known.revision(), known.instances()))) {
+            return known.instances() >= most;
+        }
         return count(range, view, 1, most) >= most;
     }
 
@@ -77,7 +84,7 @@ final class InstanceCount {
             return counted;
         }
         if (counts.size() >= MAX_REMEMBERED) {
-            counts.clear();
+            counts.values().removeIf(count -> count.instances() < SLOW_TO_COUNT);
         }
         counts.put(range, new Count(clock.instant(), view.revision().value(), counted));
         return counted;
