@@ -485,6 +485,60 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/instance-leases/{lease}/heartbeat:
+    put:
+      operationId: renewInstanceLease
+      tags: [registry]
+      summary: Send one heartbeat for all instances of a lease
+      description: |
+        Renews the instances that the caller has registered with this name in `Roster-Lease`. Register those again that
+        the response does not list. The caller needs the role for each of their services. Role application.
+      parameters:
+        - $ref: '#/components/parameters/instanceLease'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/InstanceLeaseRequest'}
+            example: {digest: 9c1185a5c5e9fc54}
+      responses:
+        '200':
+          description: The lease was renewed
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/InstanceLease'}
+              example: {digest: 4e07408562bedb8b, count: 1, instances: [{namespace: default, service: inventory, id: i1}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/InstanceLeaseNotFound'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/instance-leases/{lease}:
+    delete:
+      operationId: endInstanceLease
+      tags: [registry]
+      summary: Deregister all instances of a lease
+      description: Removes them in batches; repeat the request after an error. Role application.
+      parameters:
+        - $ref: '#/components/parameters/instanceLease'
+      responses:
+        '204':
+          description: The instances are removed
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/InstanceLeaseNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/services/{service}/definition:
     get:
       operationId: getServiceDefinition
@@ -616,6 +670,10 @@ paths:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
         - $ref: '#/components/parameters/id'
+        - name: Roster-Lease
+          in: header
+          description: A lease to share with the caller's other instances of the same TTL. The registration creates or renews it
+          schema: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$'}
       requestBody:
         required: true
         content:
@@ -625,13 +683,13 @@ paths:
       responses:
         '200':
           description: An instance of this id was replaced
-          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}, Roster-Lease: {$ref: '#/components/headers/Roster-Lease'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Instance'}
         '201':
           description: The instance is new
-          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}, Roster-Lease: {$ref: '#/components/headers/Roster-Lease'}}
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Instance'}
@@ -700,6 +758,10 @@ paths:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
         - $ref: '#/components/parameters/id'
+        - name: Roster-Lease
+          in: header
+          description: Removes the instance only if this lease of the caller holds it
+          schema: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$'}
       responses:
         '204':
           description: It is removed
@@ -1346,7 +1408,7 @@ paths:
       operationId: renewInstance
       tags: [registry]
       summary: Send a heartbeat
-      description: Three heartbeats in each time to live are usual. After 404 register again. Role application.
+      description: Three heartbeats in each time to live are usual. After 404 register again. An instance in a shared lease gets 404 too. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
@@ -8067,6 +8129,13 @@ components:
       required: true
       schema: {$ref: '#/components/schemas/Name'}
       example: inventory
+    instanceLease:
+      name: lease
+      in: path
+      required: true
+      description: The name that the caller has chosen for the lease
+      schema: {type: string, pattern: '^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$'}
+      example: host-7-5f1d0c7b
     id:
       name: id
       in: path
@@ -8246,6 +8315,9 @@ components:
       description: A store revision that the response shows, or that the change has made
       required: true
       schema: {type: integer, format: int64, minimum: 0}
+    Roster-Lease:
+      description: The shared lease that the instance has joined. Without this header, the instance needs its own heartbeats
+      schema: {type: string}
     ETag:
       description: The version of the item in quotes
       required: true
@@ -8305,6 +8377,9 @@ components:
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     InstanceNotFound:
       description: '`instance-not-found`: it is not registered, or its time to live has run out'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
+    InstanceLeaseNotFound:
+      description: '`lease-not-found`: the caller has no such lease, or it has ended'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     CheckNotFound:
       description: '`check-not-found`: the instance has no such check that waits for reports; or `instance-not-found`'
@@ -8840,6 +8915,18 @@ components:
       required: [missing]
       properties:
         missing: {type: array, items: {$ref: '#/components/schemas/InstanceName'}, description: 'Not registered, or not any more: they have to register again'}
+    InstanceLeaseRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        digest: {type: string, description: From the previous response; omit it to get the list of instances}
+    InstanceLease:
+      type: object
+      required: [digest, count]
+      properties:
+        digest: {type: string, description: An opaque value that changes with the set of instances}
+        count: {type: integer, format: int32}
+        instances: {type: array, items: {$ref: '#/components/schemas/InstanceName'}, description: Absent if the request had this digest}
     InstanceName:
       type: object
       required: [namespace, service, id]

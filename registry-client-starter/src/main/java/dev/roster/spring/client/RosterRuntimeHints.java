@@ -184,6 +184,8 @@ import dev.roster.api.registry.HeartbeatResult;
 import dev.roster.api.registry.HostMaintenance;
 import dev.roster.api.registry.HttpProbe;
 import dev.roster.api.registry.Instance;
+import dev.roster.api.registry.InstanceLease;
+import dev.roster.api.registry.InstanceLeaseRequest;
 import dev.roster.api.registry.InstanceName;
 import dev.roster.api.registry.InstanceOrigin;
 import dev.roster.api.registry.InstanceOverride;
@@ -293,6 +295,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             PermitRequest.class, SessionRequest.class, ValueRequest.class, BulkRequest.class, BulkResult.class,
             Check.class, CheckRegistration.class,
             CheckReportRequest.class, DrainResult.class, FlapRules.class, GrpcProbe.class, HeartbeatRequest.class,
+            InstanceLease.class, InstanceLeaseRequest.class,
             HeartbeatResult.class, HostMaintenance.class, HttpProbe.class, Instance.class, InstanceName.class,
             InstanceOrigin.class, InstanceOverride.class, InstanceRegistration.class, LoadBalancingTable.class,
             MaintenanceRequest.class,

@@ -9,8 +9,8 @@ import dev.roster.server.fixture.RawConnection;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.io.IOException;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -85,6 +85,9 @@ class ShortcutsTest extends ServerTest {
         Call deregister = new Call("DELETE", INSTANCE, "");
         Call publish = new Call("PUT", "/configs/orders", DOCUMENT);
         return Stream.of(argumentSet("the life of an instance", List.of(register, register, renew, deregister)),
+                argumentSet("an instance in a shared lease",
+                        List.of(new Call("PUT", INSTANCE, REGISTRATION, "Roster-Lease", "shortcuts"), renew,
+                                new Call("DELETE", INSTANCE, "", "Roster-Lease", "shortcuts"))),
                 argumentSet("an instance that is not there", List.of(renew, deregister,
                         new Call("PUT", INSTANCE + "/checks/disk", "{\"status\":\"passing\"}"))),
                 argumentSet("a registration that is not valid", List.of(new Call("PUT", INSTANCE, "{\"port\":0}"))),

@@ -7,16 +7,17 @@ import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.ReadKeys;
-import dev.roster.server.store.OperationResult;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.OperationResult.KeysRead;
+import dev.roster.server.store.OperationResult;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -36,11 +37,17 @@ final class GuardedWrite {
      * @throws RegistrationContendedException if every attempt lost to a concurrent change
      */
     static Changed change(Store store, InstanceKey instance, Function<KeyValue, @Nullable Operation> change) {
-        return change(store, instance, RegistryKeys.of(instance), change);
+        return write(store, instance, RegistryKeys.of(instance), change, (txn, _) -> Outcome.await(store.commit(txn)));
     }
 
-    /** Changes one of an instance's keys in the same way. */
-    static Changed change(Store store, InstanceKey instance, Key key, Function<KeyValue, @Nullable Operation> change) {
+    /** Deletes one of an instance's keys in the same way, and releases its lease. */
+    static Changed remove(Store store, InstanceKey instance, Key key, Function<KeyValue, @Nullable Operation> removal) {
+        return write(store, instance, key, removal, (txn, seen) -> InstanceLeases.commitRemoval(store, txn, seen));
+    }
+
+    private static Changed write(Store store, InstanceKey instance, Key key,
+            Function<KeyValue, @Nullable Operation> change,
+            BiFunction<Txn, KeyValue, TxnResult> commit) {
         @Nullable
         KeyValue seen = store.view().find(key).orElse(null);
         if (seen == null) {
@@ -54,7 +61,7 @@ final class GuardedWrite {
             if (operation == null) {
                 return new Changed(seen, null);
             }
-            TxnResult result = Outcome.await(store.commit(ifUnchanged(key, seen, operation)));
+            TxnResult result = commit.apply(ifUnchanged(key, seen, operation), seen);
             if (result.succeeded()) {
                 return new Changed(seen, result.revision());
             }

@@ -34,7 +34,8 @@ final class Heartbeats {
     }
 
     /**
-     * Renews instances; those without a lease need nothing.
+     * Renews instances; those without a lease need nothing. One in a shared lease counts as not registered: renewing
+     * that lease would keep dead instances alive, possibly those of another caller.
      *
      * @return those that are not registered, in the order given
      * @throws RegistrationContendedException if every attempt lost to a concurrent change
@@ -49,7 +50,8 @@ final class Heartbeats {
             for (InstanceKey instance : left) {
                 @Nullable
                 KeyValue present = view.find(keys.apply(instance)).orElse(null);
-                if (present != null && !present.lease().equals(tried.get(instance))) {
+                if (present != null && !present.lease().equals(tried.get(instance))
+                        && !SharedLease.isShared(view, present.lease())) {
                     leases.put(instance, present.lease());
                 } else if (attempt > 0) {
                     missing.add(instance);

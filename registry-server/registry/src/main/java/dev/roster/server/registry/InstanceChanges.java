@@ -6,11 +6,13 @@ import dev.roster.server.registry.RegistryException.RegistrationContendedExcepti
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
-import dev.roster.server.store.Operation;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.UpdateKey;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
@@ -102,8 +104,8 @@ final class InstanceChanges {
         return after == null ? change : new Change(change.before(), after.at(revision));
     }
 
-    /** The lease of a removed instance is left to expire, since nothing renews it. */
-    private static Txn transaction(List<Change> planned, Compare... guards) {
+    /** Before data version 6, the lease of a removed instance is left to expire. */
+    private Txn transaction(List<Change> planned, Compare... guards) {
         List<Compare> compares = new ArrayList<>(List.of(guards));
         List<Operation> operations = new ArrayList<>();
         for (Change change : planned) {
@@ -114,7 +116,10 @@ final class InstanceChanges {
                     ? new DeleteKeys(key).withoutPrevious()
                     : UpdateKey.keepingLease(key, InstanceRecord.write(after)).withoutPrevious());
         }
-        return new Txn(compares, operations, List.of());
+        ReadView view = store.view();
+        List<KeyValue> removed = planned.stream().filter(change -> change.after() == null)
+                .flatMap(change -> view.find(RegistryKeys.of(change.before())).stream()).toList();
+        return InstanceLeases.releasing(store, new Txn(compares, operations, List.of()), removed);
     }
 
     private static List<RegisteredInstance> part(List<RegisteredInstance> instances, int from) {

@@ -183,7 +183,8 @@ public final class InstanceHealth {
         if (seen == null || seen.modified().value() != instance.revision()) {
             return false;
         }
-        return Outcome.await(store.commit(GuardedWrite.ifUnchanged(key, seen, new DeleteKeys(key)))).succeeded();
+        return InstanceLeases.commitRemoval(store, GuardedWrite.ifUnchanged(key, seen, new DeleteKeys(key)), seen)
+                .succeeded();
     }
 
     private RegisteredInstance present(InstanceKey instance) {

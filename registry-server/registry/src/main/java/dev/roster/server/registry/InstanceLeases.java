@@ -2,18 +2,33 @@ package dev.roster.server.registry;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
+import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.LeaseExistsException;
+import dev.roster.server.store.StoreException.LeaseNotFoundException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.TxnLeases;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -21,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chooses the lease for a registration and revokes leftover ones. {@link ServiceCatalog} explains why that is safe.
- * Thread-safe.
+ * Chooses the lease for a registration, commits both, and ends leftover leases. From {@link DataVersion#SCALE} on that
+ * is one command; {@link ServiceCatalog} explains why the separate commands before it are safe. Thread-safe.
  */
 final class InstanceLeases {
 
@@ -38,10 +53,13 @@ final class InstanceLeases {
     /**
      * The lease for one registration attempt.
      *
-     * @param granted fails with the cause if a new lease is rejected
-     * @param renewAgainAt null unless the instance had this lease before
+     * @param grant null unless the lease is new
+     * @param renewAgainAt null unless the instance had this lease to itself before
+     * @param shared null unless the lease is shared
+     * @param marker that of the shared lease, if it exists
      */
-    record Choice(LeaseId id, CompletableFuture<?> granted, @Nullable Instant renewAgainAt) {}
+    record Choice(LeaseId id, @Nullable GrantLease grant, @Nullable Instant renewAgainAt, @Nullable SharedLease shared,
+            @Nullable KeyValue marker) {}
 
     private enum Renewal {
         RENEWED, ENDED, UNANSWERED
@@ -54,44 +72,137 @@ final class InstanceLeases {
     }
 
     /**
-     * Renews the lease of an instance if it has this time to live. Otherwise proposes a new one, which waits for the transaction that the
-     * caller must commit next.
+     * Chooses the shared lease if possible, else renews that of the instance if it has this TTL, else a new one.
      *
      * @param ttl null for a persistent instance, which has no lease
      */
-    Choice choose(@Nullable KeyValue instance, @Nullable Duration ttl) {
+    Choice choose(@Nullable KeyValue instance, @Nullable Duration ttl, @Nullable SharedLease shared) {
         if (ttl == null) {
-            return new Choice(LeaseId.NONE, completedFuture(LeaseId.NONE), null);
+            return new Choice(LeaseId.NONE, null, null, null, null);
+        }
+        if (shared != null && isOneCommand(store) && (store.instanceCount(shared.id) < SharedLease.MAX_INSTANCES
+                || (instance != null && instance.lease().equals(shared.id)))) {
+            return join(shared, ttl);
         }
         Instant began = clock.instant();
         LeaseId own = instance == null ? LeaseId.NONE : instance.lease();
         // A renewal does not wait for a leader, but a grant does.
-        if (!own.isNone() && store.findLease(own).filter(lease -> lease.ttl().equals(ttl)).isPresent()
+        if (!own.isNone() && !SharedLease.isShared(store.view(), own)
+                && store.findLease(own).filter(lease -> lease.ttl().equals(ttl)).isPresent()
                 && renew(own) == Renewal.RENEWED) {
-            return new Choice(own, completedFuture(own), began.plus(ttl.dividedBy(SLOW_PART)));
+            return new Choice(own, null, began.plus(ttl.dividedBy(SLOW_PART)), null, null);
         }
         LeaseId drawn = draw();
-        return new Choice(drawn, store.grantWithNext(new GrantLease(drawn, ttl)), null);
+        return new Choice(drawn, new GrantLease(drawn, ttl), null, null, null);
+    }
+
+    private Choice join(SharedLease shared, Duration ttl) {
+        ReadView view = otherTtl(shared, ttl).isEmpty() ? store.view() : Outcome.await(store.linearizableView());
+        KeyValue marker = view.find(shared.markerKey).orElse(null);
+        if (marker == null) {
+            return new Choice(shared.id, new GrantLease(shared.id, ttl), null, shared, null);
+        }
+        if (!marker.value().equals(shared.marker)) {
+            throw shared.collision();
+        }
+        otherTtl(shared, ttl).ifPresent(other -> {
+            throw new InvalidArgumentException("ttl", ttl,
+                    other + ", like the other instances of lease " + shared.name);
+        });
+        return new Choice(shared.id, null, null, shared, marker);
+    }
+
+    private Optional<Duration> otherTtl(SharedLease shared, Duration ttl) {
+        return store.findLease(shared.id).map(Lease::ttl).filter(other -> !other.equals(ttl));
+    }
+
+    /**
+     * Commits a transaction that writes a key with the chosen lease.
+     *
+     * @param replaced the records that it overwrites or deletes
+     * @return empty if the lease has expired meanwhile
+     */
+    Optional<TxnResult> commit(Txn txn, Choice lease, List<KeyValue> replaced) {
+        List<KeyValue> left = replaced.stream().filter(old -> !old.lease().equals(lease.id())).toList();
+        boolean oneCommand = isOneCommand(store);
+        GrantLease separate = oneCommand ? null : lease.grant();
+        CompletableFuture<?> granted = separate == null ? completedFuture(lease) : store.grantWithNext(separate);
+        TxnResult result;
+        try {
+            result = Outcome.await(store.commit(oneCommand ? releasing(store, granting(txn, lease), left) : txn));
+        } catch (LeaseNotFoundException e) {
+            // If the grant was rejected, throw its cause.
+            Outcome.await(granted);
+            return Optional.empty();
+        } catch (LeaseExistsException e) {
+            SharedLease shared = lease.shared();
+            throw shared == null ? e : shared.collision();
+        }
+        if (result.succeeded() && !oneCommand) {
+            left.forEach(old -> abandon(store, old.lease()));
+        } else if (separate != null) {
+            abandon(store, separate.id());
+        }
+        return result.succeeded() && hasEnded(lease) ? Optional.empty() : Optional.of(result);
+    }
+
+    /** Commits a transaction that deletes a record, and ends its lease unless other instances have it. */
+    static TxnResult commitRemoval(Store store, Txn txn, KeyValue removed) {
+        Txn whole = releasing(store, txn, List.of(removed));
+        TxnResult result = Outcome.await(store.commit(whole));
+        if (result.succeeded() && whole.leases().isEmpty()) {
+            abandon(store, removed.lease());
+        }
+        return result;
+    }
+
+    private static Txn granting(Txn txn, Choice lease) {
+        SharedLease shared = lease.shared();
+        if (shared == null) {
+            return new Txn(txn.compares(), txn.then(), txn.otherwise(),
+                    new TxnLeases(lease.grant(), LeaseId.NONE, List.of()));
+        }
+        List<Compare> compares = new ArrayList<>(txn.compares());
+        compares.add(GuardedWrite.unchanged(shared.markerKey, lease.marker()));
+        List<Operation> then = new ArrayList<>(txn.then());
+        if (lease.marker() == null) {
+            then.add(new PutKey(shared.markerKey, shared.marker, shared.id).withoutPrevious());
+        }
+        return new Txn(compares, then, txn.otherwise(), new TxnLeases(lease.grant(), shared.id, List.of()));
+    }
+
+    /**
+     * Extends a transaction in which records leave their leases, if the data version allows it. It then ends the leases
+     * that have no instance left, and deletes the reports that a shared lease would keep.
+     */
+    static Txn releasing(Store store, Txn txn, List<KeyValue> left) {
+        if (left.isEmpty() || !isOneCommand(store)) {
+            return txn;
+        }
+        List<Operation> then = new ArrayList<>(txn.then());
+        left.stream().filter(old -> SharedLease.mayBeShared(old.lease()))
+                .forEach(old -> then
+                        .add(new DeleteKeys(RegistryKeys.details(RegistryKeys.read(old.key()))).withoutPrevious()));
+        List<LeaseId> released = left.stream().map(KeyValue::lease).filter(id -> !id.isNone()).distinct().toList();
+        return new Txn(txn.compares(), then, txn.otherwise(),
+                new TxnLeases(txn.leases().grant(), txn.leases().renewed(), released));
+    }
+
+    private static boolean isOneCommand(Store store) {
+        return !DataVersion.SCALE.isAfter(store.dataVersion());
     }
 
     /**
      * Returns whether a reused lease expired during a slow write. No lease expires without a leader, and a new leader
      * renews all.
      */
-    boolean hasEnded(Choice lease) {
+    private boolean hasEnded(Choice lease) {
         Instant renewAgainAt = lease.renewAgainAt();
         return renewAgainAt != null && !clock.instant().isBefore(renewAgainAt) && renew(lease.id()) == Renewal.ENDED;
     }
 
-    /** Revokes a lease whose key was not written, unless the instance had it before. */
-    void giveBack(Choice lease) {
-        if (lease.renewAgainAt() == null) {
-            abandon(lease.id());
-        }
-    }
-
     /** Revokes a lease without keys. It would expire anyway; this only frees it sooner. */
-    void abandon(LeaseId lease) {
+    private static void abandon(Store store, LeaseId lease) {
         if (lease.isNone()) {
             return;
         }

@@ -137,6 +137,15 @@ public abstract sealed class RegistryException extends RuntimeException {
         }
     }
 
+    /** The caller has no shared lease of this name. */
+    public static final class SharedLeaseNotFoundException extends RegistryException {
+        private static final long serialVersionUID = 1L;
+
+        SharedLeaseNotFoundException(String name) {
+            super("The caller has no lease " + name + ", or it has ended. Register its instances again");
+        }
+    }
+
     /** The namespace has {@link HostMaintenances#MAX_HOSTS} hosts in maintenance already. */
     public static final class TooManyHostsException extends RegistryException {
         private static final long serialVersionUID = 1L;

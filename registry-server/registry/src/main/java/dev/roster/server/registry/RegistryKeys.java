@@ -3,6 +3,7 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.LeaseId;
 
 /** The keys of the registry, see the package's description. */
 final class RegistryKeys {
@@ -13,6 +14,7 @@ final class RegistryKeys {
     private static final String DETAILS = "registry-details/";
     private static final String DEFERRED = "registry-deferred/";
     private static final String KNOWN = "registry-known/";
+    private static final String LEASES = "registry-leases/";
     private static final char BEFORE_ID = '!';
 
     private static final Key UNHEALTHY_PREFIX = Key.of(UNHEALTHY);
@@ -52,6 +54,11 @@ final class RegistryKeys {
     /** Returns the key of what an instance reports about itself. */
     static Key details(InstanceKey instance) {
         return Key.of(service(DETAILS, instance.service()) + instance.id());
+    }
+
+    /** Returns the key that marks a lease as shared. */
+    static Key sharedLease(LeaseId lease) {
+        return Key.of(LEASES + lease);
     }
 
     /** Returns the key of an update that waits for its instance. */

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps what instances report about themselves. Thread-safe; blocks on the store.
  *
- * <p>A report is attached to the lease of its instance, so it needs no cleanup, also not by an older member. An
+ * <p>A report is attached to the lease of its instance, so it needs cleanup only if that lease is shared. An
  * instance that gets another lease, as when it turns unhealthy, has to report again.
  */
 public final class SelfReports {

@@ -14,15 +14,14 @@ import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.StoreException.LeaseNotFoundException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.time.Instant;
@@ -43,8 +42,8 @@ import org.slf4j.LoggerFactory;
  * Registers, renews, deregisters and finds instances. Thread-safe; writes and {@link #renew} block on the store. Reads
  * use the local replica. <h2>Why no instance is left behind</h2> An instance is one key, attached to its own lease. A
  * registration is a compare-and-set on that key. An existing instance with the same TTL keeps its lease, which is
- * renewed first. Otherwise a new lease is granted in the same log entry, and the old one is revoked afterwards. A
- * failure in between leaks nothing:
+ * renewed first. Otherwise the transaction grants a new lease and releases the old one. Before data version 6 those are
+ * separate commands, and a failure in between leaks nothing:
  *
  * <ul>
  *   <li>after the grant: a lease without a key is never renewed and expires;
@@ -58,6 +57,7 @@ import org.slf4j.LoggerFactory;
  * <p>A heartbeat finds the lease through the key, so it renews the current registration; it writes nothing.
  *
  * <p>A persistent instance has no lease: its key lives until it is deleted, and a heartbeat does nothing.
+ * The instances of one process can have a {@link SharedLease}.
  */
 public final class ServiceCatalog {
 
@@ -109,20 +109,27 @@ public final class ServiceCatalog {
         this.updates = new InstanceUpdates(store);
     }
 
+    /** Registers an instance with a lease of its own. */
+    public Registered register(Caller caller, InstanceKey instance, Registration registration) {
+        return register(caller, instance, registration, null);
+    }
+
     /**
      * Registers an instance, replacing any with the same id.
      *
+     * @param shared the lease to join, unless the instance is persistent, the lease is full or the data version too old
      * @throws ServiceFullException if the service has {@link #MAX_INSTANCES} others
      * @throws NamespaceFullException if the namespace has as many as its quota or {@link RegistryRules#maxInstances}
      *     allow; the count is cached, so a burst may exceed it for two seconds
      * @throws RegistrationContendedException if every attempt lost to a concurrent change
      */
-    public Registered register(Caller caller, InstanceKey instance, Registration registration) {
+    public Registered register(Caller caller, InstanceKey instance, Registration registration,
+            @Nullable SharedLease shared) {
         caller.require(Role.APPLICATION, instance.service().place());
         admit(registration);
         Seen seen = look(store.view(), instance, registration);
         for (int attempt = 0; attempt < OptimisticChange.MAX_ATTEMPTS; attempt++) {
-            Attempt result = tryToRegister(instance, seen, registration, null);
+            Attempt result = tryToRegister(instance, seen, registration, null, shared);
             if (result.registered() != null) {
                 return result.registered();
             }
@@ -153,6 +160,12 @@ public final class ServiceCatalog {
      */
     public Registered merge(Caller caller, InstanceKey instance, @Nullable InstanceKey displaced,
             Predicate<RegisteredInstance> isStale, Function<@Nullable RegisteredInstance, Registration> merge) {
+        return merge(caller, instance, displaced, isStale, null, merge);
+    }
+
+    private Registered merge(Caller caller, InstanceKey instance, @Nullable InstanceKey displaced,
+            Predicate<RegisteredInstance> isStale, @Nullable SharedLease shared,
+            Function<@Nullable RegisteredInstance, Registration> merge) {
         caller.require(Role.APPLICATION, instance.service().place());
         if (displaced != null) {
             caller.require(Role.APPLICATION, displaced.service().place());
@@ -163,11 +176,21 @@ public final class ServiceCatalog {
             Registration registration = admit(merge.apply(present));
             if (present != null && removed == null && registration.isPersistent()
                     && registration.equals(present.registration()) && !isStale.test(present)) {
-                return isPresent ? Optional.of(new Registered(present, true)) : Optional.empty();
+                return isPresent ? Optional.of(new Registered(present, true, false)) : Optional.empty();
             }
             Seen seen = look(view, instance, registration);
-            return Optional.ofNullable(tryToRegister(instance, seen, registration, removed).registered());
+            return Optional.ofNullable(tryToRegister(instance, seen, registration, removed, shared).registered());
         }).orElseThrow(() -> new RegistrationContendedException(instance));
+    }
+
+    /** Merges a registration that joins a shared lease if possible. */
+    public Registered mergeSharing(Caller caller, InstanceKey instance, @Nullable SharedLease lease,
+            Function<@Nullable RegisteredInstance, Registration> merge) {
+        return merge(caller, instance, null, _ -> false, lease, merge);
+    }
+
+    public SharedLeases sharedLeases() {
+        return new SharedLeases(store);
     }
 
     /**
@@ -266,7 +289,7 @@ public final class ServiceCatalog {
         Key unhealthy = RegistryKeys.unhealthy(instance);
         GuardedWrite.Changed removed;
         try {
-            removed = GuardedWrite.change(store, instance, key, _ -> store.view().find(unhealthy).isEmpty()
+            removed = GuardedWrite.remove(store, instance, key, _ -> store.view().find(unhealthy).isEmpty()
                     ? new DeleteKeys(key)
                     : Txn.of(new DeleteKeys(key), new DeleteKeys(unhealthy)));
         } catch (InstanceNotFoundException e) {
@@ -274,9 +297,8 @@ public final class ServiceCatalog {
             if (store.view().find(unhealthy).isEmpty()) {
                 throw e;
             }
-            removed = GuardedWrite.change(store, instance, unhealthy, _ -> new DeleteKeys(unhealthy));
+            removed = GuardedWrite.remove(store, instance, unhealthy, _ -> new DeleteKeys(unhealthy));
         }
-        leases.abandon(removed.before().lease());
         return Objects.requireNonNull(removed.revision()).value();
     }
 
@@ -288,13 +310,10 @@ public final class ServiceCatalog {
     public void deregisterIf(Caller caller, InstanceKey instance, Predicate<RegisteredInstance> condition) {
         caller.require(Role.APPLICATION, instance.service().place());
         try {
-            GuardedWrite.Changed changed = GuardedWrite.change(store, instance,
+            GuardedWrite.remove(store, instance, RegistryKeys.of(instance),
                     seen -> condition.test(InstanceRecord.read(seen))
                             ? new DeleteKeys(RegistryKeys.of(instance))
                             : null);
-            if (changed.revision() != null) {
-                leases.abandon(changed.before().lease());
-            }
         } catch (InstanceNotFoundException e) {
             log.debug("Instance {} is gone already", instance);
         }
@@ -361,34 +380,29 @@ public final class ServiceCatalog {
     /** The result of one attempt: the registration, or the conflicting state. */
     private record Attempt(@Nullable Registered registered, Seen present) {}
 
-    private Attempt tryToRegister(InstanceKey which, Seen seen, Registration registration, @Nullable Key removed) {
+    private Attempt tryToRegister(InstanceKey which, Seen seen, Registration registration, @Nullable Key removed,
+            @Nullable SharedLease shared) {
         Key key = RegistryKeys.of(which);
         RegisteredInstance instance = registered(which, seen, registration);
         Value value = InstanceRecord.write(instance);
-        InstanceLeases.Choice lease = leases.choose(seen.instance(), registration.ttl());
+        InstanceLeases.Choice lease = leases.choose(seen.instance(), registration.ttl(), shared);
         Txn txn = transaction(new PutKey(key, value, lease.id()), hostOf(which, registration), seen, removed);
-        TxnResult result;
-        try {
-            result = Outcome.await(store.commit(txn));
-        } catch (LeaseNotFoundException e) {
-            // If the grant was rejected, throw its cause. Otherwise the lease expired meanwhile: retry.
-            Outcome.await(lease.granted());
+        KeyValue replaced = seen.instance() == null ? seen.unhealthy() : seen.instance();
+        List<KeyValue> left = new ArrayList<>(replaced == null ? List.of() : List.of(replaced));
+        if (removed != null) {
+            store.view().find(removed).ifPresent(left::add);
+        }
+        TxnResult result = leases.commit(txn, lease, left).orElse(null);
+        if (result == null) {
             return new Attempt(null, seen);
         }
         if (!result.succeeded()) {
-            leases.giveBack(lease);
             ReadView view = seen.unhealthy() == null ? store.view() : Outcome.await(store.linearizableView());
             return new Attempt(null,
                     seen(view, which, registration, GuardedWrite.present(result, 0), GuardedWrite.present(result, 1)));
         }
-        if (leases.hasEnded(lease)) {
-            return new Attempt(null, seen);
-        }
-        KeyValue replaced = seen.instance() == null ? seen.unhealthy() : seen.instance();
-        if (replaced != null && !replaced.lease().equals(lease.id())) {
-            leases.abandon(replaced.lease());
-        }
-        return new Attempt(new Registered(instance.at(result.revision().value()), replaced != null), seen);
+        return new Attempt(
+                new Registered(instance.at(result.revision().value()), replaced != null, lease.shared() != null), seen);
     }
 
     /** Writes if the keys are as seen, and otherwise reads those of the instance and its host. */
@@ -430,8 +444,9 @@ public final class ServiceCatalog {
      *
      * @param instance the instance as it is now
      * @param replaced whether an instance of this id was registered before
+     * @param shared whether it has joined a shared lease
      */
-    public record Registered(RegisteredInstance instance, boolean replaced) {}
+    public record Registered(RegisteredInstance instance, boolean replaced, boolean shared) {}
 
     /**
      * A page of the services of a namespace at one revision.

@@ -9,14 +9,12 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.OptimisticChange;
-import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.StoreException.LeaseNotFoundException;
 import dev.roster.server.store.Txn;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -112,28 +110,15 @@ public final class UnhealthyInstances {
         }
         RegisteredInstance instance = recorded(which, before, registration, failing, host);
 
-        InstanceLeases.Choice lease = leases.choose(earlier, registration.ttl());
+        InstanceLeases.Choice lease = leases.choose(earlier, registration.ttl(), null);
         List<Operation> changes = new ArrayList<>(List.of(
                 new PutKey(key, InstanceRecord.write(instance), lease.id()).withoutPrevious(),
                 new DeleteKeys(liveKey).withoutPrevious()));
         limits.remember(which.service(), registration, view).ifPresent(changes::add);
-        TxnResult result;
-        try {
-            result = Outcome.await(store.commit(new Txn(List.of(GuardedWrite.unchanged(key, earlier),
-                    GuardedWrite.unchanged(liveKey, live), GuardedWrite.unchanged(hostKey, host)), changes,
-                    List.of())));
-        } catch (LeaseNotFoundException e) {
-            // If the grant was rejected, throw its cause. Otherwise the lease expired meanwhile: retry.
-            Outcome.await(lease.granted());
-            return Optional.empty();
-        }
-        if (!result.succeeded()) {
-            leases.giveBack(lease);
-            return Optional.empty();
-        }
-        Stream.of(live, earlier).filter(Objects::nonNull).map(KeyValue::lease).filter(old -> !old.equals(lease.id()))
-                .forEach(leases::abandon);
-        return leases.hasEnded(lease) ? Optional.empty() : Optional.of(instance.at(result.revision().value()));
+        Txn txn = new Txn(List.of(GuardedWrite.unchanged(key, earlier), GuardedWrite.unchanged(liveKey, live),
+                GuardedWrite.unchanged(hostKey, host)), changes, List.of());
+        return leases.commit(txn, lease, Stream.of(live, earlier).filter(Objects::nonNull).toList())
+                .filter(TxnResult::succeeded).map(result -> instance.at(result.revision().value()));
     }
 
     private RegisteredInstance recorded(InstanceKey key, @Nullable RegisteredInstance before, Registration registration,

@@ -12,7 +12,7 @@
  *
  * <ul>
  *   <li>{@code <service>!} the definition of a service, if it has one;
- *   <li>{@code <service>!<id>} an instance, attached to a lease of its own unless it is persistent.
+ *   <li>{@code <service>!<id>} an instance, attached to a lease unless it is persistent.
  * </ul> and beside it {@code registry-hosts/<namespace>/<host>} as long as a host is in maintenance, and
  * {@code registry-reports/<namespace>/<service>!<id>!<check>}, empty and attached to a lease, while a check's report is
  * valid. {@code registry-unhealthy/<namespace>/<service>!<id>} takes the place of an
@@ -22,7 +22,8 @@
  * {@code registry-deferred/<namespace>/<service>!<id>} an {@linkplain dev.roster.server.registry.DeferredUpdates update
  * that waits for its instance}, and
  * {@code registry-known/<namespace>/<service>!} marks a {@linkplain dev.roster.server.registry.KnownServices service
- * that has had an instance}.
+ * that has had an instance}. {@code registry-leases/<id>} marks a
+ * {@linkplain dev.roster.server.registry.SharedLease shared lease}.
  *
  * <p>The byte before the id is an exclamation mark because it sorts before every character of a name: so the order of
  * keys is the order of service names ({@code orders} before {@code orders-archive}) and a page of services needs no
@@ -58,5 +59,4 @@
  */
 @NullMarked
 package dev.roster.server.registry;
-
 import org.jspecify.annotations.NullMarked;

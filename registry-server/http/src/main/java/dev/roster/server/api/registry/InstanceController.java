@@ -1,6 +1,7 @@
 package dev.roster.server.api.registry;
 
 import dev.roster.api.registry.Instance;
+import dev.roster.api.registry.InstanceLease;
 import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.NamespaceName;
@@ -8,10 +9,11 @@ import dev.roster.server.feed.ReadFence;
 import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
-import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceCatalog.Registered;
+import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.SharedLease;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -20,6 +22,7 @@ import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -28,6 +31,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
@@ -50,11 +54,16 @@ final class InstanceController {
     @Direct
     @Audited("instance.register")
     ResponseEntity<Instance> register(Caller caller, @PathVariable String namespace, @PathVariable String service,
-            @PathVariable String id, @RequestBody InstanceRegistration registration) {
+            @PathVariable String id, @RequestBody InstanceRegistration registration,
+            @RequestHeader(name = InstanceLease.HEADER, required = false) @Nullable String lease) {
         Registered registered = catalog.register(caller, key(namespace, service, id),
-                RegistrationReader.read(registration));
-        return ResponseEntity.status(registered.replaced() ? HttpStatus.OK : HttpStatus.CREATED)
-                .header(RevisionHeader.NAME, Long.toString(registered.instance().revision()))
+                RegistrationReader.read(registration), lease == null ? null : SharedLease.of(caller, lease));
+        ResponseEntity.BodyBuilder response = ResponseEntity
+                .status(registered.replaced() ? HttpStatus.OK : HttpStatus.CREATED);
+        if (lease != null && registered.shared()) {
+            response.header(InstanceLease.HEADER, lease);
+        }
+        return response.header(RevisionHeader.NAME, Long.toString(registered.instance().revision()))
                 .body(RegistryRecords.instance(registered.instance()));
     }
 
@@ -73,8 +82,12 @@ final class InstanceController {
     @Direct
     @Audited("instance.deregister")
     ResponseEntity<Void> deregister(Caller caller, @PathVariable String namespace, @PathVariable String service,
-            @PathVariable String id) {
-        long revision = catalog.deregister(caller, key(namespace, service, id));
+            @PathVariable String id,
+            @RequestHeader(name = InstanceLease.HEADER, required = false) @Nullable String lease) {
+        InstanceKey key = key(namespace, service, id);
+        long revision = lease == null
+                ? catalog.deregister(caller, key)
+                : catalog.sharedLeases().deregister(caller, lease, key);
         return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(revision)).build();
     }
 

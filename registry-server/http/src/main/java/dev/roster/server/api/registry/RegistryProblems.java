@@ -12,6 +12,7 @@ import dev.roster.server.registry.RegistryException.RegistrationContendedExcepti
 import dev.roster.server.registry.RegistryException.ServiceFullException;
 import dev.roster.server.registry.RegistryException.ServiceInUseException;
 import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
+import dev.roster.server.registry.RegistryException.SharedLeaseNotFoundException;
 import dev.roster.server.registry.RegistryException.TooManyHostsException;
 import dev.roster.server.registry.RegistryException;
 import dev.roster.server.registry.ServiceCatalog;
@@ -34,6 +35,8 @@ final class RegistryProblems implements ProblemMapping<RegistryException> {
                     "Instance " + e.instance() + " has no check " + e.check() + " that waits for reports");
             case ServiceNotFoundException e -> ProblemReport.of(ProblemKind.SERVICE_NOT_FOUND,
                     "Service " + e.service() + " has no instance and is not defined");
+            case SharedLeaseNotFoundException e ->
+                ProblemReport.of(ProblemKind.LEASE_NOT_FOUND, String.valueOf(e.getMessage()));
             case ServiceFullException e -> ProblemReport.of(ProblemKind.CONFLICT, "Service " + e.service() + " has "
                     + ServiceCatalog.MAX_INSTANCES + " instances, which is the limit");
             case NamespaceFullException e ->

@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.server.ServerTest;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.nacos.WireClient;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -27,6 +34,8 @@ class NamingServerTest extends ServerTest {
 
     @Autowired
     private Registrants registrants;
+    @Autowired
+    private Store store;
 
     @Test
     void subscribersHearOfAnInstanceThatComesAndGoesWithItsConnection() throws InterruptedException {
@@ -76,6 +85,28 @@ class NamingServerTest extends ServerTest {
             registrants.renew();
 
             assertThat(ports("owned")).containsExactly(1, 3);
+        }
+    }
+
+    @Test
+    void theInstancesOfAConnectionShareALeaseThatKeepsNoLeftoverAndEndsWithIt() throws InterruptedException {
+        try (WireClient client = connect(adminToken())) {
+            register(client, "sharing-a", 1);
+            KeyValue first = store.view().read(KeyRange.prefix(Key.of("registry/nacos-naming/sharing-a")), 1).keys()
+                    .getFirst();
+            register(client, "sharing-a", 2);
+            register(client, "sharing-b", 3);
+            assertThat(store.instanceCount(first.lease())).isEqualTo(2);
+
+            // As if its removal had failed.
+            AuditContext
+                    .outside(() -> store.commit(Txn.of(new PutKey(first.key(), first.value(), first.lease()))).join());
+            registrants.renew();
+            assertThat(ports("sharing-a")).containsExactly(2);
+            assertThat(ports("sharing-b")).containsExactly(3);
+
+            client.vanish();
+            Awaitility.await().atMost(PATIENCE).until(() -> store.findLease(first.lease()).isEmpty());
         }
     }
 

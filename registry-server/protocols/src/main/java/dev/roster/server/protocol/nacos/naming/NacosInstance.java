@@ -22,6 +22,7 @@ import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.SharedLease;
 import dev.roster.server.registry.Traits;
 import dev.roster.server.security.Caller;
 import java.nio.charset.StandardCharsets;
@@ -154,8 +155,13 @@ record NacosInstance(GroupedName service, Address address, String id, double wei
     /** Registers it in one of the forms below, with an update that has waited for it. */
     void register(ServiceCatalog catalog, Caller caller, InstanceKey key,
             Function<@Nullable RegisteredInstance, Registration> form) {
+        register(catalog, caller, key, null, form);
+    }
+
+    void register(ServiceCatalog catalog, Caller caller, InstanceKey key, @Nullable SharedLease lease,
+            Function<@Nullable RegisteredInstance, Registration> form) {
         String waiting = catalog.deferredUpdates().find(key).orElse(null);
-        catalog.merge(caller, key, present -> {
+        catalog.mergeSharing(caller, key, lease, present -> {
             Registration own = form.apply(present);
             if (waiting == null || present != null) {
                 return own;

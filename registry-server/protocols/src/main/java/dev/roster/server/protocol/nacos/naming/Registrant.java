@@ -7,6 +7,7 @@ import dev.roster.server.protocol.nacos.ClientConnection;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.SharedLease;
 import dev.roster.server.security.Caller;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * The instances that one connection has registered. Its client sends each only once, so they are kept here to be
- * restored.
+ * restored. They share one lease.
  *
  * <p>Thread-safe; methods block on the store. A service is changed under its lock, and only while the connection is
  * open. So once {@link #end} has acquired every lock, nothing more can be registered.
@@ -31,6 +32,7 @@ final class Registrant {
 
     private final ClientConnection connection;
     private final ServiceCatalog catalog;
+    private final SharedLease lease;
     private final List<Lock> locks = Stream.<Lock>generate(ReentrantLock::new).limit(LOCKS).toList();
     private final Map<ServiceKey, Map<InstanceKey, Held>> services = new ConcurrentHashMap<>();
 
@@ -40,6 +42,11 @@ final class Registrant {
     Registrant(ClientConnection connection, ServiceCatalog catalog) {
         this.connection = connection;
         this.catalog = catalog;
+        this.lease = SharedLease.ofConnection(connection.id());
+    }
+
+    SharedLease lease() {
+        return lease;
     }
 
     ClientConnection connection() {
@@ -91,6 +98,20 @@ final class Registrant {
         });
     }
 
+    /** Returns the instances that have the lease but are not held: a write has failed, or is under way. */
+    Stream<InstanceKey> leftovers() {
+        return catalog.sharedLeases().instances(lease).stream()
+                .filter(key -> !services.getOrDefault(key.service(), Map.of()).containsKey(key));
+    }
+
+    void removeLeftover(InstanceKey key) {
+        locked(key.service(), present -> {
+            if (!present.containsKey(key)) {
+                catalog.sharedLeases().remove(lease, List.of(key));
+            }
+        });
+    }
+
     /** After a reset the records stay for their time to live, within which the client registers them at another member. */
     void end(ClientConnection.End end) {
         locks.forEach(Lock::lock);
@@ -115,7 +136,7 @@ final class Registrant {
         }
     }
 
-    /** Runs before the removal: an instance that is no longer renewed expires, even if the store fails now. */
+    /** Runs before the removal: if the store fails now, the instance expires or is removed as a leftover. */
     private List<Held> forget(Map<InstanceKey, Held> present, Predicate<InstanceKey> which) {
         List<Held> forgotten = present.values().stream().filter(held -> which.test(held.key)).toList();
         for (Held held : forgotten) {
@@ -126,7 +147,7 @@ final class Registrant {
     }
 
     private void register(Held held) {
-        held.instance.register(catalog, held.caller, held.key,
+        held.instance.register(catalog, held.caller, held.key, lease,
                 present -> held.instance.connected(connection.id(), present));
     }
 

@@ -57,9 +57,14 @@ public final class Registrants {
     /** Renews all instances, and restores those that are gone. To be called every few seconds; waits for the store. */
     public void renew() {
         List<Held> missing = new ArrayList<>();
-        if (attempt("renewed", () -> batches().forEach(batch -> missing.addAll(renew(batch))))) {
+        if (attempt("renewed", () -> {
+            catalog.sharedLeases().renew(all.stream().map(Registrant::lease).toList());
+            batches().forEach(batch -> missing.addAll(renew(batch)));
+        })) {
             renewedAtNanos = nanoTime.getAsLong();
             missing.stream().takeWhile(_ -> !hasPassed(RESTORING)).forEach(this::restore);
+            all.forEach(registrant -> attempt("removed", () -> registrant.leftovers()
+                    .takeWhile(_ -> !hasPassed(RESTORING)).forEach(registrant::removeLeftover)));
         } else if (hasPassed(GIVE_UP)) {
             log.warn("Nacos instances cannot be renewed here, so {} clients are sent to another member", all.size());
             all.forEach(registrant -> registrant.connection().reset());
@@ -84,9 +89,13 @@ public final class Registrants {
         });
     }
 
-    /** Callers with equal rights share a message to the leader. */
+    /**
+    * Returns the instances that are missing or have their own lease; one that another connection has taken over is left
+    * to it. Callers with equal rights share a message to the leader.
+    */
     private Stream<List<Held>> batches() {
-        return all.stream().flatMap(Registrant::held).collect(Collectors.groupingBy(held -> held.caller().rights()))
+        return all.stream().flatMap(Registrant::held).filter(held -> !catalog.sharedLeases().isShared(held.key()))
+                .collect(Collectors.groupingBy(held -> held.caller().rights()))
                 .values().stream()
                 .flatMap(alike -> alike.stream().gather(Gatherers.windowFixed(ServiceCatalog.MAX_RENEWED_TOGETHER)));
     }
