@@ -46,6 +46,7 @@ final class ClientRuntime {
     private final Set<UnhealthyInstanceKeeper> unhealthyKeepers = ConcurrentHashMap.newKeySet();
     private final Set<ConfigReporter> reporters = ConcurrentHashMap.newKeySet();
     private final Set<SessionKeeper> sessionKeepers = ConcurrentHashMap.newKeySet();
+    private final LeaseGroups leaseGroups;
     private final LongSupplier nanos;
     private final Pause pause;
     private final RenewedCredentials credentials;
@@ -57,6 +58,7 @@ final class ClientRuntime {
     ClientRuntime(RosterClientBuilder settings) {
         clock = settings.clock;
         random = settings.random;
+        leaseGroups = new LeaseGroups(clock, random);
         nanos = settings.nanos;
         pause = settings.pause;
         ScheduledExecutorService given = settings.scheduler;
@@ -121,10 +123,14 @@ final class ClientRuntime {
             throw new IllegalStateException("the client is closed");
         }
         InstanceKeeper keeper = new InstanceKeeper(session, service, id, registration, clock, random, scheduler,
-                keepers::remove);
+                leaseGroups, keepers::remove);
         keepers.add(keeper);
         keeper.start();
         return keeper;
+    }
+
+    LeasedInstance leased(Session session, String service, String id) {
+        return new LeasedInstance(session, service, id, leaseGroups, true);
     }
 
     UnhealthyInstanceKeeper keepUnhealthy(Session session, String service, String id, InstanceRegistration registration,

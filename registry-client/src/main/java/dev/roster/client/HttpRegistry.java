@@ -3,6 +3,9 @@ package dev.roster.client;
 import dev.roster.api.Page;
 import dev.roster.api.registry.DrainResult;
 import dev.roster.api.registry.Instance;
+import dev.roster.api.registry.InstanceLease;
+import dev.roster.api.registry.InstanceLeaseRequest;
+import dev.roster.api.registry.InstanceName;
 import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.api.registry.InstanceReport;
 import dev.roster.api.registry.InstanceReportRequest;
@@ -14,6 +17,7 @@ import dev.roster.api.registry.UnhealthyRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The registry over HTTP. */
 record HttpRegistry(Session session) implements RegistryOperations {
@@ -22,7 +26,24 @@ record HttpRegistry(Session session) implements RegistryOperations {
 
     @Override
     public Instance register(String service, String id, InstanceRegistration registration) {
-        return session.ask(Call.idempotent("PUT", instance(service, id), registration), Instance.class);
+        return register(service, id, registration, null);
+    }
+
+    Instance register(String service, String id, InstanceRegistration registration, @Nullable String lease) {
+        Call call = Call.idempotent("PUT", instance(service, id), registration);
+        return session.ask(lease == null ? call : call.withHeader(InstanceLease.HEADER, lease), Instance.class);
+    }
+
+    InstanceLease renewLease(String lease, @Nullable String digest) {
+        Call.Path path = new Call.Path("/instance-leases").segment("lease", lease).literal("/heartbeat");
+        return session.ask(Call.idempotent("PUT", path, new InstanceLeaseRequest(digest)), InstanceLease.class);
+    }
+
+    /** Removes an instance of any namespace if the lease holds it. */
+    void deregisterFrom(String lease, InstanceName instance) {
+        Call.Path path = new Call.Path("/namespaces").segment("namespace", instance.namespace()).literal("/services")
+                .segment("service", instance.service()).literal("/instances").segment("id", instance.id());
+        session.tell(Call.idempotent("DELETE", path, null).withHeader(InstanceLease.HEADER, lease));
     }
 
     @Override

@@ -25,6 +25,7 @@ import org.slf4j.LoggerFactory;
  * Keeps one instance registered: registers it, sends heartbeats at a third of its time to live (a tenth of that shorter or
  * not, at random), registers it again when the server no longer has it or has not been heard for the whole time to live, and
  * takes it away when closed. Goes on for ever while the server is away, says so once in the log, and again when it is back.
+ * Further instances of the same client {@linkplain LeasedInstance share a lease}.
  */
 public final class InstanceKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceKeeper.class);
@@ -41,6 +42,7 @@ public final class InstanceKeeper implements AutoCloseable {
     private final Session session;
     private final String service;
     private final String id;
+    private final LeasedInstance leased;
     private volatile InstanceRegistration registration;
     private final AtomicBoolean updated = new AtomicBoolean();
     private final Duration ttl;
@@ -75,7 +77,8 @@ public final class InstanceKeeper implements AutoCloseable {
     }
 
     InstanceKeeper(Session session, String service, String id, InstanceRegistration registration, InstantSource clock,
-            RandomGenerator random, ScheduledExecutorService scheduler, Consumer<InstanceKeeper> onClose) {
+            RandomGenerator random, ScheduledExecutorService scheduler, LeaseGroups groups,
+            Consumer<InstanceKeeper> onClose) {
         this.session = session;
         this.service = service;
         this.id = id;
@@ -87,6 +90,7 @@ public final class InstanceKeeper implements AutoCloseable {
         this.scheduler = scheduler;
         this.onClose = onClose;
         Duration heartbeat = ttl.dividedBy(HEARTBEATS_PER_TTL);
+        this.leased = new LeasedInstance(session.retryingFor(heartbeat), service, id, groups, false);
         this.backoff = new Backoff(atMost(LONGEST_PAUSE, heartbeat.dividedBy(2)), atMost(LONGEST_PAUSE, heartbeat),
                 random);
     }
@@ -174,13 +178,12 @@ public final class InstanceKeeper implements AutoCloseable {
             return heartbeat;
         }
         try {
-            HttpRegistry registry = new HttpRegistry(session.retryingFor(heartbeat));
             if (registerNext) {
                 mayBeRegistered = true;
-                Instance instance = registry.register(service, id, registration);
+                Instance instance = leased.register(registration);
                 first.complete(instance);
             } else {
-                registry.renew(service, id);
+                leased.renew();
             }
             succeeded();
             return Backoff.shorten(heartbeat, JITTER, random);
@@ -296,6 +299,7 @@ public final class InstanceKeeper implements AutoCloseable {
             boolean reachable = state != State.FAILING;
             state = State.CLOSED;
             first.cancel(false);
+            leased.release();
             if (remove && mayBeRegistered) {
                 deregister(reachable ? LEAVE_FOR : Duration.ZERO);
             }

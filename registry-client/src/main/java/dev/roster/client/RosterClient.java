@@ -195,6 +195,11 @@ public final class RosterClient implements AutoCloseable {
         return runtime.keep(session, service, id, registration);
     }
 
+    /** Returns an instance for the caller to register and renew under this client's shared lease. Sends nothing yet. */
+    public LeasedInstance leasedInstance(String service, String id) {
+        return runtime.leased(session, service, id);
+    }
+
     /**
      * Lists an instance as unhealthy until the keeper, or this client, is closed. It gets no traffic, but operators see it and
      * why it fails. Returns at once. {@linkplain InstanceKeeper#release Release} the keeper of its registration first.

@@ -2,6 +2,7 @@ package dev.roster.server.agent.services;
 
 import dev.roster.api.registry.CheckReportRequest;
 import dev.roster.client.ApiCall;
+import dev.roster.client.LeasedInstance;
 import dev.roster.client.RosterClient;
 import dev.roster.client.RosterException;
 import dev.roster.client.RosterRejectedException;
@@ -35,6 +36,7 @@ final class InstanceReconciler {
     private final String service;
     private final String id;
     private final RosterClient client;
+    private final LeasedInstance leased;
     private final RunningCheck.Maker maker;
     private final ThreadFactory threads;
     private final Semaphore news = new Semaphore(0);
@@ -53,6 +55,7 @@ final class InstanceReconciler {
         this.service = key.service().name().value();
         this.id = key.id().value();
         this.client = client.inNamespace(key.service().namespace().value()).retryingFor(RETRY);
+        this.leased = this.client.leasedInstance(service, id);
         this.maker = maker;
         this.threads = threads;
         this.thread = threads.newThread(this::run);
@@ -141,11 +144,11 @@ final class InstanceReconciler {
         boolean known = definition.equals(registered);
         try {
             if (known) {
-                client.registry().renew(service, id);
+                leased.renew();
             } else {
                 // An attempt without a response may still have replaced the registration.
                 registered = null;
-                client.registry().register(service, id, definition.registration());
+                leased.register(definition.registration());
                 registered = definition;
                 log.info("Registered {}", this);
             }
@@ -190,6 +193,7 @@ final class InstanceReconciler {
 
     /** Deregisters the instance; returns whether no retry is needed. */
     private boolean remove() {
+        leased.release();
         registered = null;
         refusal = null;
         try {
