@@ -61,10 +61,11 @@ public interface ReadView {
     long count(KeyRange range);
 
     /**
-     * Returns whether a range is unchanged since an earlier revision. Scans the changes, not the keys.
+     * Returns whether a range is unchanged since an earlier revision. Scans the keys or the changes, whichever
+     * are fewer.
      *
      * @param since not after the revision of this view
-     * @return false also if there are too many changes since then to determine it
+     * @return false also if there are too many of both to determine it
      */
     boolean isUnchanged(KeyRange range, Revision since);
 }

@@ -149,7 +149,7 @@ public interface Store {
      *
      * @param ranges what to watch, at least one
      * @param after the last revision that the caller has seen; later changes are reported
-     * @throws RevisionCompactedException if changes after {@code after} are no longer all kept
+     * @throws RevisionCompactedException if changes of these ranges after {@code after} may have been compacted
      * @throws RevisionAheadException if this replica has not reached {@code after}
      */
     Watch watch(List<KeyRange> ranges, Revision after, WatchFilter filter, WatchListener listener);
@@ -158,7 +158,7 @@ public interface Store {
      * Opens a cursor on the history, from which the caller reads changes on its own thread.
      *
      * @param ranges what to watch, at least one
-     * @param after the last revision that the caller has seen; if it is compacted, the first read fails
+     * @param after the last revision that the caller has seen; the first read fails where {@link #watch} would
      * @param wake called when there may be something to read: at most once after each read, and not before the first.
      *     It blocks all watches, so it must only hand the read to another thread
      */

@@ -4,6 +4,7 @@ import dev.roster.server.store.ChangeSink;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Revision;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.store.state.KeyIndex.KeyChain;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,6 +28,9 @@ final class ChangeReader {
     /** A scan by key gives up after (revisions / this) versions, which limits the wasted work. */
     private static final int VERSIONS_PER_REVISION = 4;
 
+    /** Keys examined to let a watch skip compacted revisions: some milliseconds. */
+    private static final int MAX_KEYS_TO_SKIP = 65_536;
+
     private final Contents contents;
     private final RangeSet ranges;
     private final ChangeSink sink;
@@ -36,6 +40,24 @@ final class ChangeReader {
         this.contents = contents;
         this.ranges = ranges;
         this.sink = sink;
+    }
+
+    /** Implements {@link StateMachine#skipUnchanged}. */
+    static Revision skipUnchanged(Contents contents, RangeSet ranges, Revision after) {
+        long until = contents.revision().value();
+        int looked = 0;
+        for (KeyRange range : ranges.ranges()) {
+            for (KeyChain chain : contents.keys.in(range)) {
+                // Pruning hides a version only behind a compacted one, which then fails the check.
+                until = Math.min(until, chain.firstChangeAfter(after.value()) - 1);
+                contents.checkKept(++looked > MAX_KEYS_TO_SKIP ? after.value() : until);
+            }
+            // After the scan, because a deletion is noted before its key leaves the index.
+            if (contents.deletions.latestIn(range) > after.value()) {
+                throw new RevisionCompactedException(contents.oldest());
+            }
+        }
+        return new Revision(Math.max(until, after.value()));
     }
 
     /** Reports the changes after one revision and up to another. Returns the last revision scanned. */

@@ -12,6 +12,7 @@ import java.lang.invoke.VarHandle;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,21 +25,28 @@ import org.jspecify.annotations.Nullable;
  */
 final class Contents {
 
-    /**
-     * Maximum changes pruned per command, unless one revision has more. Pruning is far cheaper than a command, so it
-     * keeps up, and compacting a long history does not block later commands.
-     */
+    /** Changes that every command prunes, so that neither a long history nor one huge revision blocks later ones. */
     private static final int PRUNED_PER_COMMAND = 64;
+    /**
+     * A command prunes one more change for this many bytes that it stores. A put thus pays for itself and for its
+     * deletion, and pruning keeps up with any load.
+     */
+    private static final int STORED_BYTES_PER_PRUNED = 128;
 
     final KeyIndex keys = new KeyIndex();
     final LeaseTable leases = new LeaseTable();
     final History history;
+    final PrunedDeletions deletions;
 
     private final HistoryLimits limits;
     private final List<WeakReference<KeySpaceImage>> pins = new ArrayList<>();
     private long cost;
     private long costAtOldest;
+    /** The cost of the history that is pruned or free to be pruned. */
     private long costAtPruned;
+    /** Where pruning continues in the revision after {@link #pruned}; null at its beginning. */
+    private @Nullable Version nextToPrune;
+    private long storedSincePruning;
     private long pruned;
     private long keyBytes;
     private volatile long publishedBytes;
@@ -51,6 +59,7 @@ final class Contents {
     Contents(HistoryLimits limits, Revision revision) {
         this.limits = limits;
         this.history = new History(revision.value());
+        this.deletions = new PrunedDeletions(revision.value());
         this.revision = revision;
         this.oldest = revision;
         this.pruned = revision.value();
@@ -86,13 +95,17 @@ final class Contents {
         }
     }
 
-    /** Publishes these changes as the next revision. */
+    /** Accounts for a change of the next revision. */
+    void count(Version change) {
+        Version before = change.previous;
+        long stored = memoryOf(change.current);
+        cost += HistoryLimits.costOf(change);
+        keyBytes += stored - memoryOf(before == null ? null : before.current);
+        storedSincePruning += stored;
+    }
+
+    /** Publishes the {@linkplain #count counted} changes as the next revision. */
     void publish(Revision next, Version first) {
-        for (Version change = first; change != null; change = change.next) {
-            cost += HistoryLimits.costOf(change);
-            Version before = change.previous;
-            keyBytes += memoryOf(change.current) - memoryOf(before == null ? null : before.current);
-        }
         history.add(next.value(), first, cost);
         publishBytes();
         revision = next;
@@ -179,28 +192,31 @@ final class Contents {
 
     /** Drops some of what was compacted. */
     void prune() {
-        prune(PRUNED_PER_COMMAND);
+        prune(PRUNED_PER_COMMAND + storedSincePruning / STORED_BYTES_PER_PRUNED);
+        storedSincePruning = 0;
     }
 
-    private void prune(int most) {
+    private void prune(long most) {
         long end = oldest.value();
         if (pruned == end) {
             return;
         }
         end = Math.min(end, oldestPinned());
         VarHandle.storeStoreFence();
-        int changes = 0;
-        while (pruned < end && changes < most) {
-            pruned++;
-            costAtPruned = history.cost(pruned);
-            for (Version change = history.first(pruned); change != null; change = change.next) {
-                change.previous = null;
-                if (change.current == null) {
-                    removeIfGone(change);
-                }
-                changes++;
+        if (pruned < end) {
+            costAtPruned = history.cost(end);
+        }
+        for (long changes = 0; pruned < end && changes < most; changes++) {
+            Version change = nextToPrune == null ? Objects.requireNonNull(history.first(pruned + 1)) : nextToPrune;
+            nextToPrune = change.next;
+            change.previous = null;
+            change.next = null;
+            if (change.current == null) {
+                removeIfGone(change);
             }
-            history.drop(pruned);
+            if (nextToPrune == null) {
+                history.drop(++pruned);
+            }
         }
         publishBytes();
     }
@@ -208,6 +224,7 @@ final class Contents {
     private void removeIfGone(Version deletion) {
         KeyChain chain = keys.find(deletion.key);
         if (chain != null && chain.newest() == deletion) {
+            deletions.add(deletion.key, deletion.revision);
             keys.remove(deletion.key);
         }
     }

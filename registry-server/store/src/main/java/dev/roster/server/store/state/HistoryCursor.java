@@ -3,6 +3,7 @@ package dev.roster.server.store.state;
 import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.ChangeSink;
 import dev.roster.server.store.Revision;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -81,13 +82,32 @@ final class HistoryCursor implements ChangeCursor {
         long from = pending.getAndSet(NONE);
         Revision present = hub.machine().view().revision();
         long after = Math.max(told.value(), from == NONE ? dispatched : from - 1);
-        told = hub.machine().readChanges(new Revision(after), Math.clamp(upTo - after, 0, LOOKED_AT_PER_READ), ranges,
-                sink);
+        told = new Revision(after);
+        try {
+            readOn(upTo, sink);
+        } catch (RevisionCompactedException e) {
+            Revision unchanged = hub.machine().skipUnchanged(told, ranges);
+            if (!unchanged.isAfter(told)) {
+                // It came from the sink.
+                throw e;
+            }
+            told = new Revision(Math.max(told.value(), Math.min(unchanged.value(), upTo)));
+        }
         boolean more = present.isAfter(told);
         if (more) {
             pending.set(told.value() + 1);
         }
         return more;
+    }
+
+    /** Advances with each report, so that a compaction in the middle repeats none. */
+    private void readOn(long upTo, ChangeSink sink) {
+        int most = Math.clamp(upTo - told.value(), 0, LOOKED_AT_PER_READ);
+        told = hub.machine().readChanges(told, most, ranges, (revision, events) -> {
+            boolean goOn = sink.changed(revision, events);
+            told = revision;
+            return goOn;
+        });
     }
 
     @Override

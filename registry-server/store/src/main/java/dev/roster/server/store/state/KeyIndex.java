@@ -74,6 +74,15 @@ final class KeyIndex {
             newest = version;
         }
 
+        /** Returns the revision of the earliest unpruned version after a revision, or {@link Long#MAX_VALUE}. */
+        long firstChangeAfter(long revision) {
+            long first = Long.MAX_VALUE;
+            for (Version version = newest; version != null && version.revision > revision; version = version.previous) {
+                first = version.revision;
+            }
+            return first;
+        }
+
         /** Returns the key as of a revision, null if it did not exist then. */
         @Nullable
         KeyValue at(long revision) {

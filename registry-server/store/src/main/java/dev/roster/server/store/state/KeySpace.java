@@ -183,6 +183,11 @@ final class KeySpace implements StateMachine {
     }
 
     @Override
+    public Revision skipUnchanged(Revision after, RangeSet ranges) {
+        return ChangeReader.skipUnchanged(contents, ranges, after);
+    }
+
+    @Override
     public RevisionCause causeOf(Revision revision) {
         return leaseEnds.causeOf(revision);
     }

@@ -25,8 +25,10 @@ import org.jspecify.annotations.Nullable;
  * is, nothing that the read may have needed was dropped meanwhile.
  */
 final class RevisionView implements ReadView {
-    /** Maximum revisions scanned for a change: beyond that, rereading most ranges is no slower. */
-    private static final long MAX_REVISIONS_LOOKED_AT = 8192;
+    /** Maximum keys, and revisions, scanned for a change: beyond that, rereading most ranges is no slower. */
+    private static final int MAX_LOOKED_AT = 8192;
+    /** Up to this many revisions, scanning them is faster than finding a range in the index. */
+    private static final int FEW_REVISIONS = 16;
 
     private final Contents contents;
     private final Revision revision;
@@ -162,9 +164,22 @@ final class RevisionView implements ReadView {
 
     @Override
     public boolean isUnchanged(KeyRange range, Revision since) {
-        if (revision.value() - since.value() > MAX_REVISIONS_LOOKED_AT) {
-            return false;
+        long revisions = revision.value() - since.value();
+        if (revisions > FEW_REVISIONS) {
+            Iterator<KeyChain> chains = contents.keys.in(range).iterator();
+            for (long left = Math.min(revisions, MAX_LOOKED_AT); left > 0 && chains.hasNext(); left--) {
+                if (chains.next().firstChangeAfter(since.value()) <= revision.value()) {
+                    return false;
+                }
+            }
+            if (!chains.hasNext()) {
+                return contents.keeps(since);
+            }
         }
+        return revisions <= MAX_LOOKED_AT && isUnchangedInHistory(range, since);
+    }
+
+    private boolean isUnchangedInHistory(KeyRange range, Revision since) {
         for (long next = since.value() + 1; next <= revision.value(); next++) {
             for (Version change = contents.history.first(next); change != null; change = change.next) {
                 if (range.contains(change.key)) {

@@ -97,6 +97,7 @@ final class RevisionWriter {
     }
 
     private void link(Version version) {
+        contents.count(version);
         if (last == null) {
             first = version;
         } else {

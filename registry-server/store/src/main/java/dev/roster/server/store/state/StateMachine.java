@@ -61,6 +61,13 @@ public interface StateMachine {
      */
     Revision readChanges(Revision after, int most, RangeSet ranges, ChangeSink sink);
 
+    /**
+     * Returns a kept revision at which some ranges are as they were at a compacted one, without changes in between.
+     *
+     * @throws RevisionCompactedException if a compacted revision after {@code after} may have changed them
+     */
+    Revision skipUnchanged(Revision after, RangeSet ranges);
+
     /** Returns what created a revision that this replica has reached. */
     RevisionCause causeOf(Revision revision);
 

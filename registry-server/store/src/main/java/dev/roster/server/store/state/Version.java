@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One change of one key, and a link of two lists: the older versions of the same key, and the other changes of the same
- * revision. Written by the thread that applies before the revision is published, apart from {@link #previous}, which
- * compaction cuts later: readers who may still follow it fail the check in {@link RevisionView}.
+ * revision. Written by the thread that applies before the revision is published, apart from the two links, which
+ * compaction cuts later: readers who may still follow them fail the check in {@link RevisionView}.
  */
 final class Version {
     final Key key;

@@ -56,12 +56,20 @@ final class WatchHub implements ApplyListener {
 
     /** Begins a watch, as {@link Store#watch} says. */
     Watch watch(List<KeyRange> ranges, Revision after, WatchFilter filter, WatchListener listener) {
-        RunningWatch watch = new RunningWatch(this, watches.incrementAndGet(), setOf(ranges),
-                machine.viewAt(after).revision(),
-                filter, listener);
+        RangeSet keys = setOf(ranges);
+        RunningWatch watch = new RunningWatch(this, watches.incrementAndGet(), keys, start(keys, after), filter,
+                listener);
         add(watch.cursor());
         watch.begin();
         return watch;
+    }
+
+    private Revision start(RangeSet keys, Revision after) {
+        try {
+            return machine.viewAt(after).revision();
+        } catch (RevisionCompactedException _) {
+            return machine.skipUnchanged(after, keys);
+        }
     }
 
     /** Opens a cursor, as {@link Store#cursor} says. */

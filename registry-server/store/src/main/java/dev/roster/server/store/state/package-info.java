@@ -10,7 +10,7 @@
  *
  * <p>Single keys are found by hash, and ranges in a skip list. A read checks that its revision is still kept after it
  * has read; two fences in {@code Contents} ensure that a reader who met pruned data also sees the new limit. Each
- * command prunes up to 64 changes, so a large compaction blocks nothing.
+ * command prunes 64 changes, and more in proportion to what it stores, so a large compaction blocks nothing.
  *
  * <p>Persistent trees would make snapshots free, but each write would copy about half a kilobyte into the history. A
  * chain keeps 148 bytes. Long values are split into pieces of 128 KiB, because G1 gives large arrays whole regions,
@@ -39,5 +39,4 @@
  */
 @NullMarked
 package dev.roster.server.store.state;
-
 import org.jspecify.annotations.NullMarked;

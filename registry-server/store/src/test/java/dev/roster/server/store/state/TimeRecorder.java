@@ -48,6 +48,11 @@ final class TimeRecorder implements StateMachine {
     }
 
     @Override
+    public Revision skipUnchanged(Revision after, RangeSet ranges) {
+        return empty.skipUnchanged(after, ranges);
+    }
+
+    @Override
     public RevisionCause causeOf(Revision revision) {
         return empty.causeOf(revision);
     }

@@ -289,12 +289,25 @@ class WatchHubTest {
     void endsWhenNobodyCouldDispatchInTime() {
         watch(0, key("k"));
         executor.runAll();
-        put("other", "1");
-        delete("other");
+        put("k", "1");
+        delete("k");
         compact(2);
         executor.runAll();
 
         assertThat(listener.events()).containsExactly("compacted 2");
+    }
+
+    @Test
+    void goesOnWhenOnlyOtherKeysWereNotDispatchedInTime() {
+        watch(0, key("k"));
+        executor.runAll();
+        put("other", "1");
+        delete("other");
+        compact(2);
+        put("k", "1");
+        executor.runAll();
+
+        assertThat(listener.events()).containsExactly("3:k=1");
     }
 
     @Test
