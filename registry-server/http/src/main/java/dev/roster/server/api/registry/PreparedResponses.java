@@ -22,8 +22,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 final class PreparedResponses {
 
-    /** Cache size in bytes: twice the responses for 100,000 instances. Beyond that, rarely used ones are evicted. */
-    private static final long MAX_BYTES = 64L * 1024 * 1024;
+    /** Cache size: the responses for as many instances as the heap suits. Rarely used ones are evicted. */
+    private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 6;
 
     /**
      * Limit (Service discovery): Revisions by which the body of an unchanged lookup may lag the header {@code
@@ -52,7 +52,7 @@ final class PreparedResponses {
                 .description("Lookup responses served from the cache").register(meters);
         Gauge.builder("roster.registry.answers.kept", answers,
                 all -> all.policy().eviction().map(eviction -> eviction.weightedSize().orElse(0)).orElse(0L))
-                .baseUnit("bytes").description("Size of the cache of lookup responses, at most 64 MiB")
+                .baseUnit("bytes").description("Size of the cache of lookup responses, at most a sixth of the heap")
                 .register(meters);
     }
 
