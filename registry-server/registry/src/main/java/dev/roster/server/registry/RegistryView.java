@@ -114,9 +114,12 @@ public final class RegistryView {
 
     /** Visits every instance of every namespace. */
     public void forEachInstance(Consumer<RegisteredInstance> consumer) {
-        view.read(RegistryKeys.all(), Integer.MAX_VALUE).keys().stream()
-                .filter(stored -> !RegistryKeys.isDefinition(stored.key()))
-                .forEach(stored -> consumer.accept(InstanceRecord.read(stored)));
+        view.scan(RegistryKeys.all(), stored -> {
+            if (!RegistryKeys.isDefinition(stored.key())) {
+                consumer.accept(InstanceRecord.read(stored));
+            }
+            return true;
+        });
     }
 
     /** Visits every unhealthy record of every namespace, also one whose instance is registered as well. */
@@ -147,7 +150,7 @@ public final class RegistryView {
     /** Visits every service that has a definition but no instance, healthy or not, in all namespaces. */
     void forEachEmptyService(Consumer<DefinedService> consumer) {
         for (ServiceKey service : serviceKeys()) {
-            if (firstService(RegistryKeys.instances(service)).isEmpty()
+            if (view.find(RegistryKeys.of(service)).isPresent() && firstService(RegistryKeys.instances(service)).isEmpty()
                     && firstService(RegistryKeys.unhealthy(service)).isEmpty()) {
                 findDefinition(service).ifPresent(consumer);
             }

@@ -4,6 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.inventory.ProtocolReaders;
+import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
@@ -17,6 +18,7 @@ import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import dev.roster.server.subscriber.ClusterSubscribers.Subscriber;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -26,6 +28,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,7 +102,8 @@ public final class Dependencies {
         if (usage.clients().isEmpty()) {
             return Map.of();
         }
-        StreamOrigins origins = new StreamOrigins(survey.byName(namespace));
+        StreamOrigins origins = new StreamOrigins(survey.byName(namespace), usage.clients().values().stream()
+.flatMap(Collection::stream).map(ProtocolReads.Client::address).collect(Collectors.toSet()));
         Map<Streams, Integer> counts = new HashMap<>();
         usage.clients().forEach((service, clients) -> clients.stream()
                 .map(client -> new Streams(origins.find(client, service).orElse(null), client.user(), service))
@@ -124,7 +128,8 @@ public final class Dependencies {
 
     /** Counts this member's streams. One entry more than {@link #MAX_DEPENDENCIES} signals truncation. */
     private Map<Streams, Integer> count(NamespaceName namespace, @Nullable String around) {
-        StreamOrigins origins = new StreamOrigins(survey.byName(namespace));
+        StreamOrigins origins = StreamOrigins.of(survey.byName(namespace),
+own.followed(namespace).stream().flatMap(service -> own.of(service).stream()));
         Map<Streams, Integer> counts = new HashMap<>();
         for (ServiceKey service : own.followed(namespace)) {
             for (Subscriber stream : own.of(service)) {

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Infers the service from which a stream comes: first by its application token, then by a subscriber name equal to an
@@ -21,16 +22,33 @@ final class StreamOrigins {
     private final Map<String, Optional<String>> byId = new HashMap<>();
     private final Map<String, Optional<String>> byHost = new HashMap<>();
 
-    StreamOrigins(List<ServiceHealth> services) {
+    /** @param wanted the addresses and lower-case names that will be looked up; there may be a million others */
+    StreamOrigins(List<ServiceHealth> services, Set<String> wanted) {
+        if (wanted.isEmpty()) {
+            return;
+        }
         for (ServiceHealth service : services) {
             Optional<String> name = Optional.of(service.key().name().value());
             names.add(service.key().name().value());
             byCaller.put(service.key().namespace() + ":" + service.key().name(), name);
             service.addresses().forEach((id, host) -> {
-                byId.merge(id, name, StreamOrigins::ifSame);
-                byHost.merge(host, name, StreamOrigins::ifSame);
+                if (wanted.contains(id)) {
+byId.merge(id, name, StreamOrigins::ifSame);
+}
+                if (wanted.contains(host)) {
+byHost.merge(host, name, StreamOrigins::ifSame);
+}
             });
         }
+    }
+
+    static StreamOrigins of(List<ServiceHealth> services, Stream<Subscriber> streams) {
+        Set<String> wanted = new HashSet<>();
+        streams.forEach(stream -> {
+            wanted.add(stream.address());
+            Optional.ofNullable(stream.name()).ifPresent(name -> wanted.add(name.value().toLowerCase(Locale.ROOT)));
+        });
+        return new StreamOrigins(services, wanted);
     }
 
     /** Returns the name of the service, if it can be inferred. */
