@@ -7,10 +7,10 @@ import java.net.CookieManager;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 
 /** Asks one server for pages as a browser does, with a session and compression, and for answers of the API with a token. */
-final class Visitor implements AutoCloseable {
+public final class Visitor implements AutoCloseable {
     private static final Pattern CSRF = Pattern.compile("name=\"_csrf\"[^>]*value=\"([^\"]*)\"");
     private static final int OK = 200;
 
@@ -29,17 +29,17 @@ final class Visitor implements AutoCloseable {
     private final URI server;
     private final String token;
 
-    Visitor(URI server, String token) {
+    public Visitor(URI server, String token) {
         this.server = server;
         this.token = token;
     }
 
-    void signIn(String user, String password) throws IOException, InterruptedException {
+    public void signIn(String user, String password) throws IOException, InterruptedException {
         http.send(form("/sign-in", Map.of("username", user, "password", password)), BodyHandlers.discarding());
     }
 
     /** Returns the request for a page below {@code /console}. */
-    HttpRequest page(String path) {
+    public HttpRequest page(String path) {
         return toConsole(path).build();
     }
 
@@ -66,7 +66,7 @@ final class Visitor implements AutoCloseable {
     }
 
     /** Returns the answer as it came over the wire. Any status but 200 is a failure, so no error page is measured. */
-    HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
+    public HttpResponse<byte[]> send(HttpRequest request) throws IOException, InterruptedException {
         HttpResponse<byte[]> answer = http.send(request, BodyHandlers.ofByteArray());
         if (answer.statusCode() != OK) {
             throw new IllegalStateException(request + " was answered " + answer.statusCode());

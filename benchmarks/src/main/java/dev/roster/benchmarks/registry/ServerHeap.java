@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** What the heap of a JVM holds that is not garbage, as its own count of all objects after a full collection says. */
-final class ServerHeap {
+public final class ServerHeap {
 
     private static final String TOTAL = "Total ";
     private static final int BYTES_COLUMN = 2;
@@ -14,7 +14,7 @@ final class ServerHeap {
     private ServerHeap() {}
 
     /** Returns the bytes of that of several processes which has the most. */
-    static long largest(List<ProcessHandle> processes) throws IOException {
+    public static long largest(List<ProcessHandle> processes) throws IOException {
         long most = 0;
         for (ProcessHandle process : processes) {
             most = Math.max(most, bytes(process));

@@ -19,17 +19,26 @@ import java.util.function.Supplier;
  *
  * @param request returns a whole HTTP/1.1 request, whose response is small
  */
-record HttpLoad(List<Integer> ports, Supplier<String> request) {
+public record HttpLoad(List<Integer> ports, Supplier<String> request) {
     private static final String LENGTH = "\r\nContent-Length: ";
     private static final long TIMEOUT_MILLIS = 30_000;
 
-    static String request(String method, String path, String headers, String json) {
+    public static String request(String method, String path, String headers, String json) {
         return method + " " + path + " HTTP/1.1\r\nHost: localhost\r\n" + headers + "Content-Type: application/json"
                 + LENGTH + json.length() + "\r\n\r\n" + json;
     }
 
     /** Returns the responses per second. */
-    double run(int clients, Duration duration) throws IOException {
+    public double run(int clients, Duration duration) throws IOException {
+        return run(clients, duration, Long.MAX_VALUE);
+    }
+
+    /** Sends a number of requests, at least one for each client. Returns the responses per second. */
+    public double run(int clients, long requests) throws IOException {
+        return run(clients, Duration.ofDays(1), requests);
+    }
+
+    private double run(int clients, Duration duration, long requests) throws IOException {
         try (Selector selector = Selector.open()) {
             for (int i = 0; i < clients; i++) {
                 SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), ports.get(i % ports.size())))
@@ -49,7 +58,7 @@ record HttpLoad(List<Integer> ports, Supplier<String> request) {
                 for (SelectionKey client : selector.selectedKeys()) {
                     if (readResponse(client)) {
                         responses++;
-                        if (System.nanoTime() - began < duration.toNanos()) {
+                        if (responses + open <= requests && System.nanoTime() - began < duration.toNanos()) {
                             send(client);
                         } else {
                             client.channel().close();

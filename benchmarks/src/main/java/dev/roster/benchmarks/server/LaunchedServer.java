@@ -11,22 +11,29 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The server as {@code bin/roster build} leaves it: unpacked, with the launcher's JVM options and a trained AOT cache. */
-record LaunchedServer(Path jar, List<String> options, Path cache) {
+public record LaunchedServer(Path jar, List<String> options, Path cache) {
 
     /** Takes about two minutes. This JVM must have the options of {@code jvm.options}. */
     static LaunchedServer prepare(Path directory) throws IOException, InterruptedException {
         Path packed = ExecutableJar.of("registry-server").toAbsolutePath();
         Path home = Files.createTempDirectory(directory, "program").toAbsolutePath();
-        List<String> options = new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
-        options.add("-XX:+UseCompactObjectHeaders");
-        if (Runtime.getRuntime().availableProcessors() <= 2) {
-            options.add("-XX:Flags=" + packed.resolveSibling("../few-cores.flags"));
-        }
-        var server = new LaunchedServer(home.resolve(packed.getFileName()), options, home.resolve("start-up.aot"));
+
+        var server = new LaunchedServer(home.resolve(packed.getFileName()), jvmOptions(), home.resolve("start-up.aot"));
         server.run("-Djarmode=tools", "-jar", packed.toString(), "extract", "--destination", home.toString());
         server.run("-cp", server.jar.toString(), "dev.roster.server.cli.CacheTraining", server.cache.toString(),
                 "cluster");
         return server;
+    }
+
+    /** Returns the launcher's JVM options, without the cache. */
+    public static List<String> jvmOptions() {
+        List<String> options = new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        options.add("-XX:+UseCompactObjectHeaders");
+        if (Runtime.getRuntime().availableProcessors() <= 2) {
+            options.add("-XX:Flags="
+                    + ExecutableJar.of("registry-server").toAbsolutePath().resolveSibling("../few-cores.flags"));
+        }
+        return options;
     }
 
     RosterProcessBuilder configure(RosterProcessBuilder member) {

@@ -150,7 +150,8 @@ public final class RegistryView {
     /** Visits every service that has a definition but no instance, healthy or not, in all namespaces. */
     void forEachEmptyService(Consumer<DefinedService> consumer) {
         for (ServiceKey service : serviceKeys()) {
-            if (view.find(RegistryKeys.of(service)).isPresent() && firstService(RegistryKeys.instances(service)).isEmpty()
+            if (view.find(RegistryKeys.of(service)).isPresent()
+                    && firstService(RegistryKeys.instances(service)).isEmpty()
                     && firstService(RegistryKeys.unhealthy(service)).isEmpty()) {
                 findDefinition(service).ifPresent(consumer);
             }

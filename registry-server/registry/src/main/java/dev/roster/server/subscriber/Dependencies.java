@@ -103,7 +103,7 @@ public final class Dependencies {
             return Map.of();
         }
         StreamOrigins origins = new StreamOrigins(survey.byName(namespace), usage.clients().values().stream()
-.flatMap(Collection::stream).map(ProtocolReads.Client::address).collect(Collectors.toSet()));
+                .flatMap(Collection::stream).map(ProtocolReads.Client::address).collect(Collectors.toSet()));
         Map<Streams, Integer> counts = new HashMap<>();
         usage.clients().forEach((service, clients) -> clients.stream()
                 .map(client -> new Streams(origins.find(client, service).orElse(null), client.user(), service))
@@ -129,7 +129,7 @@ public final class Dependencies {
     /** Counts this member's streams. One entry more than {@link #MAX_DEPENDENCIES} signals truncation. */
     private Map<Streams, Integer> count(NamespaceName namespace, @Nullable String around) {
         StreamOrigins origins = StreamOrigins.of(survey.byName(namespace),
-own.followed(namespace).stream().flatMap(service -> own.of(service).stream()));
+                own.followed(namespace).stream().flatMap(service -> own.of(service).stream()));
         Map<Streams, Integer> counts = new HashMap<>();
         for (ServiceKey service : own.followed(namespace)) {
             for (Subscriber stream : own.of(service)) {

@@ -33,11 +33,11 @@ final class StreamOrigins {
             byCaller.put(service.key().namespace() + ":" + service.key().name(), name);
             service.addresses().forEach((id, host) -> {
                 if (wanted.contains(id)) {
-byId.merge(id, name, StreamOrigins::ifSame);
-}
+                    byId.merge(id, name, StreamOrigins::ifSame);
+                }
                 if (wanted.contains(host)) {
-byHost.merge(host, name, StreamOrigins::ifSame);
-}
+                    byHost.merge(host, name, StreamOrigins::ifSame);
+                }
             });
         }
     }
