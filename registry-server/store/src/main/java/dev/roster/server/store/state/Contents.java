@@ -112,10 +112,10 @@ final class Contents {
     }
 
     /** Adds a key as of before the first revision. */
-    void load(KeyValue key) {
-        keys.add(new Version(key.key(), key.modified().value(), key, null));
+    KeyChain load(KeyValue key) {
         keyBytes += key.memoryBytes();
         publishBytes();
+        return keys.add(new Version(key.key(), key.modified().value(), key, null));
     }
 
     /** Returns the estimated memory use in bytes, excluding history within its limit. */

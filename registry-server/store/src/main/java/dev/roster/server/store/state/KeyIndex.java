@@ -27,10 +27,11 @@ final class KeyIndex {
         return hashed.get(key);
     }
 
-    void add(Version version) {
+    KeyChain add(Version version) {
         KeyChain chain = new KeyChain(version);
         ordered.put(version.key, chain);
         hashed.put(version.key, chain);
+        return chain;
     }
 
     void remove(Key key) {
@@ -60,6 +61,10 @@ final class KeyIndex {
 
     /** The versions of one key, newest first. One thread adds to it while any number read. */
     static final class KeyChain {
+        static final int NO_SLOT = -1;
+
+        /** Its place among the keys of its lease. Only for the thread that writes. */
+        int leaseSlot = NO_SLOT;
         private volatile Version newest;
 
         KeyChain(Version first) {

@@ -3,10 +3,12 @@ package dev.roster.server.store.state;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.state.KeyIndex.KeyChain;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -14,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The leases with the keys attached to each. One thread changes it; any may look a lease up. */
 final class LeaseTable {
+    private static final @Nullable KeyChain[] NO_SLOTS = {};
+    private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(KeyChain[].class);
+
     private final ConcurrentMap<LeaseId, Holding> holdings = new ConcurrentHashMap<>();
 
     private final AtomicInteger weight = new AtomicInteger();
@@ -60,8 +65,13 @@ final class LeaseTable {
     final class Holding {
         final Lease lease;
 
-        /** Most leases hold one key or none: a set for one takes an eighth of the memory of a growing one. */
-        private volatile Set<Key> keys = Set.of();
+        /**
+         * The attached keys, each at its {@link KeyChain#leaseSlot}, with nulls between them. Detaching thus hashes nothing,
+         * which matters when one command deletes many keys. A key moves only into a new array, so readers miss none.
+         */
+        private volatile @Nullable KeyChain[] slots = NO_SLOTS;
+        private int used;
+        private volatile int size;
 
         /** See {@link Lease#PUNCTUAL_PREFIX}. Not part of the state, and no command depends on it. */
         volatile boolean punctual;
@@ -73,7 +83,7 @@ final class LeaseTable {
         }
 
         int size() {
-            return keys.size();
+            return size;
         }
 
         /** See {@link Lease#INSTANCE_PREFIX}. */
@@ -95,39 +105,57 @@ final class LeaseTable {
             weight.addAndGet(weight() - before);
         }
 
-        void attach(Key key) {
-            Set<Key> now = keys;
-            if (now.contains(key)) {
+        void attach(KeyChain chain) {
+            if (chain.leaseSlot != KeyChain.NO_SLOT) {
                 return;
             }
-            count(key, 1);
-            if (now instanceof ConcurrentHashMap.KeySetView) {
-                now.add(key);
-            } else if (now.isEmpty()) {
-                keys = Set.of(key);
-            } else {
-                Set<Key> many = ConcurrentHashMap.newKeySet();
-                many.addAll(now);
-                many.add(key);
-                keys = many;
+            if (used == slots.length) {
+                repack();
+            }
+            chain.leaseSlot = used;
+            SLOT.setRelease(slots, used++, chain);
+            size = size() + 1;
+            count(chain.newest().key, 1);
+        }
+
+        void detach(KeyChain chain) {
+            if (chain.leaseSlot == KeyChain.NO_SLOT) {
+                return;
+            }
+            slots[chain.leaseSlot] = null;
+            chain.leaseSlot = KeyChain.NO_SLOT;
+            size = size() - 1;
+            count(chain.newest().key, -1);
+            if (size < slots.length / 16) {
+                repack();
             }
         }
 
-        void detach(Key key) {
-            if (!keys.contains(key)) {
-                return;
+        private void repack() {
+            @Nullable
+            KeyChain[] packed = new KeyChain[size * 2 + 1];
+            used = 0;
+            for (KeyChain chain : slots) {
+                if (chain != null) {
+                    chain.leaseSlot = used;
+                    packed[used++] = chain;
+                }
             }
-            count(key, -1);
-            if (keys instanceof ConcurrentHashMap.KeySetView) {
-                keys.remove(key);
-            } else {
-                keys = Set.of();
-            }
+            slots = packed;
         }
 
-        /** Returns the keys in their order, which does not depend on how the set is built. */
+        /** Returns the keys in their order, which does not depend on their slots. */
         List<Key> keys() {
-            return keys.stream().sorted().toList();
+            List<Key> keys = new ArrayList<>(size);
+            @Nullable
+            KeyChain[] seen = slots;
+            for (int i = 0; i < seen.length; i++) {
+                KeyChain chain = (KeyChain) SLOT.getAcquire(seen, i);
+                if (chain != null) {
+                    keys.add(chain.newest().key);
+                }
+            }
+            return keys.stream().sorted().distinct().toList();
         }
     }
 }

@@ -29,9 +29,11 @@ final class RevisionWriter {
     /** Puts a key into contents that are being built, as of before their first revision. */
     static void load(Contents contents, Key key, Value value, Revision created, Revision modified, long version,
             LeaseId lease) {
-        RevisionWriter writer = new RevisionWriter(contents);
-        LeaseId attached = writer.attach(key, lease, null);
-        contents.load(new KeyValue(key, value, created, modified, version, attached));
+        LeaseTable.Holding holding = holding(contents, lease);
+        KeyChain chain = contents.load(new KeyValue(key, value, created, modified, version, shared(lease, holding)));
+        if (holding != null) {
+            holding.attach(chain);
+        }
     }
 
     /** Writes a key; attaches it to the lease if that exists. Returns what was there before. */
@@ -41,15 +43,21 @@ final class RevisionWriter {
         Version previous = chain == null ? null : chain.newest();
         KeyValue before = previous == null ? null : previous.current;
         Key known = previous == null ? key : previous.key;
-        LeaseId attached = attach(known, lease, before);
+        LeaseTable.Holding holding = holding(contents, lease);
         Revision created = before == null ? next : before.created();
         long count = before == null ? 1 : before.version() + 1;
-        KeyValue after = new KeyValue(known, value, created, next, count, attached);
+        KeyValue after = new KeyValue(known, value, created, next, count, shared(lease, holding));
         Version version = new Version(known, next.value(), after, previous);
         if (chain == null) {
-            contents.keys.add(version);
+            chain = contents.keys.add(version);
         } else {
             chain.add(version);
+        }
+        if (before != null && !before.lease().equals(lease)) {
+            detach(chain, before);
+        }
+        if (holding != null) {
+            holding.attach(chain);
         }
         link(version);
         return before;
@@ -61,7 +69,7 @@ final class RevisionWriter {
         Version previous = chain.newest();
         KeyValue before = previous.current;
         if (before != null) {
-            detach(before);
+            detach(chain, before);
             Version version = new Version(previous.key, next.value(), null, previous);
             chain.add(version);
             link(version);
@@ -107,27 +115,21 @@ final class RevisionWriter {
     }
 
     /** Returns the id of the lease as the table holds it, so that a thousand keys of a lease share one object. */
-    private LeaseId attach(Key key, LeaseId lease, @Nullable KeyValue before) {
-        if (before != null && !before.lease().equals(lease)) {
-            detach(before);
+    private static LeaseId shared(LeaseId lease, LeaseTable.@Nullable Holding holding) {
+        if (holding != null) {
+            return holding.lease.id();
         }
-        if (lease.isNone()) {
-            return LeaseId.NONE;
-        }
-        LeaseTable.Holding holding = contents.leases.find(lease);
-        if (holding == null) {
-            return lease;
-        }
-        holding.attach(key);
-        return holding.lease.id();
+        return lease.isNone() ? LeaseId.NONE : lease;
     }
 
-    private void detach(KeyValue keyValue) {
-        if (!keyValue.lease().isNone()) {
-            LeaseTable.Holding holding = contents.leases.find(keyValue.lease());
-            if (holding != null) {
-                holding.detach(keyValue.key());
-            }
+    private static LeaseTable.@Nullable Holding holding(Contents contents, LeaseId lease) {
+        return lease.isNone() ? null : contents.leases.find(lease);
+    }
+
+    private void detach(KeyChain chain, KeyValue before) {
+        LeaseTable.Holding holding = holding(contents, before.lease());
+        if (holding != null) {
+            holding.detach(chain);
         }
     }
 }
