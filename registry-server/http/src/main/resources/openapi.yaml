@@ -5048,6 +5048,7 @@ paths:
       parameters:
         - {name: Roster-Movable, in: header, description: 'With `true`, the stream may have events `move` (WatchMove, without `id`), which ask the client to resume at another member. The stream stays open. Agents send `agent`.', schema: {type: string}, example: 'true'}
         - {name: Roster-Log-Levels-For, in: header, description: 'An instance, as `namespace/service/id`. If the caller may register it, the stream also has events `log-levels` (InstanceLogLevels, without `id`): one at the start and one after each change. The body may then be empty.', schema: {type: string}, example: default/inventory/inventory-0:8081}
+        - {name: Roster-Merged-For, in: header, description: 'For a request with `since`: up to 32 clients that share this stream, separated by commas, each as `subscriber;acknowledged revision;instance for log levels`. The stream ends before a gray release step or a change of their log levels. Agents send it.', schema: {type: string}}
         - {name: Roster-Snapshot-For, in: header, description: 'For a request without `subscriber`: get the gray versions of this subscriber, without replacing its stream. Agents send it.', schema: {type: string}}
         - $ref: '#/components/parameters/secrets'
         - $ref: '#/components/parameters/consistency'
@@ -5065,6 +5066,7 @@ paths:
           description: The stream
           headers:
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+            Roster-Merged-Watches: {description: 'The name for acknowledgements of each client in `Roster-Merged-For`', schema: {type: string}}
             Roster-Watch: {description: 'Names the stream, for acknowledgements', required: true, schema: {type: string}}
           content:
             text/event-stream:

@@ -184,7 +184,8 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
     private int serveApi(AgentEnvironment host, AnswerCache cache) {
         Servers servers = start(new Servers(properties.servers(), host.http(), clock, new Random(), threads, meters));
         Callers callers = new Callers(servers, cache, clock);
-        Relay relay = new Relay(servers, cache, callers, host::anonymousAuthorization, meters);
+        Relay relay = new Relay(servers, cache, callers, host::anonymousAuthorization,
+                task -> threads.newThread(task).start(), meters);
         try {
             Listener listener = start(
                     new Listener(new InetSocketAddress(properties.address(), properties.port()), relay, this::troubles,

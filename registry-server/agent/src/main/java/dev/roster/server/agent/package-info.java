@@ -26,7 +26,7 @@
  * are there would save requests, but a revoked token would go on working, and reads would miss the audit log.
  *
  * <p>What a token never asked for on this host is not there in an outage. DNS has no callers, so it keeps a whole
- * namespace. The agent takes no load off the servers. A file of the cache that cannot be read is dropped, so its form
+ * namespace. Only merged streams take load off the servers. A file of the cache that cannot be read is dropped, so its form
  * needs no data version.
  */
 @NullMarked

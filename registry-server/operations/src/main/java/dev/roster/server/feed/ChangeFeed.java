@@ -103,9 +103,27 @@ public final class ChangeFeed {
      *     it authenticated
      */
     public Subscription follow(Caller caller, WatchSelection interest, long after, ChangeListener listener) {
+        return follow(caller, interest, List.of(), after, listener);
+    }
+
+    /**
+     * Subscribes for several clients at once. The listener is {@linkplain ChangeListener#onDismissed dismissed} before
+     * any change that may differ between them: a step of a gray release, or the log levels of one.
+     */
+    public Subscription followMerged(Caller caller, WatchSelection interest, List<InstanceKey> logLevels, long after,
+            ChangeListener listener) {
+        logLevels.forEach(instance -> caller.require(Role.APPLICATION, instance.service().place()));
+        return follow(caller, interest, Stream.concat(interest.items().stream().map(GrayChanges::range),
+                logLevels.stream().map(LogLevels::range)).toList(), after, listener);
+    }
+
+    /** @param ending keys whose change dismisses the listener */
+    private Subscription follow(Caller caller, WatchSelection interest, List<KeyRange> ending, long after,
+            ChangeListener listener) {
         requireReader(caller, interest);
         List<KeyRange> conditions = reauthorization.ranges(caller);
         List<KeyRange> ranges = new ArrayList<>(conditions);
+        ranges.addAll(ending);
         interest.services().forEach(service -> ranges.add(RegistryChanges.range(service)));
         interest.items().forEach(item -> {
             ranges.add(ConfigChanges.range(item));
@@ -120,7 +138,8 @@ public final class ChangeFeed {
         trees.forEach(tree -> tree.checkKept(store.view(), after));
         Guard guard = new Guard(new Decoder(listener, interest.client(), trees, store::view, shared), conditions,
                 () -> reauthorization.holds(caller), listener::onDismissed);
-        Watch watch = store.watch(ranges, new Revision(after), guard);
+        Watch watch = store.watch(ranges, new Revision(after),
+                ending.isEmpty() ? guard : new Guard(guard, ending, () -> false, listener::onDismissed));
         try {
             // Catches a loss of rights between authentication and the start of the watch.
             reauthorization.check(caller);
@@ -158,7 +177,7 @@ public final class ChangeFeed {
 
         @Override
         public void onEvents(Revision revision, List<KeyEvent> events) {
-            if (!over && !conditions.isEmpty() && events.stream().anyMatch(this::isCondition)
+            if (!over && !conditions.isEmpty() && touchesCondition(events)
                     && !holds.getAsBoolean()) {
                 over = true;
                 dismissed.run();
@@ -168,8 +187,15 @@ public final class ChangeFeed {
             }
         }
 
-        private boolean isCondition(KeyEvent event) {
-            return conditions.stream().anyMatch(range -> range.contains(event.key()));
+        private boolean touchesCondition(List<KeyEvent> events) {
+            for (KeyEvent event : events) {
+                for (KeyRange range : conditions) {
+                    if (range.contains(event.key())) {
+                        return true;
+                    }
+                }
+            }
+            return false;
         }
 
         @Override
@@ -336,7 +362,7 @@ public final class ChangeFeed {
         /** Called when undelivered changes have been compacted. It is the last call. */
         void onCompacted(long oldestRevision);
 
-        /** Called when the caller has lost rights since it authenticated. It is the last call. */
+        /** Called when the caller has lost rights, or a merged subscription must split. It is the last call. */
         void onDismissed();
     }
 

@@ -24,6 +24,7 @@ final class EventReader implements AutoCloseable {
     private String type = "";
     private boolean failed;
     private boolean hasSnapshot;
+    private boolean betweenEvents;
 
     EventReader(Semaphore room, Consumer<WatchSnapshot> snapshots, Consumer<WatchChange> changes) {
         this.line = new Buffer(room, MAX_LINE_BYTES);
@@ -35,9 +36,15 @@ final class EventReader implements AutoCloseable {
         return !hasSnapshot && !failed;
     }
 
+    /** Returns whether a change or progress event has just ended. The initial log levels precede all of those. */
+    boolean isAfterRevision() {
+        return !failed && betweenEvents && (type.equals("change") || type.equals("progress"));
+    }
+
     void read(byte[] piece, int length) {
         int start = 0;
         while (start < length && !failed) {
+            betweenEvents = false;
             int end = start;
             while (end < length && piece[end] != '\n') {
                 end++;
@@ -53,6 +60,7 @@ final class EventReader implements AutoCloseable {
     }
 
     private void take(String text) {
+        betweenEvents = text.isEmpty();
         if (text.startsWith("event:")) {
             type = text.substring("event:".length()).strip();
         } else if (text.startsWith("data:")) {

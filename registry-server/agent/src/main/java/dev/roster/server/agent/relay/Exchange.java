@@ -39,7 +39,7 @@ final class Exchange {
      */
     private static final Pattern NOT_PASSED = Pattern
             .compile(
-                    "host|expect|authorization|cookie|via|accept-encoding|http2-settings|forwarded|(x-forwarded|proxy)-.*");
+                    "host|expect|roster-merged-for|authorization|cookie|via|accept-encoding|http2-settings|forwarded|(x-forwarded|proxy)-.*");
 
     /** Characters that curl leaves unescaped but a URI cannot contain. */
     private static final Pattern UNESCAPED = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]|%(?!\\p{XDigit}{2})");
@@ -150,6 +150,13 @@ final class Exchange {
     /** Sends a piece of the body at once. */
     void write(ByteBuffer piece) throws IOException {
         Content.Sink.write(response, false, piece);
+    }
+
+    /** Sends bytes in pieces, because the JDK copies all that it is given for each attempt. */
+    void write(byte[] bytes) throws IOException {
+        for (int from = 0; from < bytes.length; from += Buffer.PIECE_BYTES) {
+            write(ByteBuffer.wrap(bytes, from, Math.min(Buffer.PIECE_BYTES, bytes.length - from)));
+        }
     }
 
     /** Sends the last piece of the body, or all of it. */

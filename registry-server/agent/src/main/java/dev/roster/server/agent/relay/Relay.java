@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -37,7 +38,7 @@ public final class Relay {
     /** Excludes dot segments, which would let a path escape the API on the server. */
     private static final Pattern API = Pattern.compile("(?i)(?!.*/(\\.|%2e){1,2}([/;]|$))/api/v1/.*");
 
-    private final Servers servers;
+    private final StreamGroups groups;
     private final Supplier<String> anonymous;
     private final Semaphore room;
     private final Lookups lookups;
@@ -46,17 +47,17 @@ public final class Relay {
 
     /** Creates the relay; {@code anonymous} gives the Authorization header (or "") for local callers without one. */
     public Relay(Servers servers, AnswerCache cache, Callers callers, Supplier<String> anonymous,
-            MeterRegistry meters) {
-        this(servers, cache, callers, anonymous, new Semaphore(ROOM_BYTES), meters);
+            Executor executor, MeterRegistry meters) {
+        this(servers, cache, callers, anonymous, new Semaphore(ROOM_BYTES), executor, meters);
     }
 
     Relay(Servers servers, AnswerCache cache, Callers callers, Supplier<String> anonymous, Semaphore room,
-            MeterRegistry meters) {
+            Executor executor, MeterRegistry meters) {
         this.room = room;
-        this.servers = servers;
+        this.groups = new StreamGroups(servers, room, executor, meters);
         this.anonymous = anonymous;
         this.lookups = new Lookups(servers, cache, callers, room);
-        this.streams = new Streams(servers, cache, callers, room);
+        this.streams = new Streams(servers, cache, callers, room, groups);
         for (Outcome outcome : Outcome.values()) {
             counters.put(outcome,
                     Counter.builder("roster.agent.requests").tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
@@ -96,7 +97,7 @@ public final class Relay {
         } else if (holder.isPresent() && Lookups.isOne(exchange)) {
             count(lookups.serve(exchange, request, holder.get()));
         } else {
-            try (UpstreamResponse reply = servers.send(request)) {
+            try (UpstreamResponse reply = groups.send(request, body)) {
                 count(Outcome.PASSED);
                 exchange.pass(reply);
             }

@@ -90,6 +90,20 @@ final class StreamSubscriptions {
         return holder.slot("last instance " + reader);
     }
 
+    /** Returns what must be equal for streams to be merged. */
+    StreamGroups.Subscription subscription(String target) {
+        return new StreamGroups.Subscription(holder.id(), target, services.keySet(), items.keySet());
+    }
+
+    boolean isEmpty() {
+        return services.isEmpty() && items.isEmpty();
+    }
+
+    /** Returns the revision of the last event. */
+    long position() {
+        return position;
+    }
+
     /** Applies the first event of the stream. */
     void begin(WatchSnapshot snapshot) {
         keep(snapshot);

@@ -49,8 +49,10 @@ final class Streams {
     private final AnswerCache cache;
     private final Callers callers;
     private final Semaphore room;
+    private final StreamGroups groups;
 
-    Streams(Servers servers, AnswerCache cache, Callers callers, Semaphore room) {
+    Streams(Servers servers, AnswerCache cache, Callers callers, Semaphore room, StreamGroups groups) {
+        this.groups = groups;
         this.servers = servers;
         this.cache = cache;
         this.callers = callers;
@@ -78,6 +80,7 @@ final class Streams {
             throws IOException, RelayError, InterruptedException {
         StreamSubscriptions followed = new StreamSubscriptions(cache, holder, wanted,
                 exchange.parameter("secrets").orElse(""));
+        groups.supersede(wanted.subscriber());
         try (UpstreamResponse reply = servers.send(request.within(cache.has(holder) ? PATIENCE : null))) {
             if (!reply.leavesItToTheCache() || followed.keptBytes() == 0) {
                 begun.accept(Outcome.PASSED);
@@ -105,8 +108,10 @@ final class Streams {
     private void pass(Exchange exchange, UpstreamRequest request, UpstreamResponse reply, TokenIdentity holder,
             WatchRequest wanted,
             StreamSubscriptions followed)
-            throws IOException {
-        Runnable detach = callers.attach(holder, request, reply);
+            throws IOException, InterruptedException {
+        StreamGroups.Member member = groups.join(followed.subscription(request.target()), request, wanted,
+                exchange.header("Roster-Log-Levels-For"), reply);
+        Runnable detach = callers.attach(holder, request, member.stream());
         try (EventReader events = new EventReader(room, followed::begin, followed::apply)) {
             exchange.begin(reply);
             exchange.write(ByteBuffer.allocate(0));
@@ -117,9 +122,28 @@ final class Streams {
             for (int count = read(reply.body(), piece); count >= 0; count = read(reply.body(), piece)) {
                 events.read(piece, count);
                 exchange.write(ByteBuffer.wrap(piece, 0, count));
+                if (!followed.isEmpty() && events.isAfterRevision() && member.stream().reached(followed.position())) {
+                    reply.close();
+                    passMerged(exchange, member.stream(), events, followed.position());
+                    return;
+                }
             }
         } finally {
             detach.run();
+            groups.leave(member);
+        }
+    }
+
+    /** @param sent the last revision from the stream's own upstream */
+    private static void passMerged(Exchange exchange, LocalStream stream, EventReader events, long sent)
+            throws IOException, InterruptedException {
+        for (SharedEvent next = stream.take(); next != null; next = stream.take()) {
+            try (SharedEvent event = next) {
+                if (event.isDueAfter(sent)) {
+                    events.read(event.bytes(), event.bytes().length);
+                    exchange.write(event.bytes());
+                }
+            }
         }
     }
 

@@ -76,7 +76,9 @@ class RelayTest {
                 HTTP,
                 () -> now, new Random(1), Thread.ofVirtual().factory(), meters);
         callers = new Callers(servers, cache, () -> now);
-        listener = new Listener(any, new Relay(servers, cache, callers, () -> lent, room, meters), servers, () -> "",
+        listener = new Listener(any,
+                new Relay(servers, cache, callers, () -> lent, room, Thread::startVirtualThread, meters), servers,
+                () -> "",
                 Thread::startVirtualThread);
     }
 

@@ -7,8 +7,8 @@ import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.admission.NamespaceLoad;
 import dev.roster.server.api.wire.ResponseBudget;
 import dev.roster.server.config.ItemKey;
-import dev.roster.server.feed.ChangeFeed.Snapshot;
 import dev.roster.server.feed.ChangeFeed;
+import dev.roster.server.feed.ChangeFeed.Snapshot;
 import dev.roster.server.feed.KeySelection;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.feed.WatchSelection;
@@ -31,7 +31,10 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -86,6 +89,7 @@ final class WatchController {
             @RequestHeader(name = "Roster-Snapshot-For", required = false) @Nullable String snapshotFor,
             @RequestHeader(name = WatchRequestReader.LOG_LEVELS_HEADER, required = false) @Nullable String logLevelsFor,
             @RequestHeader(name = WatchMove.HEADER, required = false) @Nullable String movable,
+            @RequestHeader(name = MergedClient.HEADER, required = false) @Nullable String mergedFor,
             @RequestBody WatchRequest body, HttpServletRequest request,
             HttpServletResponse response) {
         SecretsAccess access = SecretsAccess.of(caller, secrets);
@@ -94,6 +98,7 @@ final class WatchController {
         access.check(interest);
         Long since = WatchRequestReader.since(body);
         SubscriberName name = WatchRequestReader.subscriber(body);
+        List<MergedClient> merged = MergedClient.read(caller, mergedFor, body);
         long revision = fence.await(options.linearizable(),
                 Math.max(since == null ? 0 : since, options.minRevision()));
         Runnable taken = load.take(Stream.of(interest.services().stream().map(ServiceKey::namespace),
@@ -101,19 +106,24 @@ final class WatchController {
                 interest.keys().stream().map(KeySelection::namespace))
                 .flatMap(Function.identity()).toList());
         WatchStream stream = open(caller, access, interest, taken);
+        List<Subscribers.Connection> listed = new ArrayList<>(1);
+        Runnable release = () -> {
+            taken.run();
+            listed.forEach(Subscribers.Connection::close);
+        };
         boolean begun = false;
         try {
             // Register before the first event is built, so that a list of the service's subscribers misses no reader.
-            Subscribers.Connection subscriber = subscribers.connect(caller, name, interest.services(),
-                    since == null ? 0 : since);
-            subscriber.watchesRulesOf(interest.items().stream().flatMap(item -> RoutingItems.serviceOf(item).stream())
-                    .collect(Collectors.toSet()));
-            stream.atEnd(() -> {
-                taken.run();
-                subscriber.close();
-            });
-            response.setHeader(WATCH_HEADER, subscriber.id().toString());
-            RevisionHeader.set(response, begin(stream, access, interest, since, revision));
+            if (merged.isEmpty()) {
+                listed.add(subscribe(caller, name, interest, since == null ? 0 : since));
+            } else {
+                merged.forEach(one -> listed.add(subscribe(caller, one.name(), interest, one.acknowledged())));
+                response.setHeader("Roster-Merged-Watches",
+                        listed.stream().map(one -> one.id().toString()).collect(Collectors.joining(",")));
+            }
+            stream.atEnd(release);
+            response.setHeader(WATCH_HEADER, listed.getFirst().id().toString());
+            RevisionHeader.set(response, begin(stream, access, interest, merged, since, revision));
             if (isMovable(movable, request)) {
                 streams.allowMove(stream);
             }
@@ -121,7 +131,7 @@ final class WatchController {
             begun = true;
         } finally {
             if (!begun) {
-                taken.run();
+                release.run();
                 stream.end();
             }
         }
@@ -131,6 +141,14 @@ final class WatchController {
     private static boolean isMovable(@Nullable String header, HttpServletRequest request) {
         return "agent".equals(header) || ("true".equals(header)
                 && Collections.list(request.getHeaders("Via")).stream().noneMatch(via -> via.contains("roster-agent")));
+    }
+
+    private Subscribers.Connection subscribe(Caller caller, @Nullable SubscriberName name, WatchSelection interest,
+            long acknowledged) {
+        Subscribers.Connection subscriber = subscribers.connect(caller, name, interest.services(), acknowledged);
+        subscriber.watchesRulesOf(interest.items().stream().flatMap(item -> RoutingItems.serviceOf(item).stream())
+                .collect(Collectors.toSet()));
+        return subscriber;
     }
 
     private WatchStream open(Caller caller, SecretsAccess access, WatchSelection interest, Runnable taken) {
@@ -146,12 +164,12 @@ final class WatchController {
     }
 
     /** Starts the events, and returns the revision at which they begin. */
-    private long begin(WatchStream stream, SecretsAccess access, WatchSelection interest, @Nullable Long since,
-            long revision) {
+    private long begin(WatchStream stream, SecretsAccess access, WatchSelection interest, List<MergedClient> merged,
+            @Nullable Long since, long revision) {
         Caller caller = access.caller();
         if (since != null) {
             stream.sayHowFar();
-            follow(stream, caller, interest, since);
+            follow(stream, caller, interest, merged, since);
             return revision;
         }
         Snapshot snapshot = feed.snapshot(caller, interest);
@@ -162,17 +180,22 @@ final class WatchController {
         } else {
             stream.offer(first, budget);
         }
-        follow(stream, caller, interest, snapshot.revision());
+        follow(stream, caller, interest, merged, snapshot.revision());
         return snapshot.revision();
     }
 
-    private void follow(WatchStream stream, Caller caller, WatchSelection interest, long since) {
+    private void follow(WatchStream stream, Caller caller, WatchSelection interest, List<MergedClient> merged,
+            long since) {
         InstanceKey instance = interest.logLevels();
         if (instance != null) {
             // A change before the subscription below is not lost: it starts at an earlier revision.
             stream.sendLogLevels(() -> encoder.logLevels(logLevels.receive(caller, instance)));
         }
-        PacedSubscription.Source source = (after, listener) -> feed.follow(caller, interest, after, listener);
+        PacedSubscription.Source source = (after, listener) -> merged.isEmpty()
+                ? feed.follow(caller, interest, after, listener)
+                : feed.followMerged(caller, interest,
+                        merged.stream().map(MergedClient::logLevels).filter(Objects::nonNull).toList(), after,
+                        listener);
         stream.follow(interest.keys().isEmpty()
                 ? source.follow(since, stream)
                 : PacedSubscription.begin(stream, budget, source, since));

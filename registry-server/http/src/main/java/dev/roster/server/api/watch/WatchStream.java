@@ -282,7 +282,7 @@ final class WatchStream implements ChangeListener, ResponseStream.Listener {
     /** Discards queued events: the reader may no longer be allowed to see them. */
     @Override
     public void onDismissed() {
-        log.debug("The watch of {} ends: the client's permissions were reduced", reader);
+        log.debug("The watch of {} ends: its permissions were reduced, or its merged clients differ", reader);
         end();
     }
 
