@@ -17,6 +17,11 @@ import dev.roster.server.store.Txn;
 import dev.roster.server.store.TxnLeases;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.codec.CommandCodec;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -58,6 +63,22 @@ class TxnLeasesTest extends KeySpaceFixture {
         refused(InvalidCommandException.class, txn(RELEASING, put("b", "", LEASE)));
         refused(InvalidCommandException.class, txn(RELEASING, UpdateKey.keepingLease(Key.of("a"), Value.EMPTY)));
         assertThatThrownBy(() -> Txn.of(txn(RELEASING))).isInstanceOf(InvalidCommandException.class);
+    }
+
+    @Test
+    void countsTheSameInstancesAfterASnapshot() throws IOException {
+        apply(txn(GRANTING, put("registry/old", "", LEASE)));
+        apply(txn(RELEASING, put("registry/old", "")));
+        apply(txn(GRANTING, put("registry/a", "", LEASE), put("registry/b", "", LEASE), put("registry/c", "", LEASE)));
+        commit(put("registry/a", "again", LEASE), delete("registry/c"));
+        ByteArrayOutputStream image = new ByteArrayOutputStream();
+        space.image().writeTo(new DataOutputStream(image));
+
+        KeySpace restored = new KeySpace();
+        restored.restore(new DataInputStream(new ByteArrayInputStream(image.toByteArray())));
+
+        assertThat(restored.instanceCount(LEASE)).isEqualTo(2);
+        assertThat(restored.leaseWeight()).isEqualTo(2);
     }
 
     @Test
