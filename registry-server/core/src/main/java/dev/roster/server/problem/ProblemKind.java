@@ -87,7 +87,8 @@ public enum ProblemKind {
     KEY_NOT_FOUND(404, "There is no such key", Level.DEBUG),
     /**
      * The lease has expired with its keys, belongs to another namespace, or is the private lease of a key's
-     * {@code ttl}. Fix: Put the key again with {@code ttl}.
+     * {@code ttl}. Or the caller has no such instance lease. Fix: Put the key again with {@code ttl}, or register the
+     * instances again.
      */
     LEASE_NOT_FOUND(404, "There is no such lease", Level.DEBUG),
     /** The member does not exist, or is a learner and cannot lead. Fix: See {@code GET /api/v1/cluster}. */

@@ -115,6 +115,9 @@ class SharedLeaseApiTest extends ServerTest {
         send(json(asAdmin("/api/v1/namespaces/leasing/services/ended/instances/a").header(InstanceLease.HEADER,
                 "ended-lease"), "PUT", "{\"host\":\"127.0.0.1\",\"port\":1,\"ttl\":\"PT10M\"}"));
 
+        assertThat(problem(
+                send(json(asAdmin("/api/v1/namespaces/leasing/services/ended/instances/a/heartbeat"), "PUT", "")))
+                .detail()).contains("is in a shared lease");
         assertThat(send(asAdmin("/api/v1/instance-leases/ended-lease").DELETE()).statusCode()).isEqualTo(204);
 
         assertThat(leases("ended")).isEmpty();
