@@ -11155,6 +11155,9 @@ components:
         stalled:
           type: boolean
           description: Whether it has stayed behind the leader for 10 s without progress; absent from older servers
+        replica:
+          type: boolean
+          description: Whether it is a read replica, which never gets a vote; absent from older servers
     MemberRequest:
       type: object
       additionalProperties: false

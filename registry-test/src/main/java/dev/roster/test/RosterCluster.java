@@ -28,6 +28,7 @@ public final class RosterCluster implements AutoCloseable {
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(30);
 
     private final List<RosterProcess> members = new ArrayList<>();
+    private final List<String> voters = new ArrayList<>();
     private @Nullable String token;
     private @Nullable RosterClient client;
 
@@ -39,11 +40,10 @@ public final class RosterCluster implements AutoCloseable {
             builders.add(builder);
             members.add(builder.build());
         }
-        List<String> addresses = new ArrayList<>();
         for (int i = 1; i <= size; i++) {
-            addresses.add("m" + i + "=127.0.0.1:" + members.get(i - 1).clusterPort());
+            voters.add("m" + i + "=127.0.0.1:" + members.get(i - 1).clusterPort());
         }
-        builders.forEach(builder -> builder.property("roster.cluster.members", String.join(",", addresses)));
+        builders.forEach(builder -> builder.property("roster.cluster.members", String.join(",", voters)));
     }
 
     /** Starts three members and waits until all are ready. */
@@ -66,6 +66,21 @@ public final class RosterCluster implements AutoCloseable {
             throw e;
         }
         return cluster;
+    }
+
+    /** Starts a read replica as the next member, and waits until it is ready. */
+    public RosterProcess addReplica(Consumer<RosterProcessBuilder> settings) {
+        String id = "m" + (members.size() + 1);
+        RosterProcessBuilder builder = RosterProcess.builder().property("roster.cluster.member", id)
+                .property("roster.cluster.replica", "true");
+        settings.accept(builder);
+        RosterProcess replica = builder.build();
+        builder.property("roster.cluster.members",
+                String.join(",", voters) + "," + id + "=127.0.0.1:" + replica.clusterPort());
+        members.add(replica);
+        replica.start();
+        replica.awaitReady();
+        return replica;
     }
 
     /** Returns the members, {@code m1} first. */

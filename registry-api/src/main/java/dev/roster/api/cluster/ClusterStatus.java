@@ -44,9 +44,17 @@ public record ClusterStatus(@Nullable String cluster, String member, @Nullable S
      * @param version version of its program, null if it does not say
      * @param dataVersion newest data version that it knows; null if it is unreachable, or runs release d517db3
      * @param stalled whether it has stayed behind the leader for 10 s without progress; null from older servers
+     * @param replica whether it is a read replica, which never gets a vote; null from older servers
      */
     public record Member(String id, @Nullable String address, boolean voter, boolean reachable,
-            @Nullable String version, @Nullable Integer dataVersion, @Nullable Boolean stalled) {
+            @Nullable String version, @Nullable Integer dataVersion, @Nullable Boolean stalled,
+            @Nullable Boolean replica) {
+
+        /** Makes a member as servers without read replicas report it. */
+        public Member(String id, @Nullable String address, boolean voter, boolean reachable, @Nullable String version,
+                @Nullable Integer dataVersion, @Nullable Boolean stalled) {
+            this(id, address, voter, reachable, version, dataVersion, stalled, null);
+        }
 
         /** Makes a member as older servers report it, which do not know whether it is stalled. */
         public Member(String id, @Nullable String address, boolean voter, boolean reachable, @Nullable String version,

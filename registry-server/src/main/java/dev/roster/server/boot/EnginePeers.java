@@ -2,10 +2,8 @@ package dev.roster.server.boot;
 
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.store.raft.AtomixReplicator;
-import dev.roster.server.store.raft.MemberStatus;
 import java.time.Duration;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.UnaryOperator;
@@ -32,9 +30,7 @@ final class EnginePeers implements Peers {
 
     @Override
     public Set<String> others() {
-        Set<String> others = new TreeSet<>();
-        engine.members().stream().map(MemberStatus::id).filter(member -> !member.equals(self())).forEach(others::add);
-        return others;
+        return engine.peers();
     }
 
     @Override

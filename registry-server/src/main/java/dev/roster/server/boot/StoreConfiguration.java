@@ -104,7 +104,7 @@ class StoreConfiguration {
         RaftConfig config = new RaftConfig(cluster.member(), members.all(), cluster.bindAddress().getHostAddress(),
                 data.path(), cluster.electionTimeout(), cluster.heartbeatInterval(), cluster.commandTimeout(),
                 new MemberTrust(clock, random, meters).establish(cluster, members.self()),
-                new MemberVersion(version, DataVersion.NEWEST), cluster.joinsByItself());
+                new MemberVersion(version, DataVersion.NEWEST), cluster.joinsByItself(), cluster.replica());
         long heap = Runtime.getRuntime().maxMemory();
         long maxStateBytes = properties.store().maxBytes(heap);
         sayWhetherItFits(maxStateBytes, heap);
@@ -237,6 +237,6 @@ class StoreConfiguration {
         MemberVersion version = member.version();
         return new ClusterMember(member.id(), member.address(), member.voter(), member.reachable(),
                 version == null ? null : version.program(), version == null ? null : version.knows().number(),
-                member.stalled());
+                member.stalled(), member.replica());
     }
 }

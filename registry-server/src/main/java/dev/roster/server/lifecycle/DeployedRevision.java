@@ -46,6 +46,9 @@ public final class DeployedRevision {
 
     /** Returns whether a member that has caught up with a leader may count as ready. */
     boolean admits(ClusterState state) {
+        if (state.isReplica()) {
+            return true;
+        }
         if (revision != null
                 && state.members().stream().anyMatch(one -> one.id().equals(state.member()) && !one.voter())) {
             return false;

@@ -100,7 +100,8 @@ public final class EngineMembers implements Members {
         } catch (MembershipRefusedException e) {
             throw new MemberChangeRefusedException(switch (e.reason()) {
                 case UNKNOWN_MEMBER -> Reason.UNKNOWN_MEMBER;
-                case EXISTS, NOTHING_TO_DO, NOT_CAUGHT_UP, MAJORITY_AT_RISK, BUSY, LEADER_CHANGED -> Reason.CONFLICT;
+                case EXISTS, NOTHING_TO_DO, NOT_CAUGHT_UP, NO_REPLICAS, MAJORITY_AT_RISK, BUSY, LEADER_CHANGED ->
+                    Reason.CONFLICT;
             }, String.valueOf(e.getMessage()));
         }
     }

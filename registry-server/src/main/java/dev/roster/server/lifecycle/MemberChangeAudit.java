@@ -31,7 +31,7 @@ public final class MemberChangeAudit {
     public void look(ClusterState state) {
         Map<String, String> before = seen;
         Map<String, String> now = state.members().stream()
-                .collect(Collectors.toMap(ClusterMember::id, member -> member.voter() ? "voter" : "learner"));
+                .collect(Collectors.toMap(ClusterMember::id, ClusterMember::role));
         seen = now;
         if (before == null || !state.isLedByMember()) {
             return;

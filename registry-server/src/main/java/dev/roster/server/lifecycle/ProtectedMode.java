@@ -91,7 +91,24 @@ public final class ProtectedMode {
         }
     }
 
+    private static void checkReplica(RosterProperties.Cluster cluster) {
+        if (cluster.joinsByItself()) {
+            throw new StartRefusedException("Both roster.cluster.replica and roster.cluster.joins-by-itself are true.",
+                    "Remove roster.cluster.joins-by-itself, which asks for a vote. A read replica joins without it.");
+        }
+        if (cluster.members().size() < 2
+                || cluster.members().stream().noneMatch(one -> one.id().equals(cluster.member()))) {
+            throw new StartRefusedException(
+                    "roster.cluster.replica is true, and roster.cluster.members is " + cluster.members() + ".",
+                    "List the voters and this replica, " + cluster.member() + ", in its roster.cluster.members."
+                            + " Leave the voters' own lists as they are.");
+        }
+    }
+
     private static void checkCluster(RosterProperties.Cluster cluster) {
+        if (cluster.replica()) {
+            checkReplica(cluster);
+        }
         if (cluster.isStandalone()) {
             checkJoining(cluster);
             return;

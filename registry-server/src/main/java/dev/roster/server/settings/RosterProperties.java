@@ -130,6 +130,8 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      *     changes, the member reports ready only when the cluster can spare one more member.
      * @param joinsByItself Whether a new member without data asks the cluster to add it as a voter, instead of waiting
      *     for an admin.
+     * @param replica Whether this member is a read replica, which serves clients but never votes. It joins and leaves by
+     *     itself; {@code members} lists itself and the voters.
      */
     public record Cluster(
             @DefaultValue("member-1") @Pattern(regexp = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?", message = "must be 1 to 63 lower-case letters, digits and hyphens, beginning and ending with a letter or a digit") String member,
@@ -139,7 +141,7 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
             @DefaultValue("200ms") @NotNull Duration heartbeatInterval,
             @DefaultValue("8s") @NotNull Duration commandTimeout, @Nullable Secret joinToken,
             @Nullable Path joinTokenFile, @Valid @Nullable Tls tls, @Nullable String deployedRevision,
-            boolean joinsByItself) {
+            boolean joinsByItself, boolean replica) {
         public Cluster {
             members = List.copyOf(members);
         }

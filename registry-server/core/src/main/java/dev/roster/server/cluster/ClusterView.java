@@ -45,6 +45,11 @@ public interface ClusterView {
             return dataVersion >= DataVersion.NEWEST.number();
         }
 
+        /** Returns whether this member is a read replica. */
+        public boolean isReplica() {
+            return members.stream().anyMatch(one -> one.replica() && one.id().equals(member));
+        }
+
         /** Returns whether this member can serve: it knows a leader, has caught up, and is not stalled. */
         public boolean isReady() {
             return leader != null && caughtUp
@@ -72,14 +77,26 @@ public interface ClusterView {
      * @param dataVersion the newest data version that it supports, null if not reported: it is unreachable or runs the
      *     first release
      * @param stalled whether it has stayed behind the leader for 10 s without progress
+     * @param replica whether it is a read replica, which never gets a vote
      */
     record ClusterMember(String id, @Nullable String address, boolean voter, boolean reachable,
-            @Nullable String version, @Nullable Integer dataVersion, boolean stalled) {
+            @Nullable String version, @Nullable Integer dataVersion, boolean stalled, boolean replica) {
+
+        /** Creates a voter or learner. */
+        public ClusterMember(String id, @Nullable String address, boolean voter, boolean reachable,
+                @Nullable String version, @Nullable Integer dataVersion, boolean stalled) {
+            this(id, address, voter, reachable, version, dataVersion, stalled, false);
+        }
 
         /** Creates a member that is not stalled. */
         public ClusterMember(String id, @Nullable String address, boolean voter, boolean reachable,
                 @Nullable String version, @Nullable Integer dataVersion) {
             this(id, address, voter, reachable, version, dataVersion, false);
+        }
+
+        /** Returns {@code voter}, {@code learner} or {@code replica}. */
+        public String role() {
+            return voter ? "voter" : replica ? "replica" : "learner";
         }
     }
 }

@@ -13,7 +13,7 @@ public interface Peers {
     /** Returns the id of this member. */
     String self();
 
-    /** Returns the ids of all other members, whether they can be reached or not. */
+    /** Returns the ids of all other members, reachable or not, except read replicas that have been down for some seconds. */
     Set<String> others();
 
     /**

@@ -98,7 +98,7 @@ public final class EtcdMembers {
             throw new AdminException(Reason.MAJORITY_AT_RISK);
         }
         change(() -> members.remove(member.id()), AdminException::unsupported);
-        AuditContext.note("member " + member.id(), member.voter() ? "voter" : "learner", "none");
+        AuditContext.note("member " + member.id(), member.role(), "none");
     }
 
     /** Gives a vote to a learner. */

@@ -39,7 +39,8 @@ final class ClusterController {
         return new ClusterStatus(state.cluster(), state.member(), state.leader(), state.term(), state.revision(),
                 state.members().stream()
                         .map(member -> new ClusterStatus.Member(member.id(), member.address(), member.voter(),
-                                member.reachable(), member.version(), member.dataVersion(), member.stalled()))
+                                member.reachable(), member.version(), member.dataVersion(), member.stalled(),
+                                member.replica()))
                         .toList(),
                 state.dataVersion(), state.caughtUp() ? state.isFinalized() : null);
     }

@@ -11,16 +11,13 @@ import dev.roster.server.store.raft.MemberTransport.MemberNetwork;
 import dev.roster.server.store.raft.SnapshotTaker.CapturedImage;
 import dev.roster.server.store.state.Replicator;
 import dev.roster.server.store.state.StateMachine;
-import io.atomix.cluster.Member;
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.RaftServer;
-import io.atomix.protocols.raft.cluster.RaftMember;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -34,8 +31,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -125,7 +120,7 @@ public final class AtomixReplicator implements Replicator {
         this.keepAlives = new KeepAliveRelay(peers, warden, () -> showsEverything() ? readBarrier() : reads.next());
         this.expiry = new ExpiryRelay(peers, warden, silence);
         this.members = new MembershipRelay(peers, node.membership(), node.raftThread(), node::takeOver,
-                disk::hasRoom);
+                disk::hasRoom, replica::dataVersion);
         this.applies = new ApplyWatch(node::commitIndex, node::lastApplied, System::nanoTime, Thread::getAllStackTraces,
                 meters);
         this.stallRelay = new StallRelay(peers, expiry);
@@ -133,7 +128,8 @@ public final class AtomixReplicator implements Replicator {
         this.rollCall = new MemberReachability(config.member(), node::rollCall, () -> leader().orElse(null),
                 stalls::stalled, System::nanoTime, meters);
         this.peerCalls = new PeerCalls(node.messages(), node.transport()::connectionsTo);
-        this.versions = new VersionAgreement(peerCalls, config.version(), this::others, replica,
+        this.versions = new VersionAgreement(peerCalls, config.version(), node.memberList()::others,
+                node.memberList()::isReplica, replica,
                 this::readBarrier, proposer::propose, System::nanoTime, meters);
         replica.addListener(new VersionGuard(replica, config.version().knows(), directory, unlessClosing));
     }
@@ -433,31 +429,14 @@ public final class AtomixReplicator implements Replicator {
 
     /** Returns all members as far as this one knows, ordered by id. */
     public List<MemberStatus> members() {
-        return node.participants().stream().sorted(Comparator.comparing(member -> member.memberId().id()))
-                .map(member -> new MemberStatus(member.memberId().id(), addressOf(member.memberId()),
-                        member.getType() == RaftMember.Type.ACTIVE,
-                        isSelf(member) || node.isReachable(member.memberId()),
-                        stalls.stalled().contains(member.memberId().id()),
-                        versions.of(member.memberId().id(), isSelf(member)).orElse(null)))
-                .toList();
+        return node.memberList().statuses(stalls.stalled(), versions);
     }
 
-    private boolean isSelf(RaftMember member) {
-        return member.memberId().id().equals(config.member());
-    }
-
-    private Set<String> others() {
-        return node.participants().stream().filter(member -> !isSelf(member)).map(member -> member.memberId().id())
-                .collect(Collectors.toSet());
-    }
-
-    private @Nullable String addressOf(MemberId member) {
-        Member known = node.transport().getMembershipService().getMember(member);
-        if (known != null) {
-            return new MemberAddress(member.id(), known.address().host(), known.address().port()).address();
-        }
-        return config.members().stream().filter(named -> named.id().equals(member.id())).map(MemberAddress::address)
-                .findFirst().orElse(null);
+    /** Returns the other members, except read replicas that are stalled or have been unreachable for some seconds. */
+    public Set<String> peers() {
+        Set<String> peers = node.memberList().others();
+        peers.removeAll(rollCall.replicasDown());
+        return peers;
     }
 
     /** Returns the id of the cluster, empty while this member has not joined one. */
@@ -473,7 +452,7 @@ public final class AtomixReplicator implements Replicator {
      *     the leader does not report the outcome in time
      */
     public CompletableFuture<Void> change(MembershipChange change) {
-        return members.change(change);
+        return node.noting(change, members.change(change));
     }
 
     /** Transfers leadership to another voter if this member leads; returns true if it does not lead afterwards. */

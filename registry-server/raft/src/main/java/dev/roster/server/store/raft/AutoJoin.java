@@ -56,7 +56,8 @@ final class AutoJoin {
     /** Asks a cluster member to add this one, which it does if it is the leader. Call until it succeeds. */
     void askToBeAdded(UUID cluster, MemberId other) {
         if (wanted && asked.add(other)) {
-            var _ = MembershipRelay.askToBeAdded(messages, cluster, self, other).whenComplete((answer, error) -> {
+            MembershipChange change = new MembershipChange.AddLearner(self.id());
+            var _ = MembershipRelay.ask(messages, cluster, other, change).whenComplete((answer, error) -> {
                 LOG.debug("asked {} to be added", other, error);
                 asked.remove(other);
             });

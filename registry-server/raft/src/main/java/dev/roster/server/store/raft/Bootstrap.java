@@ -48,13 +48,13 @@ final class Bootstrap {
      * The result of the bootstrap.
      *
      * @param cluster the cluster that this member belongs to
-     * @param role a founder of a new cluster, a voter that has lost its data, or a learner
+     * @param role a founder of a new cluster, a voter that has lost its data, a learner or a read replica
      * @param configuration index of a committed member list that includes this member, 0 if none is known
      */
     record Outcome(UUID cluster, Role role, long configuration) {
 
         enum Role {
-            FOUNDER, VOTER, LEARNER
+            FOUNDER, VOTER, LEARNER, REPLICA
         }
     }
 
@@ -143,7 +143,7 @@ final class Bootstrap {
                         outcome.complete(new Outcome(cluster, Outcome.Role.LEARNER, status.configuration()));
                     }
                 }
-                case UNKNOWN -> {
+                case UNKNOWN, REPLICA -> {
                     isStranger = true;
                     stranger.accept(cluster, other);
                 }

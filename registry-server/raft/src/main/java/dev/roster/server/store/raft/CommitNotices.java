@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A member that waits for an entry, because it proposed it or has a read behind it, is told at once. So is every member
  * after a quiet period. Otherwise the next append carries the index, or a notice after {@link #DELAY}.
  *
+ * <p>A read replica gets its entries at the same moments. One append then carries both, and never delays the voters'.
+ *
  * <p>A notice is a one-way message of 16 bytes: term and index. A follower obeys it only if its last entry has that term.
  * Its log is then a prefix of that leader's (Raft §5.3), so a notice may be lost, late or repeated. Members without
  * {@link MemberVersion#oneWayMessages} get an append without entries instead.
@@ -60,6 +62,7 @@ final class CommitNotices {
     void open(ClusterCommunicationService messages, Predicate<MemberId> understands) {
         channel = new Channel(messages, understands);
         raft.addRoleChangeListener(_ -> followers.clear());
+        raft.getCluster().addListener(change -> followers.remove(change.subject().memberId()));
         var _ = messages.<ByteBuffer>subscribe(SUBJECT, ByteBuffer::wrap,
                 notice -> received(notice.getLong(), notice.getLong()), raft.getThreadContext());
     }
@@ -117,8 +120,13 @@ final class CommitNotices {
                 continue;
             }
             if (toAll || follower.told < follower.awaited || nanoTime.getAsLong() - follower.toldAt > DELAY.toNanos()) {
-                told(follower, raft.getCommitIndex());
-                sendTo(member);
+                if (state.getMember().getType() == MemberList.REPLICA) {
+                    ReplicationGuard.push(raft, state);
+                }
+                if (follower.told < raft.getCommitIndex()) {
+                    told(follower, raft.getCommitIndex());
+                    sendTo(member);
+                }
             } else if (!timerSet) {
                 timerSet = true;
                 raft.getThreadContext().schedule(DELAY, () -> {

@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * <li>A learner votes, and a candidate that is no voter here gets a vote, if the candidate's log goes beyond this member's log
  * and list: the list is outdated, and only a leader could correct it (Raft dissertation §4.1). Atomix refuses, so that a
  * majority may have no leader. Any other candidate that is no voter has no effect; Atomix would adopt its term.
+ * <li>A read replica never votes.
  * <li>A follower that hears its leader rejects polls (Raft dissertation §9.6). Atomix lets a member that the leader cannot
  * reach, such as a new pod whose name does not resolve yet, depose the leader.
  * <li>A candidate polls again after two terms without a result. Atomix raises its term for as long as it is cut off.
@@ -41,11 +42,13 @@ final class ElectionGuard {
     private final DurableRaftContext raft;
     private final RaftServerProtocol wire;
     private final LongSupplier nanoTime;
+    private final boolean replica;
     private long leaderHeard;
     private @Nullable RaftRole candidacy;
     private long firstTermOfCandidacy;
 
-    ElectionGuard(DurableRaftContext raft, RaftServerProtocol wire, LongSupplier nanoTime) {
+    ElectionGuard(DurableRaftContext raft, RaftServerProtocol wire, LongSupplier nanoTime, boolean replica) {
+        this.replica = replica;
         this.raft = raft;
         this.wire = wire;
         this.nanoTime = nanoTime;
@@ -139,7 +142,7 @@ final class ElectionGuard {
 
     /** Tells whether this member may vote for a candidate with this last entry, whatever the term. */
     private boolean isEligible(MemberId candidate, long lastIndex, long lastTerm) {
-        if (raft.abstention().isOn() || !lastEntry().isCoveredBy(lastIndex, lastTerm)) {
+        if (replica || raft.abstention().isOn() || !lastEntry().isCoveredBy(lastIndex, lastTerm)) {
             return false;
         }
         return areBothVoters(candidate) || (raft.hasData() && raft.getRole() != RaftServer.Role.INACTIVE

@@ -9,6 +9,8 @@ import io.atomix.protocols.raft.protocol.ConfigureResponse;
 import io.atomix.protocols.raft.protocol.InstallRequest;
 import io.atomix.protocols.raft.protocol.InstallResponse;
 import io.atomix.protocols.raft.protocol.RaftResponse;
+import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,11 +34,13 @@ final class FollowerGuard {
     private static final Logger LOG = LoggerFactory.getLogger(FollowerGuard.class);
 
     private final DurableRaftContext raft;
+    private final boolean replica;
 
     /** The term of the last piece of a snapshot that was stored, 0 if storing it failed. */
     private long termOfPieces;
 
-    FollowerGuard(DurableRaftContext raft) {
+    FollowerGuard(DurableRaftContext raft, boolean replica) {
+        this.replica = replica;
         this.raft = raft;
     }
 
@@ -66,7 +70,7 @@ final class FollowerGuard {
 
     /** Syncs in a task of its own, so that appends that are waiting share the sync. */
     private CompletableFuture<AppendResponse> append(AppendRequest request) {
-        return raft.getRaftRole().onAppend(request).thenApplyAsync(response -> {
+        return appendAll(request).thenApplyAsync(response -> {
             if (!response.succeeded()) {
                 return response;
             }
@@ -78,13 +82,29 @@ final class FollowerGuard {
         }, raft.getThreadContext());
     }
 
+    /** Without a vote, Atomix stops at the committed entry, and the leader notices only when its next append fails. */
+    private CompletableFuture<AppendResponse> appendAll(AppendRequest request) {
+        return raft.getRaftRole().onAppend(request).thenCompose(response -> {
+            List<RaftLogEntry> entries = request.entries();
+            int taken = (int) (response.lastLogIndex() - request.prevLogIndex());
+            if (!replica || !response.succeeded() || taken == entries.size()) {
+                return CompletableFuture.completedFuture(response);
+            }
+            return raft.getRaftRole().onAppend(AppendRequest.builder().withTerm(request.term())
+                    .withLeader(request.leader()).withPrevLogIndex(response.lastLogIndex())
+                    .withPrevLogTerm(entries.get(taken - 1).term()).withEntries(entries.subList(taken, entries.size()))
+                    .withCommitIndex(request.commitIndex()).build());
+        });
+    }
+
     private static AppendResponse response(long term, boolean succeeded, long lastLogIndex) {
         return AppendResponse.builder().withStatus(RaftResponse.Status.OK).withTerm(term).withSucceeded(succeeded)
                 .withLastLogIndex(lastLogIndex).build();
     }
 
     CompletableFuture<ConfigureResponse> onConfigure(ConfigureRequest request) {
-        if (request.term() < raft.getTerm() || raft.getCluster().getConfiguration() == null) {
+        if (request.term() < raft.getTerm() || raft.getCluster().getConfiguration() == null
+                || isForANamesake(request)) {
             return CompletableFuture.completedFuture(ConfigureResponse.builder().withStatus(RaftResponse.Status.ERROR)
                     .withError(RaftError.Type.ILLEGAL_MEMBER_STATE).build());
         }
@@ -96,6 +116,12 @@ final class FollowerGuard {
             raft.configuration().received(request);
         });
         return raft.getRaftRole().onConfigure(request);
+    }
+
+    /** A name may be given to a learner after a replica was dropped, or the reverse. Neither takes the other's role. */
+    private boolean isForANamesake(ConfigureRequest request) {
+        RaftMember.Type listed = ActiveConfiguration.typeOf(raft.localMemberId(), request.members());
+        return listed != null && replica != (listed == MemberList.REPLICA);
     }
 
     /**

@@ -47,9 +47,9 @@ final class GuardedProtocol extends RaftServerCommunicator {
     }
 
     /** Sets the Raft context; earlier requests wait. Not in the constructor, since the context needs the protocol. */
-    void bind(DurableRaftContext raft) {
-        guards.complete(new Guards(raft, new ReplicationGuard(raft, wire), new FollowerGuard(raft),
-                new ElectionGuard(raft, wire, System::nanoTime), new LeadershipTransfer(raft)));
+    void bind(DurableRaftContext raft, boolean replica) {
+        guards.complete(new Guards(raft, new ReplicationGuard(raft, wire), new FollowerGuard(raft, replica),
+                new ElectionGuard(raft, wire, System::nanoTime, replica), new LeadershipTransfer(raft)));
     }
 
     @Override

@@ -58,16 +58,19 @@ final class MemberReachability {
     private boolean toldOfNoLeader;
     private volatile long leaderSeen;
     private volatile int unreachable;
+    private volatile int replicas;
+    private volatile Set<String> replicasDown = Set.of();
 
     /**
      * A member's status as this member sees it.
      *
      * @param voter whether it is a voter
+     * @param replica whether it is a read replica
      * @param reached whether it can be reached; true for this member
      * @param counts whether its responses count toward a majority; false after it has lost its data
      * @param lag committed entries that it lacks; NaN unless this member leads
      */
-    record Entry(String member, boolean voter, boolean reached, boolean counts, double lag) {}
+    record Entry(String member, boolean voter, boolean replica, boolean reached, boolean counts, double lag) {}
 
     private static final class Absence {
         private final long since;
@@ -98,7 +101,11 @@ final class MemberReachability {
         this.lookedAt = startedAt;
         this.leaderSeen = startedAt;
         Gauge.builder("roster.cluster.unreachable", this, call -> call.unreachable)
-                .description("Members that this one cannot reach").register(meters);
+                .description("Voters and learners that this member cannot reach").register(meters);
+        Gauge.builder("roster.cluster.replicas", this, call -> call.replicas)
+                .description("Read replicas on the member list").register(meters);
+        Gauge.builder("roster.cluster.replicas.down", this, call -> call.replicasDown.size())
+                .description("Read replicas that are stalled, or that this member cannot reach").register(meters);
         Gauge.builder("roster.cluster.leaderless", this, MemberReachability::leaderless).baseUnit("seconds")
                 .description("Time for which this member has known no leader, and may be behind; 0 while there is one")
                 .register(meters);
@@ -127,17 +134,36 @@ final class MemberReachability {
             Set<String> names = all.stream().map(Entry::member).collect(Collectors.toSet());
             absences.keySet().retainAll(names);
             toldOfStall.retainAll(names);
+            met.retainAll(names);
             // This member logs its own stall with the reason, and unreachable members are reported as such.
             names.stream().filter(member -> !member.equals(self) && !absences.containsKey(member))
                     .forEach(member -> lookForStall(member, all));
-            unreachable = (int) absences.values().stream().filter(absence -> absence.told).count();
+            unreachable = (int) all.stream().filter(entry -> !entry.replica && isAbsent(entry)).count();
+            replicas = (int) all.stream().filter(Entry::replica).count();
+            replicasDown = all.stream().filter(Entry::replica)
+                    .filter(entry -> (!entry.reached && isAbsent(entry)) || stalled.get().contains(entry.member))
+                    .map(Entry::member).collect(Collectors.toUnmodifiableSet());
             lookForLeader(now);
             measure(all);
         }
     }
 
+    private boolean isAbsent(Entry entry) {
+        Absence absence = absences.get(entry.member);
+        return absence != null && absence.told;
+    }
+
+    /** Returns the read replicas that are stalled, or unreachable for {@link #PATIENCE}. For any thread. */
+    Set<String> replicasDown() {
+        return replicasDown;
+    }
+
     private void look(Entry entry, List<Entry> all, long now) {
         String member = entry.member;
+        if (entry.replica) {
+            // It was running when it was added.
+            met.add(member);
+        }
         if (!entry.reached) {
             Absence absence = absences.computeIfAbsent(member,
                     _ -> new Absence(met.contains(member) ? now : startedAt));

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param reachable whether the reporting member can reach it; true for the reporting member itself
  * @param stalled whether it stays behind the leader without progress; see {@link StallWatch}
  * @param version the version that it reports; null if it is unreachable or runs the first version, which reports none
+ * @param replica whether it is a read replica, which never gets a vote
  */
 public record MemberStatus(String id, @Nullable String address, boolean voter, boolean reachable, boolean stalled,
-        @Nullable MemberVersion version) {}
+        @Nullable MemberVersion version, boolean replica) {}

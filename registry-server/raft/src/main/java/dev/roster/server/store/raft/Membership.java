@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft;
 
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.raft.MembershipRefusedException.Reason;
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.RaftServer;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,11 +39,16 @@ final class Membership {
     /** Entries that a learner may lag by and still be promoted: some are always in flight. */
     static final long MOST_MISSING = 1024;
 
+    /** Limit (Cluster): Read replicas. The leader sends every entry to each. */
+    static final int MAX_REPLICAS = 32;
+
     private final RaftContext raft;
     private final Predicate<MemberId> reachable;
 
     /** The leader role with a change in progress. Atomix records that in a later task, too late to block another. */
     private @Nullable RaftRole changing;
+    /** Completes when the last change of a read replica has ended, with any outcome. */
+    private CompletableFuture<?> replicaChange = CompletableFuture.completedFuture(null);
 
     /**
      * Creates the membership operations.
@@ -58,10 +65,57 @@ final class Membership {
         if (find(change.member()).isPresent()) {
             return refused(Reason.EXISTS, change.member() + " is a member already");
         }
+        return join(change, RaftMember.Type.PASSIVE);
+    }
+
+    private CompletableFuture<Void> join(MembershipChange change, RaftMember.Type type) {
         return make(change, leader -> leader.onJoin(JoinRequest.builder()
-                .withMember(new DefaultRaftMember(MemberId.from(change.member()), RaftMember.Type.PASSIVE,
-                        Instant.now()))
-                .build()));
+                .withMember(new DefaultRaftMember(MemberId.from(change.member()), type, Instant.now())).build()));
+    }
+
+    /** Adds a read replica. Before {@link DataVersion#SCALE}, an older leader could take it for a learner and promote it. */
+    CompletableFuture<Void> addReplica(MembershipChange.AddReplica change, DataVersion agreed) {
+        if (isReplica(change.member())) {
+            return raft.getCluster().getConfiguration().index() <= raft.getCommitIndex()
+                    ? CompletableFuture.completedFuture(null)
+                    : refused(Reason.BUSY, "another change is in progress; try again");
+        }
+        if (find(change.member()).isPresent()) {
+            return refused(Reason.EXISTS, change.member() + " is a voter or learner");
+        }
+        if (DataVersion.SCALE.isAfter(agreed)) {
+            return refused(Reason.NO_REPLICAS, "read replicas need data version " + DataVersion.SCALE
+                    + ", and the cluster has " + agreed + ". Finalize the upgrade: bin/roster cluster finalize");
+        }
+        if (raft.getCluster().getRemoteMemberStates(MemberList.REPLICA).size() >= MAX_REPLICAS) {
+            return refused(Reason.NO_REPLICAS,
+                    "the cluster already has the maximum of " + MAX_REPLICAS + " read replicas");
+        }
+        return noteReplicaChange(join(change, MemberList.REPLICA));
+    }
+
+    CompletableFuture<Void> removeReplica(MembershipChange.RemoveReplica change) {
+        return isReplica(change.member())
+                ? noteReplicaChange(remove(new MembershipChange.Remove(change.member())))
+                : unknown(change);
+    }
+
+    private CompletableFuture<Void> noteReplicaChange(CompletableFuture<Void> change) {
+        if (!change.isDone()) {
+            replicaChange = change.exceptionally(_ -> null);
+        }
+        return change;
+    }
+
+    /** Starts a change once no replica is being added or removed, so that autoscaling never gets it rejected as busy. */
+    CompletableFuture<Void> afterReplicas(Supplier<CompletableFuture<Void>> change) {
+        return replicaChange.isDone() || changing != raft.getRaftRole()
+                ? change.get()
+                : replicaChange.thenComposeAsync(_ -> afterReplicas(change), raft.getThreadContext());
+    }
+
+    private boolean isReplica(String member) {
+        return find(member).filter(listed -> listed.getType() == MemberList.REPLICA).isPresent();
     }
 
     /** Promotes a learner to voter; fails with {@link MembershipRefusedException} if that is not allowed now. */
@@ -72,6 +126,9 @@ final class Membership {
         }
         if (member.get().getType() == RaftMember.Type.ACTIVE) {
             return refused(Reason.NOTHING_TO_DO, change.member() + " has a vote already");
+        }
+        if (isReplica(change.member())) {
+            return refused(Reason.NO_REPLICAS, change.member() + " is a read replica, which never votes");
         }
         RaftMemberContext learner = raft.getCluster().getMemberState(member.get().memberId());
         long has = learner == null ? 0 : learner.getMatchIndex();

@@ -15,6 +15,20 @@ public sealed interface MembershipChange {
         }
     }
 
+    /** Adds a read replica, at its own request. Succeeds if it is listed already. */
+    record AddReplica(String member) implements MembershipChange {
+        public AddReplica {
+            checkName(member);
+        }
+    }
+
+    /** Removes a read replica, but never a voter or learner that has taken over its name. */
+    record RemoveReplica(String member) implements MembershipChange {
+        public RemoveReplica {
+            checkName(member);
+        }
+    }
+
     /** Gives a vote to a learner that has caught up. */
     record Promote(String member) implements MembershipChange {
         public Promote {

@@ -15,6 +15,8 @@ public final class MembershipRefusedException extends RuntimeException {
         NOTHING_TO_DO,
         /** The learner lacks too much of the log. */
         NOT_CAUGHT_UP,
+        /** The change is not possible for a read replica, or the cluster accepts no more of them. */
+        NO_REPLICAS,
         /** The reachable members would no longer be a majority. */
         MAJORITY_AT_RISK,
         /** The previous change is not committed yet, or there is a new leader that has committed nothing. */

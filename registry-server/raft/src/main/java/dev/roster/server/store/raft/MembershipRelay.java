@@ -1,8 +1,11 @@
 package dev.roster.server.store.raft;
 
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.raft.MembershipChange.AddLearner;
+import dev.roster.server.store.raft.MembershipChange.AddReplica;
 import dev.roster.server.store.raft.MembershipChange.Promote;
 import dev.roster.server.store.raft.MembershipChange.Remove;
+import dev.roster.server.store.raft.MembershipChange.RemoveReplica;
 import dev.roster.server.store.raft.MembershipChange.TransferLeadership;
 import dev.roster.server.store.raft.MembershipRefusedException.Reason;
 import io.atomix.cluster.MemberId;
@@ -39,6 +42,7 @@ final class MembershipRelay {
     private final Executor raftThread;
     private final Supplier<CompletableFuture<?>> takeOver;
     private final BooleanSupplier hasRoom;
+    private final Supplier<DataVersion> agreed;
 
     /**
      * Creates the relay.
@@ -48,15 +52,16 @@ final class MembershipRelay {
      * @param hasRoom whether there is room on the disk of this member
      */
     MembershipRelay(LeaderCall.Peers peers, Membership membership, Executor raftThread,
-            Supplier<CompletableFuture<?>> takeOver, BooleanSupplier hasRoom) {
+            Supplier<CompletableFuture<?>> takeOver, BooleanSupplier hasRoom, Supplier<DataVersion> agreed) {
         this.peers = peers;
         this.membership = membership;
         this.raftThread = raftThread;
         this.takeOver = takeOver;
         this.hasRoom = hasRoom;
+        this.agreed = agreed;
         this.call = new LeaderCall(peers, CHANGE, TIMEOUT,
                 question -> CompletableFuture.completedFuture(question)
-                        .thenComposeAsync(asked -> make(decode(asked)), raftThread)
+                        .thenComposeAsync(asked -> membership.afterReplicas(() -> make(decode(asked))), raftThread)
                         .handle(MembershipRelay::answer));
     }
 
@@ -82,27 +87,33 @@ final class MembershipRelay {
      *     did not respond in time
      */
     CompletableFuture<Void> change(MembershipChange change) {
-        return call.ask(encode(change)).thenAccept(answer -> {
-            if (answer.length > 0) {
-                String[] refusal = new String(answer, StandardCharsets.UTF_8).split("\n", 2);
-                throw new CompletionException(
-                        new MembershipRefusedException(Reason.valueOf(refusal[0]), refusal[1]));
-            }
-        });
+        return call.ask(encode(change)).thenAccept(MembershipRelay::throwRefusal);
     }
 
-    /** Asks a member to add this one as a learner, if it is the leader. The response is ignored: the caller polls. */
-    static CompletableFuture<?> askToBeAdded(ClusterCommunicationService messages, UUID cluster, MemberId self,
-            MemberId asked) {
-        ClusterScope scope = new ClusterScope(messages);
-        scope.enter(cluster);
-        return scope.<byte[], byte[]>send(CHANGE, encode(new AddLearner(self.id())), Function.identity(),
-                Function.identity(), asked, TIMEOUT);
+    private static void throwRefusal(byte[] answer) {
+        if (answer.length > 0) {
+            String[] refusal = new String(answer, StandardCharsets.UTF_8).split("\n", 2);
+            throw new CompletionException(new MembershipRefusedException(Reason.valueOf(refusal[0]), refusal[1]));
+        }
+    }
+
+    /** Like {@link #change}, for a member that has not joined. Fails unless the member that is asked leads. */
+    static CompletableFuture<Void> ask(ClusterCommunicationService messages, UUID cluster, MemberId asked,
+            MembershipChange change) {
+        return messages.<byte[], byte[]>send(ClusterScope.scoped(cluster, CHANGE), encode(change), Function.identity(),
+                Function.identity(), asked, TIMEOUT).thenAccept(response -> {
+                    if (response[0] != LeaderCall.LEADS) {
+                        throw new MembershipRefusedException(Reason.LEADER_CHANGED, asked.id() + " is not the leader");
+                    }
+                    throwRefusal(Arrays.copyOfRange(response, 1, response.length));
+                });
     }
 
     private CompletableFuture<Void> make(MembershipChange change) {
         return switch (change) {
             case AddLearner add -> membership.add(add);
+            case AddReplica add -> membership.addReplica(add, agreed.get());
+            case RemoveReplica remove -> membership.removeReplica(remove);
             case Promote promote -> membership.promote(promote);
             case Remove remove when membership.isSelf(remove.member()) -> leaveOffice();
             case Remove remove -> membership.remove(remove);
@@ -125,6 +136,8 @@ final class MembershipRelay {
         return membership.find(transfer.member())
                 .map(member -> switch (member.getType()) {
                     case ACTIVE -> handOver(member.memberId());
+                    case PROMOTABLE -> MembershipRelay.<Void>refused(Reason.NO_REPLICAS,
+                            transfer.member() + " is a read replica and can't lead");
                     default -> MembershipRelay.<Void>refused(Reason.UNKNOWN_MEMBER,
                             transfer.member() + " is a learner and can't lead");
                 })
@@ -202,6 +215,8 @@ final class MembershipRelay {
             case Promote promote -> 1;
             case Remove remove -> 2;
             case TransferLeadership transfer -> 3;
+            case AddReplica add -> 4;
+            case RemoveReplica remove -> 5;
         };
         byte[] name = change.member().getBytes(StandardCharsets.UTF_8);
         byte[] question = new byte[1 + name.length];
@@ -217,6 +232,8 @@ final class MembershipRelay {
             case 1 -> new Promote(member);
             case 2 -> new Remove(member);
             case 3 -> new TransferLeadership(member);
+            case 4 -> new AddReplica(member);
+            case 5 -> new RemoveReplica(member);
             default -> throw new IllegalArgumentException("change of kind " + question[0]);
         };
     }

@@ -19,7 +19,7 @@ record PeerStatus(boolean hasData, UUID proposal, @Nullable UUID cluster, long c
 
     /** The role of a member in a member list. */
     enum Role {
-        UNKNOWN(0), LEARNER(1), VOTER(2);
+        UNKNOWN(0), LEARNER(1), VOTER(2), REPLICA(3);
 
         private final byte code;
 

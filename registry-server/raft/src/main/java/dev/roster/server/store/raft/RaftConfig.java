@@ -20,10 +20,11 @@ import org.jspecify.annotations.Nullable;
  * @param tls mutual TLS between members; null only on loopback
  * @param version the versions that it reports
  * @param joinsByItself whether it joins a cluster automatically, instead of waiting for an admin
+ * @param replica whether it is a read replica; {@code members} then has itself and at least one voter
  */
 public record RaftConfig(String member, List<MemberAddress> members, String bindAddress, Path directory,
         Duration electionTimeout, Duration heartbeatInterval, Duration commandTimeout, @Nullable MemberTls tls,
-        MemberVersion version, boolean joinsByItself) {
+        MemberVersion version, boolean joinsByItself, boolean replica) {
 
     /** Fits members in one data center: elections take a second or two and survive a pause of the JVM. */
     public static final Duration DEFAULT_ELECTION_TIMEOUT = Duration.ofSeconds(1);
@@ -50,7 +51,7 @@ public record RaftConfig(String member, List<MemberAddress> members, String bind
             Duration electionTimeout, Duration heartbeatInterval, Duration commandTimeout, @Nullable MemberTls tls,
             MemberVersion version) {
         this(member, members, bindAddress, directory, electionTimeout, heartbeatInterval, commandTimeout, tls, version,
-                false);
+                false, false);
     }
 
     /** Creates a configuration without a program version. */
@@ -64,6 +65,12 @@ public record RaftConfig(String member, List<MemberAddress> members, String bind
     public static RaftConfig of(String member, List<MemberAddress> members, String bindAddress, Path directory) {
         return new RaftConfig(member, members, bindAddress, directory, DEFAULT_ELECTION_TIMEOUT,
                 DEFAULT_HEARTBEAT_INTERVAL, DEFAULT_COMMAND_TIMEOUT, null);
+    }
+
+    /** Returns the same settings for a read replica. */
+    public RaftConfig asReplica() {
+        return new RaftConfig(member, members, bindAddress, directory, electionTimeout, heartbeatInterval,
+                commandTimeout, tls, version, false, true);
     }
 
     /** Returns this member's own address. */

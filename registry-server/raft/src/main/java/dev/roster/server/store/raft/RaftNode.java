@@ -2,15 +2,11 @@ package dev.roster.server.store.raft;
 
 import dev.roster.server.store.raft.MemberTransport.MemberNetwork;
 import dev.roster.server.store.raft.SnapshotTaker.CapturedImage;
-import io.atomix.cluster.Member;
 import io.atomix.cluster.MemberId;
 import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.primitive.partition.PartitionId;
 import io.atomix.protocols.raft.RaftClient;
 import io.atomix.protocols.raft.RaftServer;
-import io.atomix.protocols.raft.cluster.RaftMember;
-import io.atomix.protocols.raft.cluster.impl.DefaultRaftMember;
-import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.impl.DefaultRaftServer;
 import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
 import io.atomix.protocols.raft.protocol.TransferRequest;
@@ -26,7 +22,6 @@ import io.atomix.utils.serializer.Serializer;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
@@ -41,7 +36,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -77,6 +71,8 @@ final class RaftNode implements AutoCloseable {
     private final ClusterScope scope;
     private final PeerStatusRpc inquiry;
     private final Membership membership;
+    private final MemberList list;
+    private final @Nullable ReplicaJoin replica;
     private final AutoJoin admission;
     private final OutsiderWatch outsiders;
     private final SnapshotTaker snapshots;
@@ -86,7 +82,7 @@ final class RaftNode implements AutoCloseable {
 
     private RaftNode(MemberTransport transport, ClusterScope scope, DurableRaftContext raft, RaftClient client,
             List<MemberId> members, ClusterIdentity identity, CapturedImage captured, LogMetrics metrics,
-            boolean joinsByItself, FatalHandler fatal) {
+            RaftConfig config, FatalHandler fatal) {
         this.transport = transport;
         this.raft = raft;
         this.server = new DefaultRaftServer(raft);
@@ -95,12 +91,16 @@ final class RaftNode implements AutoCloseable {
         this.identity = identity;
         this.scope = scope;
         this.inquiry = new PeerStatusRpc(transport.getCommunicationService(), raft.localMemberId());
-        this.membership = new Membership(raft, member -> isReachable(member) && raft.counts(member));
-        this.admission = new AutoJoin(joinsByItself, transport.getCommunicationService(), raft.localMemberId(),
+        this.list = new MemberList(config, raft);
+        this.replica = config.replica()
+                ? new ReplicaJoin(raft, list, identity, transport.getCommunicationService(), fatal)
+                : null;
+        this.membership = new Membership(raft, member -> list.isReachable(member) && raft.counts(member));
+        this.admission = new AutoJoin(config.joinsByItself(), transport.getCommunicationService(), raft.localMemberId(),
                 System::nanoTime);
-        this.outsiders = new OutsiderWatch(inquiry, this::others, identity::id, identity.left(),
-                this::configurationIndex,
-                raft::hasHeardLeader, System::nanoTime, fatal);
+        this.outsiders = new OutsiderWatch(inquiry, list::contacts, identity::id, identity.left(),
+                this::configurationIndex, config.replica() ? () -> leader() != null : raft::hasHeardLeader,
+                System::nanoTime, fatal);
         this.snapshotWriter = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("roster-store-snapshot").factory());
         this.timer = Executors.newSingleThreadScheduledExecutor(
@@ -134,6 +134,7 @@ final class RaftNode implements AutoCloseable {
                     scope);
             RaftStorage storage = storage(directory.raft());
             restoreMembers(state, storage);
+            ReplicaJoin.checkRole(config, storage);
             DurableRaftContext raft = new DurableRaftContext(GROUP, self, transport.getMembershipService(), protocol,
                     storage, types,
                     ThreadModel.SHARED_THREAD_POOL.factory("raft-server-%d", THREADS, LOG), state, metrics,
@@ -148,7 +149,7 @@ final class RaftNode implements AutoCloseable {
             ClusterIdentity identity = ClusterIdentity.open(directory.raft().resolve("cluster"), raft.hasData(),
                     UUID::randomUUID);
             transport.useCluster(identity::cluster);
-            protocol.bind(raft);
+            protocol.bind(raft, config.replica());
             List<MemberId> members = config.members().stream().map(member -> MemberId.from(member.id())).toList();
             RaftClient client = RaftClient.builder(members)
                     .withClientId(config.member())
@@ -157,7 +158,7 @@ final class RaftNode implements AutoCloseable {
                     .withProtocol(new LeaderRouting(GROUP, Serializer.using(PROTOCOL), scope, raft))
                     .build();
             return new RaftNode(transport, scope, raft, client, members, identity, captured, metrics,
-                    config.joinsByItself(), fatal);
+                    config, fatal);
         } catch (StorageException | java.nio.BufferUnderflowException e) {
             var _ = transport.stop();
             throw new MemberStartException("The log in " + directory.raft() + " can't be read: " + e,
@@ -193,8 +194,13 @@ final class RaftNode implements AutoCloseable {
     /** Joins the group. The future completes when a leader is known and this member has caught up once. */
     CompletableFuture<RaftServer> join() {
         snapshots.start();
-        inquiry.open(this::standingOf);
         var _ = timer.scheduleAtFixedRate(this::lookForOutsiders, 1, 1, TimeUnit.SECONDS);
+        if (replica != null) {
+            return replica.start()
+                    .thenCompose(id -> begin(new Bootstrap.Outcome(id, Bootstrap.Outcome.Role.REPLICA, 0)));
+        }
+        inquiry.open(this::standingOf);
+        new DeadReplicas(raft, membership).start();
         if (raft.hasData() || raft.abstention().isOn() || (raft.hasVoted() && identity.cluster() != null)) {
             scope.enter(identity.id());
             return client.connect().thenCompose(connected -> server.bootstrap(members));
@@ -217,28 +223,23 @@ final class RaftNode implements AutoCloseable {
         outsiders.admitted();
         admitted = outcome;
         scope.enter(cluster);
-        return client.connect().thenCompose(connected -> outcome.role() == Bootstrap.Outcome.Role.LEARNER
-                ? server.listen(members)
-                : server.bootstrap(members));
+        return client.connect().thenCompose(connected -> switch (outcome.role()) {
+            case LEARNER, REPLICA -> server.listen(members);
+            case FOUNDER, VOTER -> server.bootstrap(members);
+        });
     }
 
     /** Returns this member's status, with the caller's role in its member list. */
     private PeerStatus standingOf(MemberId asker) {
-        Configuration list = raft.getCluster().getConfiguration();
-        PeerStatus.Role role;
-        if (list == null) {
-            role = members.contains(asker) ? PeerStatus.Role.VOTER : PeerStatus.Role.UNKNOWN;
-        } else {
-            role = list.members().stream().filter(member -> member.memberId().equals(asker))
-                    .map(member -> member.getType() == RaftMember.Type.ACTIVE
-                            ? PeerStatus.Role.VOTER
-                            : PeerStatus.Role.LEARNER)
-                    .findFirst().orElse(PeerStatus.Role.UNKNOWN);
-        }
-        return new PeerStatus(raft.hasData(), identity.proposal(), identity.cluster(), raft.committedListIndex(), role);
+        return new PeerStatus(raft.hasData(), identity.proposal(), identity.cluster(), raft.committedListIndex(),
+                list.roleOf(asker.id()));
     }
 
     private long configurationIndex() {
+        if (replica != null) {
+            // No list stops a read replica: it joins again.
+            return Long.MAX_VALUE;
+        }
         Configuration list = raft.getCluster().getConfiguration();
         Bootstrap.Outcome outcome = admitted;
         return Math.max(list == null ? 0 : list.index(), outcome == null ? 0 : outcome.configuration());
@@ -248,7 +249,7 @@ final class RaftNode implements AutoCloseable {
         try {
             // A member without data may have been removed before it got any, or admitted by an outdated member. Until
             // the leader has sent it the list, it cannot distinguish an outdated response from a removal.
-            boolean waitsInVain = (admitted != null || abstains()) && outsiders.hasNoLeader();
+            boolean waitsInVain = (admitted != null || replica != null || abstains()) && outsiders.hasNoLeader();
             if ((raft.hasData() || waitsInVain || (admission.isWanted() && abstains())) && identity.cluster() != null) {
                 outsiders.tick();
             }
@@ -258,54 +259,33 @@ final class RaftNode implements AutoCloseable {
         }
     }
 
-    private List<MemberId> others() {
-        return Stream.concat(members.stream(), raft.getCluster().getMembers().stream().map(RaftMember::memberId))
-                .distinct().filter(member -> !member.equals(raft.localMemberId())).toList();
-    }
-
     private List<MemberId> othersOf(List<MemberId> all) {
         return all.stream().filter(member -> !member.equals(raft.localMemberId())).toList();
     }
 
-    /** Tells whether this member hears from another. */
-    boolean isReachable(MemberId member) {
-        Member known = transport.getMembershipService().getMember(member);
-        return known != null && known.isReachable();
+    MemberList memberList() {
+        return list;
     }
 
-    /** Returns the members in the active list, or the configured members until there is one. */
-    List<RaftMember> participants() {
-        Configuration list = raft.getCluster().getConfiguration();
-        return list == null || list.members().isEmpty()
-                ? members.stream().<RaftMember>map(
-                        member -> new DefaultRaftMember(member, RaftMember.Type.ACTIVE, Instant.EPOCH)).toList()
-                : List.copyOf(list.members());
+    /** Keeps a read replica from joining again if this change removes it. */
+    CompletableFuture<Void> noting(MembershipChange change, CompletableFuture<Void> outcome) {
+        return replica != null && change.equals(new MembershipChange.Remove(raft.localMemberId().id()))
+                ? outcome.thenRun(replica::stayOut)
+                : outcome;
     }
 
     /** Returns each member's status as this one sees it; empty while it has not joined a cluster. */
     List<MemberReachability.Entry> rollCall() {
-        return identity.cluster() == null ? List.of() : participants().stream().map(this::entryOf).toList();
-    }
-
-    private MemberReachability.Entry entryOf(RaftMember member) {
-        MemberId id = member.memberId();
-        boolean self = id.equals(raft.localMemberId());
-        RaftMemberContext known = self || !raft.isLeader() ? null : raft.getCluster().getMemberState(id);
-        // A member that has acknowledged nothing to this leader counts as lacking everything.
-        double lag = known == null ? Double.NaN : Math.max(0, raft.getCommitIndex() - known.getMatchIndex());
-        return new MemberReachability.Entry(id.id(), member.getType() == RaftMember.Type.ACTIVE,
-                self || isReachable(id), self ? !raft.abstention().isOn() : raft.counts(id), lag);
+        return identity.cluster() == null ? List.of() : list.rollCall();
     }
 
     ReplicationState replication() {
-        return ReplicationState.of(raft, this::isReachable);
+        return ReplicationState.of(raft, list::isReachable);
     }
 
     /** Periodically requests promotion to voter, if this member joined automatically. */
     void askForVote(Function<MembershipChange, CompletableFuture<Void>> leader) {
-        admission.askForVote(() -> hasCaughtUp() && participants().stream()
-                .anyMatch(one -> one.memberId().equals(raft.localMemberId())
-                        && one.getType() != RaftMember.Type.ACTIVE),
+        admission.askForVote(() -> hasCaughtUp() && list.roleOf(raft.localMemberId().id()) == PeerStatus.Role.LEARNER,
                 leader);
     }
 
@@ -409,6 +389,9 @@ final class RaftNode implements AutoCloseable {
         stopSnapshots();
         timer.shutdownNow();
         await("client", client.close());
+        if (replica != null) {
+            await("replica", replica.leave());
+        }
         raft.end();
         // Atomix interrupts its threads when it closes, and an interrupt closes files under their readers: let it finish.
         await("log", CompletableFuture.runAsync(() -> {}, raft.getThreadContext())

@@ -13,6 +13,7 @@ import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.atomix.protocols.raft.roles.LeaderRole;
 import io.atomix.protocols.raft.roles.RaftRole;
 import io.atomix.protocols.raft.storage.system.Configuration;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,6 +49,7 @@ final class ReplicationGuard {
     private static final int ATTEMPTS_FOR_A_PIECE = 3;
     private static final PrivateField APPENDER = new PrivateField(LeaderRole.class, "appender");
     private static final PrivateField ROUNDS = new PrivateField(APPENDER.type(), "heartbeatFutures");
+    private static final Method APPEND_ENTRIES = appendEntriesMethod();
 
     private final DurableRaftContext raft;
     private final RaftServerProtocol wire;
@@ -86,6 +88,27 @@ final class ReplicationGuard {
                 state.getLogReader().reset(request.prevLogIndex() + 1);
             }
         });
+    }
+
+    /** Sends a member its next entries now, unless too many are in flight. Atomix does that only for voters. */
+    static void push(DurableRaftContext raft, RaftMemberContext member) {
+        if (raft.getRaftRole() instanceof LeaderRole leader && member.canAppend() && member.getLogReader().hasNext()) {
+            try {
+                APPEND_ENTRIES.invoke(APPENDER.get(leader), member);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("cannot send entries to " + member.getMember().memberId(), e);
+            }
+        }
+    }
+
+    private static Method appendEntriesMethod() {
+        try {
+            Method method = APPENDER.type().getDeclaredMethod("appendEntries", RaftMemberContext.class);
+            method.setAccessible(true);
+            return method;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException("this is not Atomix 3.1.12", e);
+        }
     }
 
     private void rejected(RaftMemberContext state, long lastLogIndex) {

@@ -1,7 +1,7 @@
 package dev.roster.server.store.raft;
 
-import dev.roster.server.store.Command.RaiseDataVersion;
 import dev.roster.server.store.Command;
+import dev.roster.server.store.Command.RaiseDataVersion;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.StoreException.DataVersionUnknownException;
 import dev.roster.server.store.state.StateMachine;
@@ -18,6 +18,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +27,7 @@ import org.slf4j.LoggerFactory;
  * Polls the other members for the data versions that they support, and raises the agreed version when data of a newer
  * one is to be written. Every member, learners included, must respond in the same round, since an unreachable one may
  * return without an upgrade. A member that does not respond is assumed to support only the first version.
+ * Read replicas have no say: {@link VersionGuard} stops one that is too old.
  */
 final class VersionAgreement {
 
@@ -39,6 +41,7 @@ final class VersionAgreement {
     private final PeerCalls peers;
     private final MemberVersion own;
     private final Supplier<Set<String>> others;
+    private final Predicate<String> isReplica;
     private final Supplier<CompletableFuture<Void>> barrier;
     private final Function<Command, CompletableFuture<?>> propose;
     private final LongSupplier nanoTime;
@@ -54,12 +57,14 @@ final class VersionAgreement {
      * @param barrier completes when this member's list has every change that was committed before
      * @param propose appends a command to the log
      */
-    VersionAgreement(PeerCalls peers, MemberVersion own, Supplier<Set<String>> others, StateMachine replica,
+    VersionAgreement(PeerCalls peers, MemberVersion own, Supplier<Set<String>> others, Predicate<String> isReplica,
+            StateMachine replica,
             Supplier<CompletableFuture<Void>> barrier, Function<Command, CompletableFuture<?>> propose,
             LongSupplier nanoTime, MeterRegistry meters) {
         this.peers = peers;
         this.own = own;
         this.others = others;
+        this.isReplica = isReplica;
         this.barrier = barrier;
         this.propose = propose;
         this.nanoTime = nanoTime;
@@ -102,10 +107,11 @@ final class VersionAgreement {
 
     private CompletableFuture<Void> askAllAndRaise(DataVersion version) {
         Map<String, CompletableFuture<DataVersion>> answers = new TreeMap<>();
-        others.get().forEach(member -> answers.put(member, ask(member)));
+        others.get().stream().filter(isReplica.negate()).forEach(member -> answers.put(member, ask(member)));
         CompletableFuture<Void> answered = CompletableFuture.allOf(answers.values().toArray(CompletableFuture[]::new));
         return answered.thenCompose(_ -> barrier.get()).thenCompose(_ -> {
             Set<String> unknowing = new TreeSet<>(others.get());
+            unknowing.removeIf(isReplica);
             // A member that was added meanwhile has not been asked.
             answers.forEach((member, knows) -> {
                 if (!version.isAfter(knows.join())) {

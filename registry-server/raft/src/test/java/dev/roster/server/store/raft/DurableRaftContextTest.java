@@ -113,7 +113,7 @@ class DurableRaftContextTest {
                 new LogMetrics(meters), (message, cause) -> {
                     throw new AssertionError(message, cause);
                 });
-        protocol.bind(context);
+        protocol.bind(context, false);
         return context;
     }
 

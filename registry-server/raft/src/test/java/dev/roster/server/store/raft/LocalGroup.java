@@ -84,7 +84,7 @@ final class LocalGroup {
         RaftConfig config = config(member);
         return start(new RaftConfig(member, config.members(), config.bindAddress(), config.directory(),
                 config.electionTimeout(), config.heartbeatInterval(), config.commandTimeout(), config.tls(),
-                config.version(), true));
+                config.version(), true, false));
     }
 
     /** Returns how often a member synced its log since it was started. */

@@ -36,7 +36,7 @@ class MemberReachabilityTest {
             () -> nanos, meters);
 
     private List<Entry> entries() {
-        return members.stream().map(member -> new Entry(member, true, !away.contains(member),
+        return members.stream().map(member -> new Entry(member, true, false, !away.contains(member),
                 !discounted.contains(member), member.equals("c") ? lag : Double.NaN)).toList();
     }
 

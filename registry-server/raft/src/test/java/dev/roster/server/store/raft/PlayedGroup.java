@@ -96,7 +96,7 @@ final class PlayedGroup implements AutoCloseable {
                 new LogMetrics(new SimpleMeterRegistry()), (message, cause) -> {
                     throw new AssertionError(message, cause);
                 });
-        protocol.bind(durable);
+        protocol.bind(durable, false);
         start(durable);
         return durable;
     }

@@ -117,7 +117,7 @@ final class ProgressChecks {
             }
             connected.put(name, Math.max(since, lastUnlisted.getOrDefault(name, 0L)));
             checkCatchUp(name, connected.get(name), raft.getCommitIndex());
-            if (!takesPart || listed || raft.committedListIndex() == 0
+            if (!takesPart || listed || SimulatedCluster.REPLICAS.contains(name) || raft.committedListIndex() == 0
                     || member.getCluster().getMember(raft.localMemberId()) == null) {
                 lastListed.put(name, now);
             } else if (now - Math.max(since, lastListed.getOrDefault(name, 0L)) > STOP.toNanos()) {

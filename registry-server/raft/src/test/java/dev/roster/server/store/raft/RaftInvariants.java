@@ -66,8 +66,13 @@ final class RaftInvariants {
         return new Observer(name, raft);
     }
 
-    /** Returns the members by the last committed list. */
+    /** Returns the voters and learners by the last committed list. */
     List<String> members() {
+        return members.keySet().stream().filter(SimulatedCluster.NAMES::contains).toList();
+    }
+
+    /** Returns the last committed list, with the read replicas. */
+    List<String> listed() {
         return List.copyOf(members.keySet());
     }
 
@@ -132,6 +137,10 @@ final class RaftInvariants {
 
         @Override
         public void run() {
+            if (SimulatedCluster.REPLICAS.contains(name)
+                    && (raft.getRole().active() || raft.hasVoted() || members.getOrDefault(name, false))) {
+                throw new AssertionError("the read replica " + name + " takes part in elections");
+            }
             if (raft.getRole() == RaftServer.Role.LEADER) {
                 agree(leaders, raft.getTerm(), name, "one leader in a term", name);
                 for (RaftMemberContext member : raft.getCluster().getRemoteMemberStates()) {

@@ -20,7 +20,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Real members under {@link RandomFaults}, checked for safety throughout and for the liveness of every member at the end.
  *
  * <p>{@code -Droster.simulation.seed} is the first seed, {@code -Droster.simulation.seeds} how many are run from there on. The
- * default is seeds 1 to 4; {@link RaftSimulationIT} runs more.
+ * default is seeds 1 to 4; {@link RaftSimulationIT} runs more. Even seeds have two read replicas;
+ * {@code -Droster.simulation.replicas} sets their number for all seeds.
  */
 @Simulated
 class RaftSimulationTest {
@@ -45,7 +46,7 @@ class RaftSimulationTest {
         List<String> failures = new ArrayList<>();
         for (long seed = first; seed < first + seeds; seed++) {
             try {
-                SimulatedCluster.run(directory, seed, this::bringFaultsAndRecover);
+                run(directory, seed);
             } catch (AssertionError e) {
                 e.printStackTrace(System.out);
                 failures.add(e.getMessage());
@@ -65,9 +66,9 @@ class RaftSimulationTest {
     void replaysASeedExactly(@TempDir Path directory) {
         long seed = firstSeed();
 
-        List<String> trace = SimulatedCluster.run(directory, seed, this::bringFaultsAndRecover);
+        List<String> trace = run(directory, seed);
 
-        assertThat(SimulatedCluster.run(directory, seed, this::bringFaultsAndRecover)).as("seed %d", seed)
+        assertThat(run(directory, seed)).as("seed %d", seed)
                 .hasSizeGreaterThan(FAULTS).isEqualTo(trace);
     }
 
@@ -100,24 +101,33 @@ class RaftSimulationTest {
         });
     }
 
-    private void bringFaultsAndRecover(SimulatedCluster cluster) {
+    private List<String> run(Path directory, long seed) {
+        int replicas = Integer.getInteger("roster.simulation.replicas", seed % 2 == 0 ? 2 : 0);
+        return SimulatedCluster.run(directory, seed,
+                cluster -> bringFaultsAndRecover(cluster, new RandomReplicas(cluster, replicas)));
+    }
+
+    private void bringFaultsAndRecover(SimulatedCluster cluster, RandomReplicas replicas) {
         SimulatedClients clients = new SimulatedClients(cluster, ProgressChecks.begin(cluster));
         ElectionChecks.begin(cluster);
         RandomFaults faults = new RandomFaults(cluster, clients);
         for (int i = 0; i < FAULTS; i++) {
+            replicas.next();
             faults.next();
         }
         faults.end();
+        replicas.startAll();
 
         awaitRecovery(cluster);
 
         // Or it waits, without taking part, until an admin adds it.
         cluster.await("each process that is no member to join or stop", RandomFaults.RECOVERY,
-                () -> cluster.running().stream().allMatch(name -> cluster.invariants.members().contains(name)
-                        || cluster.member(name).raft().getRole() == RaftServer.Role.INACTIVE));
+                () -> cluster.running().stream().allMatch(name -> cluster.invariants.listed().contains(name)
+                        || (cluster.member(name).raft().getRole() == RaftServer.Role.INACTIVE
+                                && !SimulatedCluster.REPLICAS.contains(name))));
         awaitRecovery(cluster);
 
-        List<String> members = cluster.invariants.members();
+        List<String> members = cluster.invariants.listed();
         members.forEach(clients::checkReplica);
         acknowledged += clients.acknowledged();
         assertThat(members.stream()
@@ -134,7 +144,7 @@ class RaftSimulationTest {
         List<String> behind;
         do {
             // A change that was under way may still add a member.
-            for (String name : cluster.invariants.members()) {
+            for (String name : cluster.invariants.listed()) {
                 if (!cluster.isRunning(name)) {
                     cluster.start(name);
                     writes.remove(name);
@@ -144,7 +154,7 @@ class RaftSimulationTest {
                 }
             }
             cluster.loop.run(Duration.ofMillis(100));
-            behind = cluster.invariants.members().stream()
+            behind = cluster.invariants.listed().stream()
                     .filter(name -> !hasRecovered(cluster, name, writes.get(name))).toList();
         } while (!behind.isEmpty() && cluster.loop.nanoTime() - began < limit.toNanos());
         assertThat(behind).as("members that have not recovered %d s after the faults", limit.toSeconds()).isEmpty();
@@ -155,7 +165,7 @@ class RaftSimulationTest {
         return write != null && write.isDone() && !write.isCompletedExceptionally() && cluster.isRunning(name)
                 && cluster.member(name).replicator().hasCaughtUp() && !cluster.member(name).raft().abstention().isOn()
                 && cluster.member(name).replicator().members().stream().map(MemberStatus::id).toList()
-                        .equals(cluster.invariants.members())
+                        .equals(cluster.invariants.listed())
                 && cluster.running().stream().allMatch(other -> revision(cluster, other) <= revision(cluster, name));
     }
 

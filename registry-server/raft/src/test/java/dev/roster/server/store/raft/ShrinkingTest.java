@@ -122,7 +122,7 @@ class ShrinkingTest {
         RaftConfig config = group.config(member);
         return new RaftConfig(member, config.members(), config.bindAddress(), config.directory(),
                 config.electionTimeout(),
-                config.heartbeatInterval(), config.commandTimeout(), null, config.version(), true);
+                config.heartbeatInterval(), config.commandTimeout(), null, config.version(), true, false);
     }
 
     private Shrinking shrinking(int staying) {

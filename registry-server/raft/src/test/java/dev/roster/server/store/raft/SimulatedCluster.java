@@ -1,6 +1,7 @@
 package dev.roster.server.store.raft;
 
 import dev.roster.server.store.CommandResult;
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Txn;
@@ -28,16 +29,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Up to five real members with production timeouts, in a {@code @Simulated} test. {@link RaftInvariants} are checked after each
+ * Up to five real members, and read replicas, with production timeouts, in a {@code @Simulated} test. {@link RaftInvariants} are checked after each
  * of their tasks. A fatal error fails the test, unless a member that was removed reports that.
  */
 final class SimulatedCluster {
 
     static final List<String> FOUNDERS = List.of("m1", "m2", "m3");
     static final List<String> NAMES = List.of("m1", "m2", "m3", "m4", "m5");
+    static final List<String> REPLICAS = IntStream.rangeClosed(1, 8).mapToObj(i -> "r" + i).toList();
 
     /** How long the steps of a scenario may take. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -78,6 +82,7 @@ final class SimulatedCluster {
         } finally {
             cluster.running().forEach(cluster::kill);
             NAMES.forEach(cluster::erase);
+            REPLICAS.forEach(cluster::erase);
         }
     }
 
@@ -99,12 +104,25 @@ final class SimulatedCluster {
     }
 
     private void start(String name, List<String> peers, boolean joinsByItself) {
-        loop.trace("start " + name);
-        RaftConfig config = new RaftConfig(name,
-                peers.stream().map(peer -> new MemberAddress(peer, "127.0.0.1", 1 + NAMES.indexOf(peer))).toList(),
+        start(name, configOf(name, peers, joinsByItself));
+    }
+
+    RaftConfig configOf(String name, List<String> peers, boolean joinsByItself) {
+        List<String> all = Stream.concat(NAMES.stream(), REPLICAS.stream()).toList();
+        return new RaftConfig(name, Stream.concat(peers.stream(), Stream.of(name)).distinct()
+                .map(peer -> new MemberAddress(peer, "127.0.0.1", 1 + all.indexOf(peer))).toList(),
                 "127.0.0.1", directory.resolve(name), RaftConfig.DEFAULT_ELECTION_TIMEOUT,
                 RaftConfig.DEFAULT_HEARTBEAT_INTERVAL, RaftConfig.DEFAULT_COMMAND_TIMEOUT, null, MemberVersion.UNNAMED,
-                joinsByItself);
+                joinsByItself, REPLICAS.contains(name));
+    }
+
+    /** Agrees on the data version that read replicas need. */
+    void allowReplicas() {
+        retry("the data version", () -> member(leader()).replicator().agreeOn(DataVersion.SCALE));
+    }
+
+    void start(String name, RaftConfig config) {
+        loop.trace("start " + name);
         SimulatedProcess process = new SimulatedProcess(name);
         AtomixReplicator replicator = loop.in(process,
                 () -> AtomixReplicator.start(config, new BatchMachine(StateMachine.empty()),
@@ -128,7 +146,7 @@ final class SimulatedCluster {
 
     private void fatal(String name, SimulatedProcess process, String message, Throwable cause) {
         // A member that was removed may have been added again.
-        if (!(cause instanceof OutsiderException) || !invariants.wasRemoved(name)) {
+        if (!(cause instanceof OutsiderException) || !invariants.wasRemoved(name) || REPLICAS.contains(name)) {
             throw new AssertionError(name + " stopped: " + message, cause);
         }
         if (process.isAlive() && isRunning(name)) {

@@ -31,7 +31,7 @@ class VersionBarrierTest {
             (_, _, send) -> CompletableFuture.completedFuture(new MemberVersion(null,
                     send[4].equals(MemberId.from("old")) ? DataVersion.FIRST : LATER).toBytes()));
     private final VersionAgreement agreement = new VersionAgreement(new PeerCalls(network, _ -> Set.of()),
-            new MemberVersion(null, LATER), () -> others, StateMachine.empty(), () -> {
+            new MemberVersion(null, LATER), () -> others, _ -> false, StateMachine.empty(), () -> {
                 barriers.add(new CompletableFuture<>());
                 return barriers.getLast();
             }, command -> CompletableFuture.completedFuture(proposed.add(command)), () -> 0, new SimpleMeterRegistry());

@@ -1,0 +1,59 @@
+package dev.roster.server.store.raft;
+
+import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Has the leader remove read replicas that no longer respond. One that returns joins again. Used by the Raft thread. */
+final class DeadReplicas {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeadReplicas.class);
+
+    /** Long enough for a restart. A mistake costs only two log entries. */
+    static final Duration DROP_AFTER = Duration.ofMinutes(1);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final DurableRaftContext raft;
+    private final Membership membership;
+    private final Map<RaftMemberContext, Silence> silences = new HashMap<>();
+
+    /** Counted in checks, so that neither a pause of the leader nor a change of its clock drops a replica. */
+    private record Silence(long lastResponse, int checks) {}
+
+    DeadReplicas(DurableRaftContext raft, Membership membership) {
+        this.raft = raft;
+        this.membership = membership;
+    }
+
+    void start() {
+        raft.getThreadContext().schedule(INTERVAL, this::check);
+    }
+
+    private void check() {
+        if (raft.isEnding()) {
+            return;
+        }
+        start();
+        List<RaftMemberContext> replicas = raft.isLeader()
+                ? raft.getCluster().getRemoteMemberStates(MemberList.REPLICA)
+                : List.of();
+        silences.keySet().retainAll(replicas);
+        for (RaftMemberContext replica : replicas) {
+            Silence silence = silences.merge(replica, new Silence(replica.getResponseTime(), 0),
+                    (old, now) -> old.lastResponse == now.lastResponse
+                            ? new Silence(old.lastResponse, old.checks + 1)
+                            : now);
+            if (silence.checks >= DROP_AFTER.dividedBy(INTERVAL)) {
+                String name = replica.getMember().memberId().id();
+                // If another change is in progress, the next check tries again.
+                var _ = membership.removeReplica(new MembershipChange.RemoveReplica(name)).thenRun(
+                        () -> LOG.warn("Dropped the read replica {}, which has not responded for {} s", name,
+                                DROP_AFTER.toSeconds()));
+            }
+        }
+    }
+}
