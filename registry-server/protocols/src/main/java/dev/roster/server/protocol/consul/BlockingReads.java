@@ -18,6 +18,7 @@ public final class BlockingReads {
 
     private final Queries queries;
     private final Executor waker;
+    private final SharedResponses shared = new SharedResponses();
 
     /**
      * @param waker wakes waiting queries
@@ -27,14 +28,15 @@ public final class BlockingReads {
         this.waker = waker;
     }
 
-    /** A waiting query does not retain its result, which may be large. */
+    /** A waiting query does not retain its result, which may be large. The reply must not depend on the caller. */
     public <T> CompletableFuture<Response> answer(Request request, Supplier<IndexedRead<T>> read,
             Function<List<T>, Response> reply) {
         AtomicReference<@Nullable IndexedRead<T>> last = new AtomicReference<>();
         return queries.answerFresh(request, () -> {
             IndexedRead<T> seen = read.get();
             last.set(seen);
-            return new Queries.Reading(seen.index(), () -> reply.apply(seen.found()));
+            return new Queries.Reading(seen.index(),
+                    () -> shared.get(request, seen.found(), () -> reply.apply(seen.found())));
         }, _ -> Objects.requireNonNull(last.getAndSet(null)).change(waker));
     }
 

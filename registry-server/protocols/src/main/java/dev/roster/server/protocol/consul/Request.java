@@ -2,8 +2,10 @@ package dev.roster.server.protocol.consul;
 
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.security.Credentials;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
 
@@ -112,6 +114,13 @@ public final class Request {
 
     public boolean mayWait() {
         return index() != 0 || !text("hash").isEmpty();
+    }
+
+    /** Returns a key of what is asked, whoever asks and however long they wait. */
+    Object question() {
+        Map<String, List<String>> parameters = new HashMap<>(query);
+        parameters.keySet().removeAll(Set.of("index", "hash", "wait", "token"));
+        return List.of(exchange.rawPath(), parameters);
     }
 
     ScheduledExecutorService timer() {

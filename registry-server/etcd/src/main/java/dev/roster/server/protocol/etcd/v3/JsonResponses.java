@@ -3,13 +3,19 @@ package dev.roster.server.protocol.etcd.v3;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import dev.roster.etcd.Event;
 import io.grpc.Status;
 import java.io.OutputStream;
+import java.lang.ref.WeakReference;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.io.SerializedString;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.core.util.ByteArrayBuilder;
 
@@ -19,6 +25,10 @@ import tools.jackson.core.util.ByteArrayBuilder;
  */
 final class JsonResponses {
     private static final JsonFactory JSON = new JsonFactory();
+
+    /** The last watch event, which its other watchers send next. */
+    private static volatile WeakReference<Map.@Nullable Entry<Event, SerializedString>> lastEvent = new WeakReference<>(
+            null);
 
     private JsonResponses() {}
 
@@ -91,6 +101,7 @@ final class JsonResponses {
                 values.forEach(one -> writeValue(json, field, one));
                 json.writeEndArray();
             }
+            case Event event -> json.writeRawValue(encoded(event));
             case Message message -> {
                 writeFields(json.writeStartObject(), message);
                 json.writeEndObject();
@@ -103,5 +114,14 @@ final class JsonResponses {
             case Boolean truth -> json.writeBoolean(truth);
             default -> json.writeString(value.toString());
         }
+    }
+
+    private static SerializedString encoded(Event event) {
+        Map.Entry<Event, SerializedString> known = lastEvent.get();
+        if (known == null || !known.getKey().equals(event)) {
+            known = Map.entry(event, new SerializedString(new String(whole(event), StandardCharsets.UTF_8)));
+            lastEvent = new WeakReference<>(known);
+        }
+        return known.getValue();
     }
 }

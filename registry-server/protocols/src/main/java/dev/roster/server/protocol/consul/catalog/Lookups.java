@@ -7,6 +7,7 @@ import dev.roster.server.protocol.consul.Endpoint;
 import dev.roster.server.protocol.consul.Queries;
 import dev.roster.server.protocol.consul.Queries.Reading;
 import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.protocol.consul.SharedResponses;
 import dev.roster.server.protocol.consul.filter.Filter;
 import dev.roster.server.protocol.port.Response;
 import dev.roster.server.registry.ForeignNames;
@@ -17,6 +18,7 @@ import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -42,10 +44,15 @@ final class Lookups {
     /** The reads by which clients discover a service. Spring's client asks {@code health/checks} about itself. */
     private static final Set<String> DISCOVERY = Set.of("health/service/", "catalog/service/");
 
+    /** The reads across services that depend only on the registry and the caller's rights. */
+    private static final Set<String> SHARED = Set.of("catalog/services", "catalog/nodes", "catalog/node/",
+            "catalog/node-services/", "health/node/", "health/state/");
+
     private final Function<Caller, ProtocolReads.Recorder> reads;
     private final NamespaceName namespace;
     private final RegistryIndex index;
     private final Queries queries;
+    private final SharedResponses shared = new SharedResponses();
 
     /** Limits concurrent filters and whole-catalog responses, to leave cores for reports and registrations. */
     private final Semaphore turns = new Semaphore(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), true);
@@ -88,7 +95,7 @@ final class Lookups {
             if (!open || Stream.of("index", "hash", "filter").anyMatch(request::has)) {
                 caller.requireSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
             }
-            CompletableFuture<Response> response = answer(caller, request, lookup);
+            CompletableFuture<Response> response = answer(caller, request, lookup, SHARED.contains(path));
             if (DISCOVERY.contains(path)) {
                 noteSubscriber(caller, request, response);
             }
@@ -96,16 +103,20 @@ final class Lookups {
         });
     }
 
-    private CompletableFuture<Response> answer(Caller caller, Request request, Lookup lookup) {
+    private CompletableFuture<Response> answer(Caller caller, Request request, Lookup lookup, boolean isShared) {
         // Cleared before the wait, so that it does not pin an old registry snapshot.
         AtomicReference<@Nullable Found> last = new AtomicReference<>();
         Supplier<Reading> read = () -> {
-            Found found = lookup.find(caller, request, RegistryIndex.await(index.current(caller)));
+            RegistrySnapshot seen = RegistryIndex.await(index.current(caller));
+            Found found = lookup.find(caller, request, seen);
             last.set(found);
             Reading reading = found.reading();
-            return found.costly() || request.has("filter")
-                    ? new Reading(reading.index(), reading.hash(), () -> inTurn(reading.reply()))
-                    : reading;
+            Supplier<Response> reply = found.costly() || request.has("filter")
+                    ? () -> inTurn(reading.reply())
+                    : reading.reply();
+            Object source = seen.showsAll() ? seen.changedAt() : List.of(seen.changedAt(), caller.rights());
+            return new Reading(reading.index(), reading.hash(),
+                    isShared ? () -> shared.get(request, source, reply) : reply);
         };
         LongFunction<CompletableFuture<?>> change = _ -> Objects.requireNonNull(last.getAndSet(null)).change()
                 .apply(index);

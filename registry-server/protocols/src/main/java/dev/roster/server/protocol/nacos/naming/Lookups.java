@@ -54,6 +54,15 @@ public final class Lookups {
             .maximumWeight(MAX_CACHED_CHARACTERS)
             .weigher((RegisteredInstance _, SerializedString json) -> json.charLength()).build();
 
+    /** A change is pushed to all subscribers of its service, and most of them have the same query. */
+    private final Cache<Version, Hosts> lists = Caffeine.newBuilder().executor(Runnable::run)
+            .maximumWeight(MAX_CACHED_CHARACTERS)
+            .weigher((Version version, Hosts hosts) -> (int) version.query.bytes() + hosts.json.charLength()).build();
+
+    private record Version(Query query, long changedAt) {}
+
+    private record Hosts(SerializedString json, boolean protecting) {}
+
     /** Some of the names of a group's services, and how many it has. */
     record Page(int count, List<String> names) {}
 
@@ -94,8 +103,7 @@ public final class Lookups {
         return index(caller, request.namespace()).current(caller);
     }
 
-    /** Returns Nacos' {@code ServiceInfo} as gRPC carries it. */
-    ObjectNode info(Query query, RegistrySnapshot snapshot) {
+    private Hosts hosts(Query query, RegistrySnapshot snapshot) {
         List<RegisteredInstance> enabled = query.instances(snapshot)
                 .filter(instance -> instance.status().isMeantToServe()).toList();
         boolean protecting = protects(
@@ -109,11 +117,19 @@ public final class Lookups {
                 hosts.add(new RawValue(written.get(instance, Lookups::write)));
             }
         }
+        return new Hosts(new SerializedString(new String(Json.bytes(hosts), StandardCharsets.UTF_8)), protecting);
+    }
+
+    /** Returns Nacos' {@code ServiceInfo} as gRPC carries it. */
+    ObjectNode info(Query query, RegistrySnapshot snapshot) {
+        Hosts hosts = query.find(snapshot)
+                .map(service -> lists.get(new Version(query, service.changedAt()), _ -> hosts(query, snapshot)))
+                .orElseGet(() -> hosts(query, snapshot));
         return Json.object().put("name", query.service().name()).put("groupName", query.service().group())
                 .put("clusters", query.clusters())
-                .put("cacheMillis", POLL_MILLIS).putPOJO("hosts", hosts)
+                .put("cacheMillis", POLL_MILLIS).putRawValue("hosts", new RawValue(hosts.json))
                 .put("lastRefTime", REF_TIME_BASE + snapshot.revision())
-                .put("checksum", "").put("allIPs", false).put("reachProtectionThreshold", protecting)
+                .put("checksum", "").put("allIPs", false).put("reachProtectionThreshold", hosts.protecting)
                 .put("valid", true);
     }
 

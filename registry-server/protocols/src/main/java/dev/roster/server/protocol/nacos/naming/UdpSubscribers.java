@@ -13,10 +13,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +49,9 @@ public final class UdpSubscribers {
     private final LongSupplier nanoTime;
     private final Map<Target, Entry> entries = new HashMap<>();
     private final Map<InetAddress, Integer> counts = new HashMap<>();
+
+    /** The last push, which the other subscribers of its service get next. Confined to the lane. */
+    private Map.@Nullable Entry<List<?>, byte[]> last;
 
     /** Sends datagrams. */
     @FunctionalInterface
@@ -109,10 +114,8 @@ public final class UdpSubscribers {
             remove(target);
             return;
         }
-        String info = new String(Json.bytes(lookups.groupedInfo(target.query, snapshot)), StandardCharsets.UTF_8);
         try {
-            byte[] datagram = packed(
-                    Json.bytes(Map.of("type", "dom", "lastRefTime", snapshot.revision(), "data", info)));
+            byte[] datagram = datagram(target.query, snapshot);
             if (datagram.length > MAX_DATAGRAM_BYTES) {
                 remove(target);
             } else {
@@ -121,6 +124,16 @@ public final class UdpSubscribers {
         } catch (IOException e) {
             log.debug("A push to {} is left to its next poll", target.socket, e);
         }
+    }
+
+    private byte[] datagram(Query query, RegistrySnapshot snapshot) throws IOException {
+        List<?> version = List.of(query, snapshot.revision());
+        if (last == null || !last.getKey().equals(version)) {
+            String info = new String(Json.bytes(lookups.groupedInfo(query, snapshot)), StandardCharsets.UTF_8);
+            last = Map.entry(version,
+                    packed(Json.bytes(Map.of("type", "dom", "lastRefTime", snapshot.revision(), "data", info))));
+        }
+        return last.getValue();
     }
 
     private static byte[] packed(byte[] plain) throws IOException {

@@ -59,6 +59,7 @@ final class EtcdWatchStream implements StreamHandler<WatchRequest> {
     }
 
     private final Source source;
+    private final EventMessages messages;
     private final Headers headers;
     private final Function<Throwable, Status> statuses;
     private final Responses responses;
@@ -75,7 +76,9 @@ final class EtcdWatchStream implements StreamHandler<WatchRequest> {
     private long nextId;
     private long seconds;
 
-    EtcdWatchStream(Source source, Headers headers, Function<Throwable, Status> statuses, Responses responses) {
+    EtcdWatchStream(Source source, Headers headers, Function<Throwable, Status> statuses, EventMessages messages,
+            Responses responses) {
+        this.messages = messages;
         this.source = source;
         this.headers = headers;
         this.statuses = statuses;
@@ -248,7 +251,7 @@ final class EtcdWatchStream implements StreamHandler<WatchRequest> {
                 return;
             }
             if (bytes > 0) {
-                form.send(headers.at(reached), changes, responses);
+                form.send(headers.at(reached), changes, messages, responses);
             } else if (awaitsProgress() && (reached > told || (reached == told && seconds - toldAt >= IDLE_SECONDS))) {
                 responses.send(form.response(headers.at(reached)).build());
             } else {

@@ -1,14 +1,11 @@
 package dev.roster.server.protocol.etcd.v3.keys;
 
-import dev.roster.etcd.Event;
-import dev.roster.etcd.KeyValuePair;
 import dev.roster.etcd.ResponseHeader;
 import dev.roster.etcd.WatchCreateRequest;
 import dev.roster.etcd.WatchResponse;
 import dev.roster.server.kv.KeyWatch;
 import dev.roster.server.protocol.etcd.v3.Responses;
 import dev.roster.server.store.KeyEvent;
-import dev.roster.server.store.Revision;
 import io.grpc.Status;
 import java.util.Arrays;
 import java.util.List;
@@ -70,7 +67,7 @@ record WatchResponses(long id, boolean puts, boolean deletions, boolean withPrev
     }
 
     /** Sends the wanted events of some changes as one response, or as its fragments. */
-    void send(ResponseHeader header, List<KeyWatch.Change> changes, Responses responses) {
+    void send(ResponseHeader header, List<KeyWatch.Change> changes, EventMessages messages, Responses responses) {
         WatchResponse.Builder response = response(header);
         long bytes = 0;
         for (KeyWatch.Change change : changes) {
@@ -83,7 +80,8 @@ record WatchResponses(long id, boolean puts, boolean deletions, boolean withPrev
                     response = response(header);
                     bytes = 0;
                 }
-                response.addEvents(message(change.revision(), event));
+                response.addEvents(messages.of(change.revision(),
+                        withPrevious ? event : new KeyEvent(event.key(), event.current(), null)));
                 bytes += bytesOf(event);
             }
         }
@@ -100,18 +98,4 @@ record WatchResponses(long id, boolean puts, boolean deletions, boolean withPrev
         return withPrevious && event.previous() != null ? current + key + event.previous().value().size() : current;
     }
 
-    private Event message(Revision revision, KeyEvent event) {
-        Event.Builder message = Event.newBuilder();
-        if (event.current() == null) {
-            message.setType(Event.Type.DELETE)
-                    .setKv(KeyValuePair.newBuilder().setKey(KeyMessages.bytes(event.key()))
-                            .setModRevision(revision.value()));
-        } else {
-            message.setKv(KeyMessages.pair(event.current()));
-        }
-        if (withPrevious && event.previous() != null) {
-            message.setPrevKv(KeyMessages.pair(event.previous()));
-        }
-        return message.build();
-    }
 }

@@ -18,6 +18,7 @@ public final class WatchService implements EtcdService {
     private final Tree tree;
     private final Headers headers;
     private final Statuses statuses;
+    private final EventMessages messages = new EventMessages();
 
     /** Serves the changes of a tree. */
     public WatchService(KeyWatches watches, Tree tree, Headers headers, Statuses statuses) {
@@ -36,6 +37,6 @@ public final class WatchService implements EtcdService {
 
     private EtcdWatchStream open(Caller caller, Responses responses) {
         return new EtcdWatchStream((range, start, ready) -> watches.open(caller, tree, range, start, ready), headers,
-                statuses::of, responses);
+                statuses::of, messages, responses);
     }
 }
