@@ -88,7 +88,7 @@ final class EtcdRun implements AutoCloseable {
     }
 
     private void watch(Visibility visibility, int first, IntUnaryOperator followed, int watchers) throws Exception {
-        SeenTimes times = visibility.times(watchers);
+        SeenTimes times = visibility.times(watchers, group.processes());
         for (int watcher = 0; watcher < settings.watchers(); watcher++) {
             EtcdWatch.open(connections, prefix(followed.applyAsInt(watcher)), false, (_, keyValue) -> {
                 String key = EtcdWatch.keyOf(keyValue);
@@ -101,8 +101,7 @@ final class EtcdRun implements AutoCloseable {
             times.sending(number);
             register(service, first + number).join();
         });
-        Latencies seen = times.await();
-        visibility.put(Measured.ETCD, figures, seen, processor);
+        visibility.put(Measured.ETCD, figures, times, processor);
     }
 
     /** Grants a lease and puts a key with it. */

@@ -1,9 +1,7 @@
 package dev.roster.benchmarks.registry;
 
-import dev.roster.benchmarks.measure.Latencies;
 import dev.roster.benchmarks.measure.ProcessorUse;
 import dev.roster.benchmarks.registry.Comparison.Measured;
-import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -84,7 +82,7 @@ final class RosterRun {
 
     private void register(WatchStreams streams, Visibility visibility, int first, int watchers, IntSupplier service)
             throws Exception {
-        SeenTimes times = visibility.times(watchers);
+        SeenTimes times = visibility.times(watchers, catalog.servers());
         streams.tell(instance -> times.seen(instance - first));
         ProcessorUse processor = ProcessorUse.of(catalog.servers());
         run.clients(REGISTERING_CLIENTS).paced(visibility.perSecond(), visibility.changes(), (connection, number) -> {
@@ -93,7 +91,6 @@ final class RosterRun {
             connection.exchange(request);
         });
         streams.check();
-        Latencies seen = times.await();
-        visibility.put(Measured.ROSTER, figures, seen, processor);
+        visibility.put(Measured.ROSTER, figures, times, processor);
     }
 }

@@ -3,6 +3,7 @@ package dev.roster.benchmarks.registry;
 import dev.roster.benchmarks.measure.Latencies;
 import dev.roster.benchmarks.measure.ProcessorUse;
 import dev.roster.benchmarks.registry.Comparison.Measured;
+import java.util.List;
 
 /**
  * How fast those who watch see what is registered, on a machine that has nothing else to do.
@@ -31,14 +32,16 @@ record Visibility(String name, int changes, int perSecond, int warmUp) {
         return name + ": p99, ms";
     }
 
-    SeenTimes times(int watchers) {
-        return new SeenTimes(changes, watchers, warmUp);
+    SeenTimes times(int watchers, List<ProcessHandle> servers) {
+        return new SeenTimes(changes, watchers, warmUp, servers);
     }
 
-    void put(Measured who, Comparison figures, Latencies seen, ProcessorUse processor) {
+    void put(Measured who, Comparison figures, SeenTimes times, ProcessorUse processor) throws InterruptedException {
+        Latencies seen = times.await();
         double micros = processor.micros(changes);
         figures.put(who, p50(), seen.millis(0.5));
         figures.put(who, p99(), seen.millis(0.99));
         figures.put(who, name + ": processor time of the servers for a change, µs", micros);
+        figures.put(who, name + ": the same without the first " + warmUp + " changes, µs", times.warmMicros());
     }
 }

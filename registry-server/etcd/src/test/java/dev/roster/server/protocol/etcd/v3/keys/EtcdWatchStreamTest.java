@@ -54,7 +54,8 @@ class EtcdWatchStreamTest {
             (range, start, ready) -> watches.open(Callers.of(Role.READER), TREE, range, start, ready),
             new Headers(() -> new ClusterState("c", "m", "m", 1, 0, List.of(), 1, true),
                     () -> store.view().revision().value(), () -> 0),
-            failure -> Status.RESOURCE_EXHAUSTED.withDescription(failure.getClass().getSimpleName()), new EventMessages(), client);
+            failure -> Status.RESOURCE_EXHAUSTED.withDescription(failure.getClass().getSimpleName()),
+            new EventMessages(), client);
 
     @Test
     void numbersWatchersAndRefusesSomeWithoutEndingTheOthers() {
