@@ -29,6 +29,7 @@ import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,8 +76,8 @@ public final class AuditSealer {
         boolean more = true;
         while (more) {
             more = seal(store.view());
+            cleaner.clean();
         }
-        cleaner.clean();
     }
 
     /** Seals pending entries of a view; returns whether there are more. */
@@ -87,16 +88,21 @@ public final class AuditSealer {
         AuditMark mark = head.map(AuditMark::read).orElse(AuditMark.START);
         Compare unchanged = AuditCleaner.unchanged(AuditKeys.HEAD, head);
         Deque<KeyValue> left = new ArrayDeque<>(waiting.entries());
+        // All batches are proposed at once: one per commit would fall behind more than BATCH concurrent writers.
+        List<CompletableFuture<TxnResult>> batches = new ArrayList<>();
         while (!left.isEmpty()) {
             List<Operation> operations = new ArrayList<>();
             AuditMark end = takeBatch(left, mark, operations);
-            TxnResult result = Outcome.await(store.commit(new Txn(List.of(unchanged), operations, List.of())));
-            if (!result.succeeded()) {
-                return false;
-            }
-            sealed.increment((double) (end.number() - mark.number()));
+            long entries = end.number() - mark.number();
+            batches.add(store.commit(new Txn(List.of(unchanged), operations, List.of())).thenApply(result -> {
+                sealed.increment(result.succeeded() ? (double) entries : 0);
+                return result;
+            }));
             mark = end;
-            unchanged = Compare.modifiedAt(AuditKeys.HEAD, result.revision());
+            unchanged = Compare.valueIs(AuditKeys.HEAD, end.write());
+        }
+        if (!batches.stream().allMatch(batch -> Outcome.await(batch).succeeded())) {
+            return false;
         }
         sealedUpTo = waiting.upTo();
         return !view.revision().equals(waiting.upTo());
