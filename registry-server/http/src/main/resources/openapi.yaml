@@ -1408,7 +1408,7 @@ paths:
       operationId: renewInstance
       tags: [registry]
       summary: Send a heartbeat
-      description: Three heartbeats in each time to live are usual. After 404 register again. An instance in a shared lease gets 404 too. Role application.
+      description: Three heartbeats in each time to live are usual. After 404 register again. An instance in a shared lease moves to a lease of its own. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'

@@ -77,7 +77,7 @@ public final class LeasedInstance {
                 return;
             }
         }
-        // This succeeds only for an instance that is in no shared lease.
+        // If this succeeds, the instance has a lease of its own.
         new HttpRegistry(session).renew(name.service(), name.id());
         mayBeShared = false;
     }

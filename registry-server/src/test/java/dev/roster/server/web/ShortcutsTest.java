@@ -87,6 +87,7 @@ class ShortcutsTest extends ServerTest {
         return Stream.of(argumentSet("the life of an instance", List.of(register, register, renew, deregister)),
                 argumentSet("an instance in a shared lease",
                         List.of(new Call("PUT", INSTANCE, REGISTRATION, "Roster-Lease", "shortcuts"), renew,
+                                new Call("PUT", INSTANCE, REGISTRATION, "Roster-Lease", "shortcuts"),
                                 new Call("DELETE", INSTANCE, "", "Roster-Lease", "shortcuts"))),
                 argumentSet("an instance that is not there", List.of(renew, deregister,
                         new Call("PUT", INSTANCE + "/checks/disk", "{\"status\":\"passing\"}"))),

@@ -19,23 +19,21 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Handles heartbeats by renewing the leases of instance keys. Writes nothing. */
+/** Handles heartbeats by renewing the leases of instance keys. Writes only to take one out of a shared lease. */
 final class Heartbeats {
     private final Store store;
+    private final InstanceLeases instanceLeases;
     private final Function<InstanceKey, Key> keys;
 
-    Heartbeats(Store store) {
-        this(store, RegistryKeys::of);
-    }
-
-    Heartbeats(Store store, Function<InstanceKey, Key> keys) {
+    Heartbeats(Store store, InstanceLeases instanceLeases, Function<InstanceKey, Key> keys) {
         this.store = store;
+        this.instanceLeases = instanceLeases;
         this.keys = keys;
     }
 
     /**
-     * Renews instances; those without a lease need nothing. One in a shared lease counts as not registered: renewing
-     * that lease would keep dead instances alive, possibly those of another caller.
+     * Renews instances; those without a lease need nothing. One in a shared lease gets its own: renewing
+     * the shared one would keep dead instances alive, possibly those of another caller.
      *
      * @return those that are not registered, in the order given
      * @throws RegistrationContendedException if every attempt lost to a concurrent change
@@ -47,17 +45,24 @@ final class Heartbeats {
         ReadView view = store.view();
         for (int attempt = 0; attempt < OptimisticChange.MAX_ATTEMPTS; attempt++) {
             Map<InstanceKey, LeaseId> leases = new LinkedHashMap<>();
+            Map<InstanceKey, KeyValue> sharing = new LinkedHashMap<>();
             for (InstanceKey instance : left) {
                 @Nullable
                 KeyValue present = view.find(keys.apply(instance)).orElse(null);
-                if (present != null && !present.lease().equals(tried.get(instance))
-                        && !SharedLease.isShared(view, present.lease())) {
+                if (present != null && SharedLease.isShared(view, present.lease())) {
+                    sharing.put(instance, present);
+                } else if (present != null && !present.lease().equals(tried.get(instance))) {
                     leases.put(instance, present.lease());
                 } else if (attempt > 0) {
                     missing.add(instance);
                 }
             }
             keepAlive(leases).forEach(left::remove);
+            sharing.forEach((instance, stored) -> {
+                if (instanceLeases.separate(stored)) {
+                    left.remove(instance);
+                }
+            });
             left.removeAll(missing);
             if (left.isEmpty()) {
                 return instances.stream().filter(missing::contains).toList();

@@ -3,16 +3,20 @@ package dev.roster.server.registry;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation.UpdateKey;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -144,6 +148,28 @@ final class InstanceLeases {
             abandon(store, separate.id());
         }
         return result.succeeded() && hasEnded(lease) ? Optional.empty() : Optional.of(result);
+    }
+
+    /**
+     * Moves an instance and its report from a shared lease to a new one of the same TTL. As part of a heartbeat, this
+     * is not audited.
+     *
+     * @return false if the instance has changed or ended meanwhile
+     */
+    boolean separate(KeyValue instance) {
+        Lease shared = store.findLease(instance.lease()).orElse(null);
+        if (shared == null) {
+            return false;
+        }
+        LeaseId own = draw();
+        Key report = RegistryKeys.details(RegistryKeys.read(instance.key()));
+        Compare hasReport = new Compare(KeyRange.of(report), Compare.Field.LEASE, Compare.Relation.EQUAL,
+                shared.id().value(), null);
+        List<Operation> moves = List.of(UpdateKey.keepingValue(instance.key(), own).withoutPrevious(),
+                Txn.when(List.of(hasReport), UpdateKey.keepingValue(report, own).withoutPrevious()));
+        Txn txn = new Txn(List.of(GuardedWrite.unchanged(instance.key(), instance)), moves, List.of(),
+                new TxnLeases(new GrantLease(own, shared.ttl()), LeaseId.NONE, List.of(shared.id())));
+        return Outcome.await(AuditContext.outside(() -> store.commit(txn))).succeeded();
     }
 
     /** Commits a transaction that deletes a record, and ends its lease unless other instances have it. */

@@ -54,7 +54,7 @@ import org.slf4j.LoggerFactory;
  * </ul> Of two concurrent registrations, the second fails its compare, re-reads and replaces the first. A lease is
  * revoked only when it has no key and can never get one.
  *
- * <p>A heartbeat finds the lease through the key, so it renews the current registration; it writes nothing.
+ * <p>A heartbeat finds the lease through the key, so it renews the current registration.
  *
  * <p>A persistent instance has no lease: its key lives until it is deleted, and a heartbeat does nothing.
  * The instances of one process can have a {@link SharedLease}.
@@ -105,7 +105,7 @@ public final class ServiceCatalog {
         this.store = store;
         this.clock = clock;
         this.leases = new InstanceLeases(store, clock, random);
-        this.heartbeats = new Heartbeats(store);
+        this.heartbeats = new Heartbeats(store, leases, RegistryKeys::of);
         this.updates = new InstanceUpdates(store);
     }
 

@@ -51,7 +51,7 @@ public final class UnhealthyInstances {
         this.clock = clock;
         this.leases = new InstanceLeases(store, clock, random);
         this.limits = new RegistrationLimits(rules, clock);
-        this.heartbeats = new Heartbeats(store, RegistryKeys::unhealthy);
+        this.heartbeats = new Heartbeats(store, leases, RegistryKeys::unhealthy);
     }
 
     /**

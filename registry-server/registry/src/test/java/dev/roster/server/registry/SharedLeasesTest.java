@@ -100,7 +100,6 @@ class SharedLeasesTest {
 
         assertThatThrownBy(() -> leases.renew(OTHER, "p", null)).isInstanceOf(SharedLeaseNotFoundException.class);
         assertThatThrownBy(() -> leases.end(OTHER, "p")).isInstanceOf(SharedLeaseNotFoundException.class);
-        assertThat(catalog.renew(OTHER, List.of(key("a")))).containsExactly(key("a"));
         catalog.register(OTHER, key("b"), lasting(TTL));
         catalog.register(OTHER, key("c"), lasting(TTL), SharedLease.of(OTHER, "p"));
         assertThatThrownBy(() -> leases.deregister(OWNER, "p", key("b"))).isInstanceOf(InstanceNotFoundException.class);
@@ -108,6 +107,33 @@ class SharedLeasesTest {
 
         local.pass(MOST_OF_TTL);
         assertThat(registered()).containsExactly("b", "c");
+    }
+
+    @Test
+    void itsOwnHeartbeatKeepsAnInstanceAndItsReportButNoOtherInstance() {
+        join("a", "b");
+        Key report = RegistryKeys.details(key("a"));
+        Outcome.await(local.store.commit(Txn.of(new PutKey(report, Value.EMPTY, SharedLease.of(OWNER, "p").id))));
+        local.pass(MOST_OF_TTL);
+
+        assertThat(catalog.renew(OTHER, List.of(key("a"), key("z")))).containsExactly(key("z"));
+        local.pass(MOST_OF_TTL);
+        assertThat(registered()).containsExactly("a");
+        assertThat(local.store.view().find(report)).isPresent();
+
+        local.pass(Duration.ofSeconds(2));
+        assertThat(registered()).isEmpty();
+        assertThat(local.store.view().find(report)).isEmpty();
+    }
+
+    @Test
+    void itsOwnHeartbeatRevivesNoInstanceAndLeavesNoEmptyLease() {
+        join("a", "b");
+        beforeCommit.add(() -> catalog.deregister(OWNER, key("a")));
+
+        assertThat(catalog.renew(OWNER, List.of(key("a"), key("b")))).containsExactly(key("a"));
+        assertThat(registered()).containsExactly("b");
+        assertThat(local.leases()).isOne();
     }
 
     @Test

@@ -98,6 +98,21 @@ class SharedLeaseApiTest extends ServerTest {
     }
 
     @Test
+    void aPredecessorWithTheSameIdNeedNotRegisterOverItsSuccessor() {
+        try (RosterClient first = client(); RosterClient second = client()) {
+            LeasedInstance predecessor = first.leasedInstance("twice", "a");
+            LeasedInstance successor = second.leasedInstance("twice", "a");
+            predecessor.register(REGISTRATION);
+            successor.register(new InstanceRegistration("127.0.0.1", 2, null, TTL, null, null));
+
+            List.of(predecessor, successor, predecessor, successor).forEach(LeasedInstance::renew);
+
+            assertThat(second.registry().get("twice").instances()).map(Instance::port).containsExactly(2);
+            second.registry().deregister("twice", "a");
+        }
+    }
+
+    @Test
     void keptInstancesAfterTheFirstShareALease() {
         List<LeaseId> leases;
         try (RosterClient client = client()) {
@@ -115,9 +130,6 @@ class SharedLeaseApiTest extends ServerTest {
         send(json(asAdmin("/api/v1/namespaces/leasing/services/ended/instances/a").header(InstanceLease.HEADER,
                 "ended-lease"), "PUT", "{\"host\":\"127.0.0.1\",\"port\":1,\"ttl\":\"PT10M\"}"));
 
-        assertThat(problem(
-                send(json(asAdmin("/api/v1/namespaces/leasing/services/ended/instances/a/heartbeat"), "PUT", "")))
-                .detail()).contains("is in a shared lease");
         assertThat(send(asAdmin("/api/v1/instance-leases/ended-lease").DELETE()).statusCode()).isEqualTo(204);
 
         assertThat(leases("ended")).isEmpty();

@@ -6,13 +6,9 @@ import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
-import dev.roster.server.problem.ProblemException;
-import dev.roster.server.problem.ProblemKind;
-import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
-import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.ServiceCatalog.Registered;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
@@ -77,17 +73,7 @@ final class InstanceController {
     @NotAudited(because = "instances do it all the time")
     ResponseEntity<Void> renew(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id) {
-        InstanceKey key = key(namespace, service, id);
-        try {
-            catalog.renew(caller, key);
-        } catch (InstanceNotFoundException e) {
-            if (catalog.sharedLeases().isShared(key)) {
-                throw new ProblemException(ProblemReport.of(ProblemKind.INSTANCE_NOT_FOUND, "Instance " + key
-                        + " is in a shared lease. Renew that lease, or register it again without "
-                        + InstanceLease.HEADER));
-            }
-            throw e;
-        }
+        catalog.renew(caller, key(namespace, service, id));
         return ResponseEntity.noContent().build();
     }
 
