@@ -417,7 +417,7 @@ topologySpread:
     whenUnsatisfiable: ScheduleAnyway
 
 # ResourceRequirements of a member. The heap takes 60 % of the memory limit, and what the store may hold follows from it: 169 MiB
-# with 1Gi, 486 MiB with 2Gi, 1 GiB with 4Gi.
+# with 1Gi, 486 MiB with 2Gi, 1,101 MiB with 4Gi.
 resources:
   requests:
     cpu: 500m

@@ -6,8 +6,8 @@ import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
 import dev.roster.server.settings.DataDirectory;
-import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.raft.AtomixReplicator;
 import java.time.Duration;
 import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;
@@ -23,9 +23,8 @@ class BackupConfiguration {
     }
 
     @Bean
-    Restoration restoration(Store store, DataDirectory data, RosterProperties properties) {
-        return new Restoration(store, data.scratch("received"),
-                properties.store().maxBytes(Runtime.getRuntime().maxMemory()));
+    Restoration restoration(Store store, DataDirectory data, AtomixReplicator replicator) {
+        return new Restoration(store, data.scratch("received"), replicator::stateLimit);
     }
 
     @Bean

@@ -50,7 +50,7 @@ class KeysConfiguration {
 
     @Bean
     KeyQuota keyQuota(Store store, AtomixReplicator replicator, MeterRegistry meters) {
-        KeyQuota quota = new KeyQuota(store, replicator::stateSize, replicator.stateLimit());
+        KeyQuota quota = new KeyQuota(store, replicator::stateSize, replicator::stateLimit);
         Gauge.builder("roster.keys.full", () -> quota.isFull() ? 1 : 0)
                 .description("1 while the store has no more room for keys").register(meters);
         return quota;

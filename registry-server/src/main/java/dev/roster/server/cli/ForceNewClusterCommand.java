@@ -117,7 +117,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
             throws IOException, OperatorCommand.Refused {
         try (LoneMember founder = LoneMember.begin(built, origin)) {
             new Restoration(new ReplicatedStore(founder.replicator(), Runnable::run), scratch,
-                    AtomixReplicator.MAX_STATE_BYTES).restore(backup, true);
+                    () -> AtomixReplicator.MAX_STATE_BYTES).restore(backup, true);
             founder.takeSnapshot();
         } catch (MemberStartException | StoreException | UncheckedIOException e) {
             FileSystemUtils.deleteRecursively(built);

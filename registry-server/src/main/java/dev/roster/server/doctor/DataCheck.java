@@ -78,6 +78,7 @@ final class DataCheck {
             findings.add(room("disk-room",
                     ReportText.size(room) + " of " + ReportText.size(disk.getTotalSpace()) + " are free",
                     room, room < DiskWatch.LOW_BYTES));
+            snapshotRoom(largestSnapshot(), room).ifPresent(findings::add);
             if (!writable || room < DiskWatch.LOW_BYTES) {
                 findings.add(Finding.skipped("disk-speed", "nothing was written to this disk",
                         writable
@@ -92,6 +93,27 @@ final class DataCheck {
                     "Run doctor as the user that runs the server, and look at the disk."));
         }
         return findings;
+    }
+
+    private long largestSnapshot() {
+        try (Stream<Path> files = Files.list(directory.resolve(DataDirectory.LOG_FOLDER))) {
+            return files.filter(file -> file.toString().endsWith(".state") || file.toString().endsWith(".snapshot"))
+                    .mapToLong(file -> file.toFile().length()).max().orElse(0);
+        } catch (IOException e) {
+            return 0;
+        }
+    }
+
+    /** The log grows to the size of a snapshot, and then the next snapshot is written beside the last. */
+    private static Optional<Finding> snapshotRoom(long snapshot, long room) {
+        long needed = 2 * snapshot + DiskWatch.ENOUGH_BYTES;
+        return snapshot == 0 || room >= needed
+                ? Optional.empty()
+                : Optional.of(Finding.warning("snapshot-room",
+                        "the snapshot takes %s, and %s are free".formatted(ReportText.size(snapshot),
+                                ReportText.size(room)),
+                        ReportText.size(needed) + " or more",
+                        "Without room for the next snapshot, the log grows until the disk is full: enlarge the disk."));
     }
 
     private Finding unwritable(String user) throws IOException {

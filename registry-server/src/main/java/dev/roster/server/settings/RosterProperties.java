@@ -281,22 +281,22 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * What the store holds.
      *
-     * @param maxSize Maximum memory that keys, values and leases may take, {@code 1MB} to {@code 1536MB}. New data is
-     *     rejected with status 503 beyond; deletions go on. By default half of what the heap has beyond 256 MB, and at
-     *     most 1 GB.
+     * @param maxSize Maximum memory that keys, values and leases may take, {@code 1MB} to {@code 512GB}. New data is
+     *     rejected with status 503 beyond; deletions go on. By default half of what the heap has beyond 256 MB. At most
+     *     1536 MB apply before data version 6.
      */
     public record Store(@Nullable DataSize maxSize) {
         public Store {
             if (maxSize != null && (maxSize.toBytes() < AtomixReplicator.MIN_STATE_BYTES
                     || maxSize.toBytes() > AtomixReplicator.MAX_STATE_BYTES)) {
-                throw new IllegalArgumentException("max-size is " + maxSize + ", expected 1MB to 1536MB");
+                throw new IllegalArgumentException("max-size is " + maxSize + ", expected 1MB to 512GB");
             }
         }
 
         /** Returns how many bytes there may be, in a heap of this size. */
         public long maxBytes(long heap) {
             return maxSize == null
-                    ? Math.min(AtomixReplicator.fittingStateBytes(heap), AtomixReplicator.DEFAULT_STATE_BYTES)
+                    ? AtomixReplicator.fittingStateBytes(heap)
                     : maxSize.toBytes();
         }
     }

@@ -9,6 +9,7 @@ import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.trust.JoinToken;
 import dev.roster.server.trust.JoinTokenFile;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -101,7 +102,7 @@ class DoctorTest {
         assertThat(said("settings", "--roster.watch.max-streams=0")).startsWith("bad")
                 .contains("roster.watch.max-streams is '0'");
         assertThat(said("settings", "--roster.cluster.port=many")).contains("roster.cluster.port is 'many'");
-        assertThat(said("settings", "--roster.store.max-size=9GB")).contains("roster.store", "expected 1MB to 1536MB");
+        assertThat(said("settings", "--roster.store.max-size=9TB")).contains("roster.store", "expected 1MB to 512GB");
         assertThat(said("settings", "--roster.protocol.enabled=gopher")).contains("gopher", "Name only these: etcd");
     }
 
@@ -172,6 +173,16 @@ class DoctorTest {
                 .startsWith("warning").contains("election timeout");
         assertThat(DataCheck.kind("nfs4").level()).isEqualTo(Level.WARNING);
         assertThat(DataCheck.room("disk-room", "some", GIB - 1, false).level()).isEqualTo(Level.WARNING);
+    }
+
+    @Test
+    void warnsIfTheNextSnapshotMayNotFit() throws IOException {
+        Path file = Files.createDirectories(folder.resolve("data/raft")).resolve("roster-7-0a1b2c3d.state");
+        try (RandomAccessFile sparse = new RandomAccessFile(file.toFile(), "rw")) {
+            sparse.setLength(Files.getFileStore(folder).getUsableSpace());
+        }
+
+        assertThat(said("snapshot-room")).startsWith("warning").contains("enlarge the disk");
     }
 
     @Test

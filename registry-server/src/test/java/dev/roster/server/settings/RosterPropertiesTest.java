@@ -121,18 +121,18 @@ class RosterPropertiesTest {
     void readsHowMuchTheStoreMayHold() {
         long heap = DataSize.ofMegabytes(614).toBytes();
         assertThat(bind(Map.of()).store().maxBytes(heap)).isEqualTo(DataSize.ofMegabytes(179).toBytes());
-        assertThat(bind(Map.of()).store().maxBytes(100 * heap)).isEqualTo(DataSize.ofGigabytes(1).toBytes());
+        assertThat(bind(Map.of()).store().maxBytes(100 * heap)).isEqualTo(DataSize.ofMegabytes(30_572).toBytes());
         assertThat(bind(Map.of("roster.store.max-size", "1536MB")).store().maxBytes(heap))
                 .isEqualTo(DataSize.ofMegabytes(1536).toBytes());
     }
 
     /** A snapshot of more could not be written. */
     @ParameterizedTest
-    @ValueSource(strings = {"1537MB", "2GB", "1023KB", "0"})
+    @ValueSource(strings = {"513GB", "1023KB", "0"})
     void refusesAStoreThatIsTooLargeOrTooSmall(String size) {
         assertThatExceptionOfType(BindException.class)
                 .isThrownBy(() -> bind(Map.of("roster.store.max-size", size))).havingRootCause()
-                .isInstanceOf(IllegalArgumentException.class).withMessageContaining("expected 1MB to 1536MB");
+                .isInstanceOf(IllegalArgumentException.class).withMessageContaining("expected 1MB to 512GB");
     }
 
     private static RosterProperties bind(Map<String, String> settings) {

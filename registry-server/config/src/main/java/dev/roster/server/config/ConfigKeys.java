@@ -1,6 +1,7 @@
 package dev.roster.server.config;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.store.ImageFile;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import java.util.HexFormat;
@@ -9,7 +10,7 @@ import java.util.HexFormat;
 final class ConfigKeys {
     private static final String HEAD = "config/head/";
     private static final String DELETED = "config/deleted/";
-    private static final String VERSION = "config/version/";
+    private static final String VERSION = ImageFile.COLD_PREFIX.utf8();
     private static final String STAGED = "config/staged/";
     private static final String RULES = "config/rules/";
     private static final String HISTORY = "config/history/";

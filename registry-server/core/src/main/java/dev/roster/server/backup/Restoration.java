@@ -13,8 +13,8 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.StoreException.DataVersionUnknownException;
 import dev.roster.server.store.StoreException;
+import dev.roster.server.store.StoreException.DataVersionUnknownException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.io.IOException;
@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.LongSupplier;
 
 /**
  * Restores backups. The file is staged in the store in parts, by ordinary writes; then one command replaces the state
@@ -44,12 +45,12 @@ public final class Restoration {
     /** Bytes of one part: a log entry of the usual size. */
     private static final int PART_BYTES = 256 * 1024;
 
-    /** Maximum upload size: as much state as a member can hold beside its own. */
-    public static final long MAX_RECEIVED_BYTES = 1L << 30;
+    /** An upload may be as large as the state, and at least this large. */
+    private static final long MIN_UPLOAD_LIMIT = 1L << 30;
 
     private final Store store;
     private final Path directory;
-    private final long maxBytes;
+    private final LongSupplier maxBytes;
     private final Semaphore turn = new Semaphore(1);
 
     /**
@@ -58,7 +59,7 @@ public final class Restoration {
      * @param directory where uploaded files are kept until they are restored
      * @param maxBytes how much memory keys, values and leases may take
      */
-    public Restoration(Store store, Path directory, long maxBytes) {
+    public Restoration(Store store, Path directory, LongSupplier maxBytes) {
         this.store = store;
         this.directory = directory;
         this.maxBytes = maxBytes;
@@ -113,13 +114,14 @@ public final class Restoration {
         }
     }
 
-    private static void copy(InputStream from, OutputStream to) throws IOException {
+    private void copy(InputStream from, OutputStream to) throws IOException {
         byte[] buffer = new byte[PART_BYTES];
+        long limit = Math.max(MIN_UPLOAD_LIMIT, maxBytes.getAsLong());
         long total = 0;
         for (int read = from.read(buffer); read >= 0; read = from.read(buffer)) {
             total += read;
-            if (total > MAX_RECEIVED_BYTES) {
-                throw new UnusableBackupException("The body has more than " + MAX_RECEIVED_BYTES + " bytes.",
+            if (total > limit) {
+                throw new UnusableBackupException("The body has more than " + limit + " bytes.",
                         "Restore it into an empty data directory, with 'bin/roster restore'.");
             }
             to.write(buffer, 0, read);
@@ -182,9 +184,9 @@ public final class Restoration {
 
     private void requireRoom(BackupFile file) {
         long bytes = file.contents().bytes();
-        if (bytes > maxBytes) {
+        if (bytes > maxBytes.getAsLong()) {
             throw new UnusableBackupException("The backup's data needs %d MiB of memory, %d MiB are allowed."
-                    .formatted((bytes >> 20) + 1, maxBytes >> 20),
+                    .formatted((bytes >> 20) + 1, maxBytes.getAsLong() >> 20),
                     "Nothing was changed. Give all members a larger heap, or set roster.store.max-size.");
         }
     }

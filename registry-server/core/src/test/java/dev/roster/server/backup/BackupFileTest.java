@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.backup.BackupFile.UnusableBackupException;
 import dev.roster.server.backup.Restoration.RestoreOutcome;
+import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.store.BackupReader;
 import dev.roster.server.store.Command.GrantLease;
@@ -118,7 +118,7 @@ class BackupFileTest {
                         ? CompletableFuture.failedFuture(new DataVersionUnknownException(version, List.of("m2")))
                         : super.agreeOn(version);
             }
-        }, folder, maxBytes);
+        }, folder, () -> maxBytes);
     }
 
     private RestoreSeed seed() {

@@ -41,7 +41,7 @@ public final class KeyQuota {
 
     private final Store store;
     private final LongSupplier stateBytes;
-    private final long ceiling;
+    private final LongSupplier stateLimit;
     private final ConcurrentMap<Tree, TreeCounts> tallies = new ConcurrentHashMap<>();
 
     /**
@@ -58,10 +58,10 @@ public final class KeyQuota {
      * @param stateBytes the current size of the whole store
      * @param stateLimit its maximum size
      */
-    public KeyQuota(Store store, LongSupplier stateBytes, long stateLimit) {
+    public KeyQuota(Store store, LongSupplier stateBytes, LongSupplier stateLimit) {
         this.store = store;
         this.stateBytes = stateBytes;
-        this.ceiling = ceiling(stateLimit);
+        this.stateLimit = stateLimit;
     }
 
     /** Returns the size from which a store with this maximum size takes no more keys. */
@@ -71,7 +71,7 @@ public final class KeyQuota {
 
     /** Returns whether the store has no more room for keys. */
     public boolean isFull() {
-        return stateBytes.getAsLong() >= ceiling;
+        return stateBytes.getAsLong() >= ceiling(stateLimit.getAsLong());
     }
 
     /** Returns the usage of all trees of a namespace, after an access check. */
@@ -114,7 +114,7 @@ public final class KeyQuota {
      */
     public void admit(NamespaceName namespace, long addedKeys, long addedBytes) {
         if ((addedKeys > 0 || addedBytes > 0) && isFull()) {
-            throw new StateFullException(ceiling, RETRY_AFTER);
+            throw new StateFullException(ceiling(stateLimit.getAsLong()), RETRY_AFTER);
         }
         NamespaceQuota quota = NamespaceQuota.of(store.view(), namespace);
         if (!quota.limitsKeys()) {

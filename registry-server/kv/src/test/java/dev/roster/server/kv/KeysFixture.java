@@ -79,7 +79,7 @@ abstract class KeysFixture {
     Executor scanning = Runnable::run;
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     final Scans scans = new Scans(task -> scanning.execute(task));
-    final KeyQuota quota = new KeyQuota(store, () -> stateBytes, STATE_LIMIT);
+    final KeyQuota quota = new KeyQuota(store, () -> stateBytes, () -> STATE_LIMIT);
     final KeyLeases leases = new KeyLeases(store, quota, scans, new Random(1)::nextLong);
     final Keys keys = new Keys(store, leases, quota, scans);
     final KeyWatches watches = new KeyWatches(store, Reauthorization.open(), clock, MOST_WATCHES, meters);

@@ -282,7 +282,8 @@ final class Site implements AutoCloseable {
     }
 
     void restore(Path file) throws IOException {
-        new Restoration(store, Objects.requireNonNull(file.getParent()), Long.MAX_VALUE).restore(BackupFile.check(file),
+        new Restoration(store, Objects.requireNonNull(file.getParent()), () -> Long.MAX_VALUE).restore(
+                BackupFile.check(file),
                 false);
     }
 

@@ -44,6 +44,14 @@ public final class ChunkWriter {
         }
     }
 
+    /** Writes a key and its value into the current {@link #record}, and reports a cold value to an {@link ImageFile}. */
+    public void keyAndValue(Key key, Value value) {
+        chunk.key(key).value(value);
+        if (output instanceof ImageFile file && ImageFile.isCold(key, value)) {
+            file.locate(value, 2 * Integer.BYTES + chunk.size() - value.size());
+        }
+    }
+
     /** Ends the series. */
     public void end() throws IOException {
         if (chunk.size() > 1) {

@@ -5,11 +5,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value: 0 to {@value #MAX_BYTES} bytes. Immutable.
+ * A value: 0 to {@value #MAX_BYTES} bytes. The bytes never change, but they may {@linkplain #moveTo move} out of the heap.
  */
 public final class Value implements Comparable<Value> {
 
@@ -25,23 +24,65 @@ public final class Value implements Comparable<Value> {
      */
     static final int PIECE_BYTES = 128 * 1024 - 16;
 
-    private final byte[] first;
+    /** A {@code byte[]} of one piece, a {@code byte[][]} whose pieces are full but for the last, or an {@link External}. */
+    private volatile Object content;
 
-    /** What follows the first piece; all pieces but the last are full. */
-    private final byte @Nullable [][] more;
+    /** A copy of a value's bytes outside the heap. */
+    public interface External {
+
+        int size();
+
+        /**
+         * Returns the bytes in a new array, or null if this copy was released after the value had moved elsewhere.
+         *
+         * @throws CorruptStateException if the copy is damaged
+         */
+        byte @Nullable [] read();
+    }
 
     private Value(byte[] bytes) {
+        this.content = inPieces(bytes);
+    }
+
+    private static Object inPieces(byte[] bytes) {
         if (bytes.length <= PIECE_BYTES) {
-            this.first = bytes;
-            this.more = null;
-            return;
+            return bytes;
         }
-        this.first = Arrays.copyOf(bytes, PIECE_BYTES);
-        this.more = new byte[(bytes.length - 1) / PIECE_BYTES][];
-        for (int i = 0; i < more.length; i++) {
-            int start = (i + 1) * PIECE_BYTES;
-            more[i] = Arrays.copyOfRange(bytes, start, Math.min(start + PIECE_BYTES, bytes.length));
-        }
+        byte[][] pieces = new byte[Math.ceilDiv(bytes.length, PIECE_BYTES)][];
+        Arrays.setAll(pieces,
+                i -> Arrays.copyOfRange(bytes, i * PIECE_BYTES, Math.min((i + 1) * PIECE_BYTES, bytes.length)));
+        return pieces;
+    }
+
+    /** Reads from an equal copy from now on. Only the storage engine moves values, on one thread at a time. */
+    public void moveTo(External copy) {
+        content = copy;
+    }
+
+    /** Undoes {@link #moveTo}. */
+    public void moveToHeap() {
+        content = inPieces(bytes());
+    }
+
+    /** Returns where the bytes are, or null if they are in the heap. */
+    public @Nullable External external() {
+        return content instanceof External copy ? copy : null;
+    }
+
+    /** Returns a {@code byte[]} of any length, or a {@code byte[][]}. */
+    private Object load() {
+        Object loaded;
+        do {
+            Object present = content;
+            loaded = present instanceof External copy ? copy.read() : present;
+        } while (loaded == null);
+        return loaded;
+    }
+
+    private byte[][] pieces() {
+        Object loaded = load();
+        Object split = loaded instanceof byte[] whole ? inPieces(whole) : loaded;
+        return split instanceof byte[] only ? new byte[][]{only} : (byte[][]) split;
     }
 
     /**
@@ -76,17 +117,14 @@ public final class Value implements Comparable<Value> {
     /** Compares byte by byte, unsigned; a prefix comes first. */
     @Override
     public int compareTo(Value other) {
-        int order = Arrays.compareUnsigned(first, other.first);
-        if (order != 0) {
-            return order;
-        }
-        // Null (no further pieces) sorts first.
-        return Arrays.compare(more, other.more, Arrays::compareUnsigned);
+        return content instanceof byte[] mine && other.content instanceof byte[] theirs
+                ? Arrays.compareUnsigned(mine, theirs)
+                : Arrays.compare(pieces(), other.pieces(), Arrays::compareUnsigned);
     }
 
     /** Returns the bytes, possibly without copying: they must not be changed. */
     byte[] bytes() {
-        return more == null ? first : toBytes();
+        return load() instanceof byte[] whole ? whole : toBytes();
     }
 
     /** Returns a copy of the bytes. */
@@ -96,31 +134,39 @@ public final class Value implements Comparable<Value> {
         return bytes;
     }
 
-    /** Returns the bytes for reading. Only a value that lies in several pieces is copied for it. */
+    /** Returns the bytes for reading. Only a value that is in several pieces or outside the heap is copied. */
     public ByteBuffer asBuffer() {
         return ByteBuffer.wrap(bytes()).asReadOnlyBuffer();
     }
 
-    /** Returns the arrays that hold the bytes, in order and without copying. <b>They must not be changed.</b> */
+    /** Returns the arrays that hold the bytes, in order; those in the heap are not copied. <b>They must not be changed.</b> */
     public List<byte[]> unsafePieces() {
-        return more == null ? List.of(first) : Stream.concat(Stream.of(first), Arrays.stream(more)).toList();
+        return List.of(pieces());
     }
 
     /** Copies the bytes into an array, from an offset on. */
     public void copyTo(byte[] target, int offset) {
-        System.arraycopy(first, 0, target, offset, first.length);
-        if (more != null) {
-            int next = offset + PIECE_BYTES;
-            for (byte[] piece : more) {
-                System.arraycopy(piece, 0, target, next, piece.length);
-                next += PIECE_BYTES;
-            }
+        Object loaded = load();
+        if (loaded instanceof byte[] whole) {
+            System.arraycopy(whole, 0, target, offset, whole.length);
+            return;
+        }
+        int next = offset;
+        for (byte[] piece : (byte[][]) loaded) {
+            System.arraycopy(piece, 0, target, next, piece.length);
+            next += PIECE_BYTES;
         }
     }
 
     /** Returns the number of bytes. */
     public int size() {
-        return more == null ? first.length : more.length * PIECE_BYTES + more[more.length - 1].length;
+        Object present = content;
+        if (present instanceof byte[] whole) {
+            return whole.length;
+        }
+        return present instanceof byte[][] pieces
+                ? (pieces.length - 1) * PIECE_BYTES + pieces[pieces.length - 1].length
+                : ((External) present).size();
     }
 
     /** Returns the bytes as UTF-8 text. */
@@ -130,12 +176,12 @@ public final class Value implements Comparable<Value> {
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof Value that && Arrays.equals(first, that.first) && Arrays.deepEquals(more, that.more);
+        return this == other || (other instanceof Value that && size() == that.size() && compareTo(that) == 0);
     }
 
     @Override
     public int hashCode() {
-        return 31 * Arrays.hashCode(first) + Arrays.deepHashCode(more);
+        return Arrays.deepHashCode(pieces());
     }
 
     @Override

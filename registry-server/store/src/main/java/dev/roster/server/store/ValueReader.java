@@ -228,6 +228,11 @@ public final class ValueReader {
         return offset;
     }
 
+    /** Returns how many bytes are left. */
+    public int remaining() {
+        return bytes.length - offset;
+    }
+
     /** Tells whether nothing is left. */
     public boolean atEnd() {
         return offset == bytes.length;

@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AtomixReplicator implements Replicator {
 
-    /** Default size limit for keys, values and leases, if the heap is large enough. */
+    /** Size limit for keys, values and leases of a member that is started without one. */
     public static final long DEFAULT_STATE_BYTES = StateQuota.DEFAULT_BYTES;
 
     /** Largest allowed state size limit. */
@@ -93,7 +93,7 @@ public final class AtomixReplicator implements Replicator {
         this.metrics = new LogMetrics(meters);
         this.config = config;
         this.replica = machine.stateMachine();
-        this.quota = new StateQuota(replica::bytes, maxStateBytes, meters);
+        this.quota = new StateQuota(replica::bytes, replica::dataVersion, maxStateBytes, meters);
         FatalHandler unlessClosing = (message, cause) -> {
             if (closing) {
                 LOG.debug("while closing: {}", message, cause);
@@ -102,10 +102,10 @@ public final class AtomixReplicator implements Replicator {
             }
         };
         CapturedImage images = new CapturedImage();
+        StateFiles files = new StateFiles(directory.raft(), disk::usableBytes, unlessClosing);
         StorePrimitiveType types = new StorePrimitiveType(
-                () -> new StoreService(machine, this::applied, images,
-                        unlessClosing));
-        this.node = RaftNode.open(config, directory, types, images, network, metrics, unlessClosing);
+                () -> new StoreService(machine, this::applied, images, files, unlessClosing));
+        this.node = RaftNode.open(config, directory, types, images, files, network, metrics, unlessClosing);
         this.proposer = new Proposer(new SecureRandom().nextLong(),
                 node.openLink(types, this::understandsOneWayMessages),
                 config.isStandalone() ? 1 : Proposer.MAX_IN_FLIGHT,

@@ -101,6 +101,11 @@ public final class DiskWatch {
         };
     }
 
+    /** Measures the free space now. Thread-safe. */
+    long usableBytes() {
+        return usableBytes.getAsLong();
+    }
+
     /** Tells whether there is room for new data. */
     boolean hasRoom() {
         return !low;

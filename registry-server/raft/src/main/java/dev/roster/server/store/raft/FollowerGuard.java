@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft;
 
+import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.RaftError;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.protocol.AppendRequest;
@@ -143,7 +144,7 @@ final class FollowerGuard {
         raft.adoptTerm(request.term());
         raft.noteSnapshotPiece();
         if (request.term() != termOfPieces) {
-            dropPieces(request);
+            dropPieces(raft, request.leader());
         }
         termOfPieces = 0;
         CompletableFuture<InstallResponse> response = raft.getRaftRole().onInstall(request);
@@ -155,9 +156,9 @@ final class FollowerGuard {
     }
 
     /** Atomix drops them when it gets a piece of another snapshot, and rejects that piece unless it is the first. */
-    private void dropPieces(InstallRequest request) {
-        var _ = raft.getRaftRole().onInstall(InstallRequest.builder().withTerm(request.term())
-                .withLeader(request.leader()).withIndex(Long.MAX_VALUE).withTimestamp(request.snapshotTimestamp())
+    static void dropPieces(DurableRaftContext raft, MemberId leader) {
+        var _ = raft.getRaftRole().onInstall(InstallRequest.builder().withTerm(raft.getTerm())
+                .withLeader(leader).withIndex(Long.MAX_VALUE).withTimestamp(1)
                 .withVersion(1).withOffset(1).withData(new byte[0]).build());
     }
 }

@@ -31,11 +31,12 @@ import java.util.function.Function;
 
 /**
  * The protocol between members. It passes Raft messages through the guards against the defects of Atomix 3.1.12, and
- * adds no message or field, so it is compatible with members of earlier versions.
+ * adds no message or field before data version 6, so it is compatible with members of earlier versions.
  */
 final class GuardedProtocol extends RaftServerCommunicator {
 
     private final RaftServerProtocol wire;
+    private final ClusterCommunicationService communication;
     private final CompletableFuture<Guards> guards = new CompletableFuture<>();
 
     private record Guards(DurableRaftContext raft, ReplicationGuard replication, FollowerGuard follower,
@@ -43,13 +44,15 @@ final class GuardedProtocol extends RaftServerCommunicator {
 
     GuardedProtocol(String name, Serializer serializer, ClusterCommunicationService communication) {
         super(name, serializer, communication);
+        this.communication = communication;
         this.wire = new RaftServerCommunicator(name, serializer, communication);
     }
 
     /** Sets the Raft context; earlier requests wait. Not in the constructor, since the context needs the protocol. */
     void bind(DurableRaftContext raft, boolean replica) {
-        guards.complete(new Guards(raft, new ReplicationGuard(raft, wire), new FollowerGuard(raft, replica),
-                new ElectionGuard(raft, wire, System::nanoTime, replica), new LeadershipTransfer(raft)));
+        guards.complete(
+                new Guards(raft, new ReplicationGuard(raft, wire, communication), new FollowerGuard(raft, replica),
+                        new ElectionGuard(raft, wire, System::nanoTime, replica), new LeadershipTransfer(raft)));
     }
 
     @Override
@@ -123,7 +126,11 @@ final class GuardedProtocol extends RaftServerCommunicator {
 
     @Override
     public void registerConfigureHandler(Function<ConfigureRequest, CompletableFuture<ConfigureResponse>> handler) {
-        super.registerConfigureHandler(request -> unlessEnding(guard -> guard.follower().onConfigure(request)));
+        super.registerConfigureHandler(request -> unlessEnding(guard -> {
+            // A member that pulls a snapshot gets no appends, but the list with each offer.
+            guard.election().heardLeaderOf(request.term());
+            return guard.follower().onConfigure(request);
+        }));
     }
 
     @Override

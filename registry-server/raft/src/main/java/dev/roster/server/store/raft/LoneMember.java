@@ -72,8 +72,8 @@ public final class LoneMember implements AutoCloseable {
         try (Stream<Path> files = Files.list(directory.resolve("raft"))) {
             for (Path file : (Iterable<Path>) files::iterator) {
                 String name = String.valueOf(file.getFileName());
-                if (name.endsWith(".snapshot")) {
-                    // Never written to again, and as large as the state.
+                if (name.endsWith(".snapshot") || name.endsWith(SnapshotManifest.FILE_SUFFIX)) {
+                    // The copy never writes to these, and they are as large as the state.
                     Files.createLink(raft.resolve(name), file);
                 } else if (!name.endsWith(".draft") && !name.endsWith(".tmp")) {
                     Files.copy(file, raft.resolve(name));

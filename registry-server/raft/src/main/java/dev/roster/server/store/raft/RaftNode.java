@@ -28,7 +28,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -75,13 +74,12 @@ final class RaftNode implements AutoCloseable {
     private final @Nullable ReplicaJoin replica;
     private final AutoJoin admission;
     private final OutsiderWatch outsiders;
-    private final SnapshotTaker snapshots;
-    private final ExecutorService snapshotWriter;
+    private final Snapshots snapshots;
     private final ScheduledExecutorService timer;
     private volatile Bootstrap.@Nullable Outcome admitted;
 
     private RaftNode(MemberTransport transport, ClusterScope scope, DurableRaftContext raft, RaftClient client,
-            List<MemberId> members, ClusterIdentity identity, CapturedImage captured, LogMetrics metrics,
+            List<MemberId> members, ClusterIdentity identity, Snapshots snapshots,
             RaftConfig config, FatalHandler fatal) {
         this.transport = transport;
         this.raft = raft;
@@ -101,11 +99,9 @@ final class RaftNode implements AutoCloseable {
         this.outsiders = new OutsiderWatch(inquiry, list::contacts, identity::id, identity.left(),
                 this::configurationIndex, config.replica() ? () -> leader() != null : raft::hasHeardLeader,
                 System::nanoTime, fatal);
-        this.snapshotWriter = Executors.newSingleThreadExecutor(
-                Thread.ofPlatform().daemon().name("roster-store-snapshot").factory());
         this.timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("roster-store-members").factory());
-        this.snapshots = new SnapshotTaker(raft, captured, snapshotWriter, System::nanoTime, metrics);
+        this.snapshots = snapshots;
     }
 
     /**
@@ -114,7 +110,7 @@ final class RaftNode implements AutoCloseable {
      * @throws MemberStartException if the port is in use or the data is damaged
      */
     static RaftNode open(RaftConfig config, MemberDirectory directory, StorePrimitiveType types, CapturedImage captured,
-            MemberNetwork network, LogMetrics metrics, FatalHandler fatal) {
+            StateFiles files, MemberNetwork network, LogMetrics metrics, FatalHandler fatal) {
         PersistentState state = PersistentState.open(directory.raft(), GROUP);
         LogInspection.check(directory.raft(), GROUP, state.mark(),
                 SnapshotInspection.lastCovered(directory.raft(), GROUP));
@@ -144,7 +140,7 @@ final class RaftNode implements AutoCloseable {
             if (config.isStandalone()) {
                 InlineContext.applyOnRaftThread(raft);
             }
-            SnapshotInspection.check(raft);
+            SnapshotInspection.check(raft, files);
             raft.beginLogBehindSnapshot();
             ClusterIdentity identity = ClusterIdentity.open(directory.raft().resolve("cluster"), raft.hasData(),
                     UUID::randomUUID);
@@ -157,7 +153,8 @@ final class RaftNode implements AutoCloseable {
                     .withPartitionId(PartitionId.from(GROUP, 1))
                     .withProtocol(new LeaderRouting(GROUP, Serializer.using(PROTOCOL), scope, raft))
                     .build();
-            return new RaftNode(transport, scope, raft, client, members, identity, captured, metrics,
+            return new RaftNode(transport, scope, raft, client, members, identity,
+                    new Snapshots(raft, scope, captured, files, metrics),
                     config, fatal);
         } catch (StorageException | java.nio.BufferUnderflowException e) {
             var _ = transport.stop();
@@ -366,7 +363,7 @@ final class RaftNode implements AutoCloseable {
 
     /** Returns whether everything committed at this member's start is applied, with no snapshot left to install. */
     boolean hasCaughtUp() {
-        return raft.hasCaughtUp();
+        return raft.hasCaughtUp() && snapshots.hasCaughtUp();
     }
 
     boolean needsEntryAfterSnapshot() {
@@ -380,13 +377,12 @@ final class RaftNode implements AutoCloseable {
 
     /** Takes a snapshot now, even if none is due. */
     CompletableFuture<Void> takeSnapshot() {
-        return CompletableFuture.completedFuture(snapshots)
-                .thenComposeAsync(SnapshotTaker::take, raft.getThreadContext());
+        return snapshots.take();
     }
 
     @Override
     public void close() {
-        stopSnapshots();
+        snapshots.close();
         timer.shutdownNow();
         await("client", client.close());
         if (replica != null) {
@@ -399,19 +395,6 @@ final class RaftNode implements AutoCloseable {
                 .thenRunAsync(() -> {}, raft.getThreadContext()));
         await("server", server.isRunning() ? server.shutdown() : closeUnstarted());
         await("transport", transport.stop());
-    }
-
-    /** Aborts a running snapshot, since a large one takes seconds. It is retaken when the log has grown again. */
-    private void stopSnapshots() {
-        snapshots.stop();
-        snapshotWriter.shutdownNow();
-        try {
-            if (!snapshotWriter.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("A snapshot is still being written");
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        }
     }
 
     private CompletableFuture<Void> closeUnstarted() {

@@ -1,6 +1,7 @@
 package dev.roster.server.store.raft;
 
 import io.atomix.cluster.MemberId;
+import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.AppendResponse;
@@ -41,7 +42,7 @@ import java.util.function.Supplier;
 final class ReplicationGuard {
 
     /** As the index of the snapshot that a member has, this keeps Atomix from sending any. */
-    private static final long NEEDS_NO_SNAPSHOT = Long.MAX_VALUE;
+    static final long NEEDS_NO_SNAPSHOT = Long.MAX_VALUE;
 
     /** Atomix adds one. At 3 it checks whether the leader still has a majority, and from 5 on it backs off. */
     private static final int FAILURES = 2;
@@ -53,10 +54,12 @@ final class ReplicationGuard {
 
     private final DurableRaftContext raft;
     private final RaftServerProtocol wire;
+    private final ClusterCommunicationService messages;
 
-    ReplicationGuard(DurableRaftContext raft, RaftServerProtocol wire) {
+    ReplicationGuard(DurableRaftContext raft, RaftServerProtocol wire, ClusterCommunicationService messages) {
         this.raft = raft;
         this.wire = wire;
+        this.messages = messages;
     }
 
     CompletableFuture<AppendResponse> append(MemberId member, AppendRequest request) {
@@ -142,6 +145,10 @@ final class ReplicationGuard {
         RaftMemberContext state = raft.getCluster().getMemberState(member);
         if (state == null) {
             return removed();
+        }
+        if (raft.snapshots().head() != null) {
+            return exchange(state, new SnapshotOffer(raft, messages, state, () -> sendList(member))::start,
+                    response -> {}, () -> {});
         }
         Supplier<CompletableFuture<InstallResponse>> piece = () -> sendPiece(member, request, ATTEMPTS_FOR_A_PIECE);
         // A snapshot does not hold the list of members, but may stand for entries that have changed it.

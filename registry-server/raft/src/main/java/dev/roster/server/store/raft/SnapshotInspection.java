@@ -4,6 +4,7 @@ import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.raft.SnapshotSeal.SealedInput;
 import io.atomix.protocols.raft.storage.snapshot.Snapshot;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotReader;
+import io.atomix.storage.buffer.BufferInput;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the current snapshot in full before the member starts, and checks that there is no gap between snapshot and
@@ -30,7 +32,7 @@ final class SnapshotInspection {
      *
      * @throws MemberStartException if the state can't be rebuilt from it
      */
-    static void check(DurableRaftContext raft) {
+    static void check(DurableRaftContext raft, StateFiles files) {
         Snapshot snapshot = raft.snapshots().getCurrentSnapshot();
         if (snapshot != null) {
             long missing = raft.snapshots().missingBytes();
@@ -38,6 +40,7 @@ final class SnapshotInspection {
                 throw damaged(snapshot, new CorruptStateException("its file is " + missing + " bytes too short"));
             }
             readWhole(snapshot);
+            checkStateFile(snapshot, files);
         }
         long first = raft.getLogReader().getFirstIndex();
         long covered = snapshot == null ? 0 : snapshot.index();
@@ -68,6 +71,35 @@ final class SnapshotInspection {
         }
     }
 
+    /** Returns the verified content of a snapshot, or null if it holds the state instead of a manifest. */
+    static @Nullable SnapshotHead headOf(Snapshot snapshot) {
+        try (SnapshotReader reader = snapshot.openReader()) {
+            int start = reader.position();
+            int length = reader.remaining();
+            reader.readInt();
+            return SnapshotManifest.read(openService(reader)) == null
+                    ? null
+                    : SnapshotHead.of(reader.buffer().position(start).readBytes(length));
+        } catch (IOException | RuntimeException e) {
+            throw damaged(snapshot, e);
+        }
+    }
+
+    private static void checkStateFile(Snapshot snapshot, StateFiles files) {
+        SnapshotHead head = headOf(snapshot);
+        if (head == null) {
+            return;
+        }
+        try {
+            if (head.manifest().index() != snapshot.index()) {
+                throw new CorruptStateException("its manifest is of entry " + head.manifest().index());
+            }
+            files.verify(head.manifest());
+        } catch (IOException | CorruptStateException e) {
+            throw damaged(snapshot, e);
+        }
+    }
+
     private static void readWhole(Snapshot snapshot) {
         try (SnapshotReader reader = snapshot.openReader()) {
             while (reader.hasRemaining()) {
@@ -91,12 +123,17 @@ final class SnapshotInspection {
         }
     }
 
-    /** Reads what Atomix writes in front of our bytes. */
     private static SealedInput openService(SnapshotReader reader) {
+        skipHeader(reader);
+        return SnapshotSeal.reader(reader);
+    }
+
+    /** Skips what Atomix writes in front of our bytes. */
+    static void skipHeader(BufferInput<?> reader) {
         reader.readLong();
         reader.readString();
         reader.readString();
-        reader.readBytes(reader.readInt());
+        reader.skip(reader.readInt());
 
         reader.readLong();
         reader.readString();
@@ -110,7 +147,6 @@ final class SnapshotInspection {
             reader.readString();
             reader.skip(7 * Long.BYTES);
         }
-        return SnapshotSeal.reader(reader);
     }
 
     private static MemberStartException damaged(Snapshot snapshot, Throwable cause) {

@@ -131,6 +131,11 @@ final class SnapshotSeal {
             return last;
         }
 
+        /** Peeks at the first four bytes. Call before reading. */
+        boolean startsWith(int magic) throws IOException {
+            return (filled > 0 || readFrame()) && filled >= Integer.BYTES && ByteBuffer.wrap(frame).getInt() == magic;
+        }
+
         @Override
         public int read() throws IOException {
             byte[] one = new byte[1];

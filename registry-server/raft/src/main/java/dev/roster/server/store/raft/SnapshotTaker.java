@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft;
 
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.raft.SyncedSnapshotStore.Boundary;
 import dev.roster.server.store.state.StateImage;
 import io.atomix.protocols.raft.service.RaftServiceContext;
@@ -10,6 +11,7 @@ import io.atomix.storage.buffer.HeapBuffer;
 import io.atomix.storage.journal.JournalSegment;
 import io.atomix.utils.serializer.Serializer;
 import io.atomix.utils.time.WallClockTimestamp;
+import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -44,8 +46,8 @@ final class SnapshotTaker {
     /** A shorter log replays too quickly to justify a snapshot. */
     static final long MIN_LOG_BYTES = 4L * RaftNode.SEGMENT_BYTES;
 
-    /** Segments retained before the snapshot, for members that were briefly unreachable. */
-    private static final int KEPT_SEGMENTS = 2;
+    /** No larger than a log entry, so a network that carries the log also carries a piece of a state file in time. */
+    private static final int PIECE_BYTES = 2 * 1024 * 1024;
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(30);
@@ -56,11 +58,14 @@ final class SnapshotTaker {
 
     private final DurableRaftContext raft;
     private final CapturedImage captured;
+    private final StateFiles files;
+    private final SnapshotRetention retention;
     private final Executor background;
     private final LongSupplier nanoTime;
     private final LogMetrics metrics;
     private long notBefore;
     private boolean busy;
+    private boolean requested;
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
     private volatile boolean stopped;
 
@@ -70,10 +75,12 @@ final class SnapshotTaker {
      * @param captured where the service puts its state when Atomix asks it for a backup
      * @param background runs the writing, which may take seconds
      */
-    SnapshotTaker(DurableRaftContext raft, CapturedImage captured, Executor background, LongSupplier nanoTime,
-            LogMetrics metrics) {
+    SnapshotTaker(DurableRaftContext raft, CapturedImage captured, StateFiles files, SnapshotRetention retention,
+            Executor background, LongSupplier nanoTime, LogMetrics metrics) {
         this.raft = raft;
         this.captured = captured;
+        this.files = files;
+        this.retention = retention;
         this.background = background;
         this.nanoTime = nanoTime;
         this.metrics = metrics;
@@ -90,6 +97,16 @@ final class SnapshotTaker {
         stopped = true;
     }
 
+    /** Takes a snapshot soon, however short the log is, and retries until that succeeds. Call on the Raft thread. */
+    void request() {
+        requested = true;
+    }
+
+    /** Returns the snapshot in progress, or else the last one. Call on the Raft thread. */
+    CompletableFuture<Void> last() {
+        return last;
+    }
+
     private void check() {
         if (stopped) {
             return;
@@ -97,7 +114,7 @@ final class SnapshotTaker {
         try {
             metrics.recordLog(raft.memberLog().segments().size() * (long) RaftNode.SEGMENT_BYTES,
                     raft.getCommitIndex() - raft.getLastApplied());
-            if (!busy && nanoTime.getAsLong() - notBefore >= 0 && bytesToCompact() >= threshold()) {
+            if (!busy && nanoTime.getAsLong() - notBefore >= 0 && (requested || bytesToCompact() >= threshold())) {
                 var _ = take();
             }
         } catch (RuntimeException e) {
@@ -107,7 +124,7 @@ final class SnapshotTaker {
     }
 
     private long threshold() {
-        return Math.max(MIN_LOG_BYTES, raft.snapshots().size());
+        return Math.max(MIN_LOG_BYTES, raft.snapshots().totalSize());
     }
 
     /** Returns the size of the files that hold nothing but applied entries after the last snapshot. */
@@ -143,8 +160,9 @@ final class SnapshotTaker {
                 .whenCompleteAsync((done, error) -> {
                     busy = false;
                     if (error == null) {
+                        requested = false;
                         metrics.recordSnapshot(nanoTime.getAsLong() - began,
-                                raft.snapshots().size());
+                                raft.snapshots().totalSize());
                     } else {
                         failed(error);
                     }
@@ -199,9 +217,9 @@ final class SnapshotTaker {
             for (Part part : draft.parts()) {
                 long start = snapshot.length();
                 snapshot.append(ByteBuffer.allocate(Integer.BYTES));
-                snapshot.append(part.header());
+                snapshot.append(part.header().duplicate());
                 try (OutputStream sealed = SnapshotSeal.writer(new Appending(snapshot), last)) {
-                    part.image().writeTo(new DataOutputStream(sealed));
+                    writeState(part, snapshot.index(), new DataOutputStream(sealed));
                 }
                 snapshot.putInt(start, (int) (snapshot.length() - start - Integer.BYTES));
             }
@@ -209,6 +227,15 @@ final class SnapshotTaker {
         } catch (IOException | RuntimeException e) {
             snapshot.delete();
             throw new IllegalStateException("snapshot of entry " + snapshot.index(), e);
+        }
+    }
+
+    private void writeState(Part part, long index, DataOutput sealed) throws IOException {
+        if (DataVersion.SCALE.isAfter(part.image().dataVersion())) {
+            part.image().writeTo(sealed);
+        } else {
+            files.write(part.image(), index, SnapshotManifest.checksum(part.header()),
+                    Math.min(PIECE_BYTES, raft.getStorage().maxLogSegmentSize())).writeTo(sealed);
         }
     }
 
@@ -220,13 +247,9 @@ final class SnapshotTaker {
 
     private void complete(Snapshot snapshot) {
         snapshot.complete();
-        List<Long> before = raft.memberLog().segments().stream().map(JournalSegment::index)
-                .filter(first -> first <= snapshot.index()).toList();
-        if (before.size() > KEPT_SEGMENTS) {
-            raft.memberLog().compact(before.get(before.size() - 1 - KEPT_SEGMENTS));
-        }
+        retention.compactLog(snapshot.index());
         LOG.info("Wrote a snapshot of entry {}, {} bytes; the log begins with entry {}", snapshot.index(),
-                raft.snapshots().size(), raft.memberLog().firstIndex());
+                raft.snapshots().totalSize(), raft.memberLog().firstIndex());
     }
 
     /** The state that a service was last asked for. */

@@ -8,6 +8,7 @@ import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RaiseDataVersion;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.Command.RevokeLeases;
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
@@ -22,13 +23,14 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rejects new data before the state outgrows the heap or the 2 GiB limit of a snapshot. Beyond that no snapshot could
- * be written, and the log would grow until the disk is full.
+ * Rejects new data before the state outgrows the heap or, before data version 6, the 2 GiB limit of a snapshot.
+ * Values count even if they are read from a file, since those written after the last snapshot are in the heap.
  *
  * <p>Commands that free space are accepted: lease revocation, compaction, and transactions that delete. The latter also
  * write, such as an audit entry or a version that displaces older ones; a reserve covers that.
@@ -41,15 +43,18 @@ final class StateQuota {
     private static final Logger LOG = LoggerFactory.getLogger(StateQuota.class);
 
     /**
-     * Largest limit. What is left of 2 GiB is for the reserve, for history (128 MiB), for cached batch outcomes (64
-     * MiB), and for the commands that wait in the queues of members (64 MiB each) when the limit is reached.
+     * Largest limit before data version 6. What is left of 2 GiB is for the reserve, for history (128 MiB), for cached
+     * batch outcomes (64 MiB), and for the commands that wait in the queues of members (64 MiB each).
      */
-    static final long MAX_BYTES = 1536L << 20;
+    static final long MAX_INLINE_BYTES = 1536L << 20;
+
+    /** Largest limit: the manifest of such a state still fits into one message. */
+    static final long MAX_BYTES = 512L << 30;
 
     /** Least limit: a smaller one would be reached by what the server itself writes. */
     static final long MIN_BYTES = 1L << 20;
 
-    /** Maximum default limit. Leaves headroom to raise a limit that is reached, so that a cleanup can be set up. */
+    /** The limit of a member that is started without one. */
     static final long DEFAULT_BYTES = 1024L << 20;
 
     /** Heap reserved for history (128 MiB), the server itself (50 MiB), and requests and commands in flight. */
@@ -66,8 +71,8 @@ final class StateQuota {
 
     private final LongSupplier stateBytes;
     private final List<LongSupplier> copies = new CopyOnWriteArrayList<>();
-    private final long limit;
-    private final long reserve;
+    private final Supplier<DataVersion> dataVersion;
+    private final long configured;
     private boolean full;
 
     /**
@@ -76,16 +81,16 @@ final class StateQuota {
      * @param stateBytes what keys, values and leases take now
      * @param limit bytes that they may take, {@link #MIN_BYTES} to {@link #MAX_BYTES}
      */
-    StateQuota(LongSupplier stateBytes, long limit, MeterRegistry meters) {
+    StateQuota(LongSupplier stateBytes, Supplier<DataVersion> dataVersion, long limit, MeterRegistry meters) {
         if (limit < MIN_BYTES || limit > MAX_BYTES) {
             throw new InvalidCommandException("limit", limit, MIN_BYTES + " to " + MAX_BYTES + " bytes");
         }
         this.stateBytes = stateBytes;
-        this.limit = limit;
-        this.reserve = limit / RESERVE_PART;
+        this.dataVersion = dataVersion;
+        this.configured = limit;
         Gauge.builder("roster.store.state.size", this, StateQuota::size).baseUnit("bytes")
                 .description("Memory used by keys, values and leases, with their decoded copies").register(meters);
-        Gauge.builder("roster.store.state.limit", () -> limit).baseUnit("bytes")
+        Gauge.builder("roster.store.state.limit", this, StateQuota::limit).baseUnit("bytes")
                 .description("Memory limit for keys, values and leases").register(meters);
     }
 
@@ -110,18 +115,19 @@ final class StateQuota {
     }
 
     long limit() {
-        return limit;
+        return DataVersion.SCALE.isAfter(dataVersion.get()) ? Math.min(configured, MAX_INLINE_BYTES) : configured;
     }
 
     /** Logs when the state becomes full and, with hysteresis, when it has room again. */
     void look() {
+        long limit = limit();
         long size = size();
         if (!full && size >= limit) {
             full = true;
             LOG.error(
                     "The store is full: it holds {} MiB, {} MiB are allowed. New data is rejected; reads and deletions continue",
                     size >> 20, limit >> 20);
-        } else if (full && size < limit - reserve) {
+        } else if (full && size < limit - limit / RESERVE_PART) {
             full = false;
             LOG.info("The store has room again: it holds {} MiB. New data is accepted", size >> 20);
         }
@@ -129,18 +135,19 @@ final class StateQuota {
 
     /** Tells whether this command would add data that there is no room for. */
     boolean refuses(Command command) {
+        long limit = limit();
         long size = size();
         return size >= limit && switch (command) {
             case GrantLease _,Restore _,CommitParts _ -> true;
             case RevokeLeases _,ExpireLeases _,Compact _,RaiseDataVersion _ -> false;
             case Txn txn -> has(txn, StateQuota::puts)
-                    && (size >= limit + reserve || !has(txn, DeleteKeys.class::isInstance));
+                    && (size >= limit + limit / RESERVE_PART || !has(txn, DeleteKeys.class::isInstance));
         };
     }
 
     /** Returns the exception for a rejected command. */
     StateFullException refusal() {
-        return new StateFullException(limit, RETRY);
+        return new StateFullException(limit(), RETRY);
     }
 
     private static boolean puts(Operation operation) {

@@ -3,6 +3,7 @@ package dev.roster.server.store.raft;
 import dev.roster.server.store.codec.BatchMachine;
 import dev.roster.server.store.codec.BatchMachine.Batch;
 import dev.roster.server.store.codec.CommandCodec;
+import dev.roster.server.store.raft.SnapshotSeal.SealedInput;
 import dev.roster.server.store.state.StateImage;
 import io.atomix.primitive.service.BackupInput;
 import io.atomix.primitive.service.BackupOutput;
@@ -16,7 +17,6 @@ import io.atomix.utils.serializer.Serializer;
 import io.atomix.utils.time.WallClockTimestamp;
 import java.io.DataInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Instant;
 import java.util.function.Consumer;
 
@@ -34,13 +34,15 @@ final class StoreService implements PrimitiveService {
     private final BatchMachine machine;
     private final BatchListener listener;
     private final Consumer<StateImage> images;
+    private final StateFiles files;
     private final FatalHandler fatal;
 
-    StoreService(BatchMachine machine, BatchListener listener, Consumer<StateImage> images,
+    StoreService(BatchMachine machine, BatchListener listener, Consumer<StateImage> images, StateFiles files,
             FatalHandler fatal) {
         this.machine = machine;
         this.listener = listener;
         this.images = images;
+        this.files = files;
         this.fatal = fatal;
     }
 
@@ -69,9 +71,14 @@ final class StoreService implements PrimitiveService {
 
     @Override
     public void restore(BackupInput input) {
-        try (InputStream sealed = SnapshotSeal.reader(input)) {
+        try (SealedInput sealed = SnapshotSeal.reader(input)) {
             machine.stateMachine().forgetHistory();
-            machine.restore(new DataInputStream(sealed));
+            SnapshotManifest manifest = SnapshotManifest.read(sealed);
+            if (manifest == null) {
+                machine.restore(new DataInputStream(sealed));
+            } else {
+                files.restore(manifest, machine);
+            }
             if (sealed.read() >= 0) {
                 throw new IOException("bytes are left after the state");
             }

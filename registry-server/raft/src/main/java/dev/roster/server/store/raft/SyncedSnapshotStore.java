@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class SyncedSnapshotStore extends SnapshotStore {
 
     /** Suffix of incomplete files. */
-    private static final String DRAFT_SUFFIX = ".draft";
+    static final String DRAFT_SUFFIX = ".draft";
 
     /** A leader may send a snapshot of the very entry of which this member is writing one. */
     private static final String OWN_DRAFT_SUFFIX = ".own" + DRAFT_SUFFIX;
@@ -31,6 +31,10 @@ final class SyncedSnapshotStore extends SnapshotStore {
     private final RaftStorage storage;
     private volatile @Nullable Boundary boundary;
     private volatile @Nullable Own own;
+
+    // No initializers: Atomix's constructor already completes snapshots.
+    private @Nullable SnapshotHead head;
+    private boolean headIsRead;
 
     /**
      * A snapshot of the state that is here.
@@ -92,6 +96,7 @@ final class SyncedSnapshotStore extends SnapshotStore {
     /** Skips a second snapshot of the same entry: it has replaced the file of the first, which Atomix would delete. */
     @Override
     protected synchronized void completeSnapshot(Snapshot snapshot) {
+        headIsRead = false;
         Snapshot current = super.getCurrentSnapshot();
         if (current == null || current.index() != snapshot.index()) {
             super.completeSnapshot(snapshot);
@@ -113,7 +118,7 @@ final class SyncedSnapshotStore extends SnapshotStore {
 
     /** Returns the last entry that the current snapshot stands for; index and term are 0 when there is none. */
     Boundary boundary() {
-        Snapshot snapshot = getCurrentSnapshot();
+        Snapshot snapshot = super.getCurrentSnapshot();
         Boundary known = boundary;
         if (snapshot == null) {
             return Boundary.NONE;
@@ -125,9 +130,25 @@ final class SyncedSnapshotStore extends SnapshotStore {
         return known;
     }
 
-    /** Returns the size of the current snapshot in bytes, 0 if there is none. */
+    /** Returns the content of the current snapshot if it holds a manifest, else null. */
+    synchronized @Nullable SnapshotHead head() {
+        if (!headIsRead) {
+            Snapshot snapshot = super.getCurrentSnapshot();
+            head = snapshot == null ? null : SnapshotInspection.headOf(snapshot);
+            headIsRead = true;
+        }
+        return head;
+    }
+
+    /** Returns the bytes of the current snapshot with its state file, 0 if there is none. */
+    long totalSize() {
+        SnapshotHead current = head();
+        return size() + (current == null ? 0 : current.manifest().length());
+    }
+
+    /** Returns the size of Atomix's current snapshot file in bytes, 0 if there is none. */
     long size() {
-        Snapshot snapshot = getCurrentSnapshot();
+        Snapshot snapshot = super.getCurrentSnapshot();
         try {
             return snapshot == null ? 0 : Files.size(file(snapshot.index()));
         } catch (IOException e) {
@@ -140,7 +161,7 @@ final class SyncedSnapshotStore extends SnapshotStore {
      * it longer, and zeroes what is there.
      */
     long missingBytes() {
-        Snapshot snapshot = getCurrentSnapshot();
+        Snapshot snapshot = super.getCurrentSnapshot();
         if (snapshot == null) {
             return 0;
         }

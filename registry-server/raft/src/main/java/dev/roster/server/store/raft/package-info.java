@@ -20,8 +20,8 @@
  * <p>Atomix was a given. Its sources are neither changed nor copied: it is extended, wrapped or checked from outside.
  * Its transport deserializes with Kryo, so beyond loopback members only speak mutual TLS.
  *
- * <p>Snapshots are written in Atomix's layout, so that Atomix still transfers and restores them. A file of our own
- * would have needed its own transfer.
+ * <p>Snapshots are written in Atomix's layout, so that Atomix still restores its sessions from them. That layout ends at
+ * 2 GiB, so from data version 6 on it holds only a {@code SnapshotManifest}, and members pull the state file.
  *
  * <p>A member that has lost its disk keeps its name. A random identity per disk would also be safe, but needs a quorum
  * and a decision that the old disk is gone, and configured names would no longer be identities. Losing two of three
@@ -37,7 +37,7 @@
  * <li>A lease whose expiry was proposed is never renewed, even if that outcome is unknown. An unknown lease is looked
  *     up again after the barrier, since another member may have acknowledged its grant.
  * <li>A snapshot is written to a draft file, synced every 4 MiB, and retried 30 s after a failure. Two old log files
- *     are kept for members that were briefly down. Others get the snapshot in pieces of 32 KiB, and discard their log
+ *     are kept for members that were briefly down. Others get a snapshot, and discard their log
  *     unless it has the snapshot's last entry.
  * <li>A member without entries that remembers a vote has lost nothing.
  * <li>The last member list in the log counts, committed or not. If its entry is truncated, the previous list returns.

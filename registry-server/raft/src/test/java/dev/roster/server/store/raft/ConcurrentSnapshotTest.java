@@ -101,7 +101,7 @@ class ConcurrentSnapshotTest {
             AtomicLong now = new AtomicLong();
             SimpleMeterRegistry meters = new SimpleMeterRegistry();
 
-            new SnapshotTaker(member, captured, writing::add, now::get, new LogMetrics(meters)).start();
+            PlayedGroup.taker(member, captured, writing::add, now::get, new LogMetrics(meters)).start();
             await("a look at a file that is away").until(
                     () -> meters.counter("roster.store.snapshot.failed").count() == 1);
             Files.move(away, snapshot);
@@ -119,7 +119,7 @@ class ConcurrentSnapshotTest {
             DurableRaftContext member = alone.startOurs();
             put(client(alone), 1);
             SimpleMeterRegistry meters = new SimpleMeterRegistry();
-            SnapshotTaker taker = new SnapshotTaker(member, captured, writing::add, System::nanoTime,
+            SnapshotTaker taker = PlayedGroup.taker(member, captured, writing::add, System::nanoTime,
                     new LogMetrics(meters));
             CompletableFuture<Void> snapshot = CompletableFuture.completedFuture(taker)
                     .thenComposeAsync(SnapshotTaker::take, member.getThreadContext());
@@ -151,6 +151,7 @@ class ConcurrentSnapshotTest {
 
     private StorePrimitiveType type() {
         return new StorePrimitiveType(() -> new StoreService(machine, (index, batch, outcomes) -> {}, captured,
+                PlayedGroup.stateFiles(directory),
                 (message, cause) -> {
                     throw new AssertionError(message, cause);
                 }));
@@ -167,7 +168,7 @@ class ConcurrentSnapshotTest {
     }
 
     private CompletableFuture<Void> take(DurableRaftContext member) {
-        SnapshotTaker taker = new SnapshotTaker(member, captured, writing::add, System::nanoTime,
+        SnapshotTaker taker = PlayedGroup.taker(member, captured, writing::add, System::nanoTime,
                 new LogMetrics(new SimpleMeterRegistry()));
         return CompletableFuture.completedFuture(taker).thenComposeAsync(SnapshotTaker::take,
                 member.getThreadContext());

@@ -46,7 +46,7 @@ class ElectionFaultsTest {
             String behind = cluster.followers().get(0);
             // With a snapshot, the follower could catch up in one step.
             Object node = new PrivateField(AtomixReplicator.class, "node").get(cluster.member(leader).replicator());
-            ((SnapshotTaker) new PrivateField(RaftNode.class, "snapshots").get(node)).stop();
+            ((Snapshots) new PrivateField(RaftNode.class, "snapshots").get(node)).close();
             cluster.kill(behind);
             for (int i = 0; i < 30; i++) {
                 cluster.put(leader, "key" + i, "x".repeat(5_000));

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.roster.server.store.raft.MemberTransport.MemberNetwork;
 import dev.roster.server.store.raft.RaftNode.PersistentState;
+import dev.roster.server.store.raft.SnapshotTaker.CapturedImage;
 import io.atomix.cluster.MemberId;
 import io.atomix.primitive.PrimitiveTypeRegistry;
 import io.atomix.protocols.raft.RaftServer;
@@ -24,7 +25,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -179,5 +182,18 @@ final class PlayedGroup implements AutoCloseable {
         // All at once: each takes two seconds.
         CompletableFuture.allOf(
                 transports.values().stream().map(MemberTransport::stop).toArray(CompletableFuture<?>[]::new)).join();
+    }
+
+    static StateFiles stateFiles(Path directory) {
+        return new StateFiles(directory, () -> Long.MAX_VALUE, (message, cause) -> {
+            throw new AssertionError(message, cause);
+        });
+    }
+
+    static SnapshotTaker taker(DurableRaftContext member, CapturedImage captured, Executor background,
+            LongSupplier nanoTime, LogMetrics metrics) {
+        StateFiles files = stateFiles(member.getStorage().directory().toPath());
+        return new SnapshotTaker(member, captured, files, new SnapshotRetention(member, files, nanoTime), background,
+                nanoTime, metrics);
     }
 }

@@ -75,6 +75,10 @@ final class ProgressChecks {
             // Commands have waited for the successor.
             leadsSince = Math.max(leadsSince, cluster.loop.nanoTime());
         }
+        if (message.is("offer") && message.isResponse()) {
+            // As for an install request below.
+            resendsUntil.put(message.from(), cluster.loop.nanoTime() + Proposer.MAX_ATTEMPT_TIMEOUT.toNanos());
+        }
         Member leader = cluster.member(message.isResponse() ? message.to() : message.from());
         if (message.is("install") && leader != null) {
             InstallRequest request = SERIALIZER.decode(message.request());

@@ -2,6 +2,7 @@ package dev.roster.server.store.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.raft.simulation.Simulated;
@@ -108,12 +109,18 @@ class RaftSimulationTest {
     }
 
     private void bringFaultsAndRecover(SimulatedCluster cluster, RandomReplicas replicas) {
+        // Snapshots are pushed before data version 6, and pulled from then on. Some runs never get there.
+        int finalizedAt = cluster.loop.random().nextInt(-FAULTS / 2, 3 * FAULTS / 2);
         SimulatedClients clients = new SimulatedClients(cluster, ProgressChecks.begin(cluster));
         ElectionChecks.begin(cluster);
         RandomFaults faults = new RandomFaults(cluster, clients);
         for (int i = 0; i < FAULTS; i++) {
             replicas.next();
             faults.next();
+            if (i >= finalizedAt) {
+                cluster.currentLeader()
+                        .ifPresent(leader -> cluster.member(leader).replicator().agreeOn(DataVersion.SCALE));
+            }
         }
         faults.end();
         replicas.startAll();

@@ -35,7 +35,8 @@ final class RandomFaults {
     /** After the faults, delayed responses may take 8 s to arrive, and lost requests 5 s to time out. */
     static final Duration RECOVERY = RaftConfig.DEFAULT_ELECTION_TIMEOUT.multipliedBy(20);
 
-    private static final List<String> CALLS = List.of("append", "configure", "install", "vote", "transfer");
+    private static final List<String> CALLS = List.of("append", "configure", "install", "offer", "hold", "piece",
+            "vote", "transfer");
     private static final List<Fault> TRIGGERED = List.of(Fault.ISOLATE, Fault.ISOLATE, Fault.PARTITION, Fault.MUTE,
             Fault.MUTE, Fault.RESET, Fault.PAUSE, Fault.CRASH, Fault.CRASH);
 
@@ -131,7 +132,7 @@ final class RandomFaults {
 
     /** Each piece of a snapshot is a step. Appends flow all the time, so only the first ones of a process are. */
     private static Object stateOf(DurableRaftContext raft, Message message) {
-        if (message.is("install")) {
+        if (message.is("install") || message.is("piece")) {
             return Arrays.hashCode(message.request());
         }
         return message.is("append")

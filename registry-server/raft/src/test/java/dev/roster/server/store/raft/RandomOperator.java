@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft;
 
+import dev.roster.server.store.ImageFile;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Txn;
@@ -93,7 +94,7 @@ final class RandomOperator {
         AtomixReplicator at = filling.replicator();
         CompletableFuture<?> writes = CompletableFuture.completedFuture(null);
         for (int i = 0; i < 12; i++) {
-            Txn filler = Txn.of(new PutKey(Key.of("filler/" + i), Value.of("x".repeat(5_500))));
+            Txn filler = Txn.of(new PutKey(Key.of(ImageFile.COLD_PREFIX.utf8() + i), Value.of("x".repeat(5_500))));
             writes = writes.thenCompose(done -> at.propose(filler));
         }
         writes.whenComplete((done, error) -> loop.after(Duration.ofMillis(20), () -> {

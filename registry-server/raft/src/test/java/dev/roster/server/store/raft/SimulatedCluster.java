@@ -2,6 +2,7 @@ package dev.roster.server.store.raft;
 
 import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.ImageFile;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Txn;
@@ -202,7 +203,7 @@ final class SimulatedCluster {
         String leader = leader();
         long before = member(leader).raft().memberLog().lastIndex();
         for (int i = 0; i < 30; i++) {
-            put(leader, "filler/" + before + "/" + i, "x".repeat(5_000));
+            put(leader, ImageFile.COLD_PREFIX.utf8() + before + "/" + i, "x".repeat(5_000));
         }
         retry("a snapshot", () -> member(leader).replicator().takeSnapshot());
         if (member(leader).raft().memberLog().firstIndex() <= before + 1) {

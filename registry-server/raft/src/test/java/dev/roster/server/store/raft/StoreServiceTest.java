@@ -27,9 +27,11 @@ import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class StoreServiceTest {
 
@@ -38,6 +40,9 @@ class StoreServiceTest {
     private final List<String> fatal = new ArrayList<>();
     private final List<Batch> applied = new ArrayList<>();
     private final CapturedImage images = new CapturedImage();
+
+    @TempDir
+    Path directory;
 
     @Test
     void appliesABatchAndTellsOfIt() {
@@ -136,6 +141,7 @@ class StoreServiceTest {
 
     private StoreService service(BatchMachine machine) {
         return new StoreService(machine, (index, batch, outcomes) -> applied.add(batch), images,
+                PlayedGroup.stateFiles(directory),
                 (message, cause) -> fatal.add(message));
     }
 

@@ -172,7 +172,7 @@ class UninstalledSnapshotTest {
     }
 
     private CompletableFuture<Void> take(DurableRaftContext member) {
-        SnapshotTaker taker = new SnapshotTaker(member, captured, Runnable::run, System::nanoTime,
+        SnapshotTaker taker = PlayedGroup.taker(member, captured, Runnable::run, System::nanoTime,
                 new LogMetrics(new SimpleMeterRegistry()));
         return CompletableFuture.completedFuture(taker).thenComposeAsync(SnapshotTaker::take,
                 member.getThreadContext());
@@ -180,6 +180,7 @@ class UninstalledSnapshotTest {
 
     private StorePrimitiveType type() {
         return new StorePrimitiveType(() -> new StoreService(machine, (index, batch, outcomes) -> {}, captured,
+                PlayedGroup.stateFiles(directory),
                 (message, cause) -> {
                     throw new AssertionError(message, cause);
                 }));

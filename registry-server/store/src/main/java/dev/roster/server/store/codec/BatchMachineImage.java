@@ -2,6 +2,7 @@ package dev.roster.server.store.codec;
 
 import dev.roster.server.store.ChunkReader;
 import dev.roster.server.store.ChunkWriter;
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.state.StateImage;
@@ -34,6 +35,11 @@ final class BatchMachineImage implements StateImage {
     @Override
     public Revision revision() {
         return state.revision();
+    }
+
+    @Override
+    public DataVersion dataVersion() {
+        return state.dataVersion();
     }
 
     @Override

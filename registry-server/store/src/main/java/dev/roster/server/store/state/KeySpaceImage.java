@@ -64,6 +64,11 @@ final class KeySpaceImage implements StateImage {
         return revision;
     }
 
+    @Override
+    public DataVersion dataVersion() {
+        return dataVersion;
+    }
+
     Revision oldest() {
         return oldest;
     }
@@ -119,7 +124,9 @@ final class KeySpaceImage implements StateImage {
             if (key != null) {
                 keys++;
                 chunks.record(out -> {
-                    out.octet(KEY).key(key.key()).value(key.value()).number(key.created().value());
+                    out.octet(KEY);
+                    chunks.keyAndValue(key.key(), key.value());
+                    out.number(key.created().value());
                     out.number(key.modified().value()).number(key.version()).fixed(key.lease().value());
                 });
             }
@@ -140,7 +147,11 @@ final class KeySpaceImage implements StateImage {
         if (current == null) {
             chunks.record(out -> out.octet(DELETE).key(key));
         } else {
-            chunks.record(out -> out.octet(PUT).key(key).value(current.value()).fixed(current.lease().value()));
+            chunks.record(out -> {
+                out.octet(PUT);
+                chunks.keyAndValue(key, current.value());
+                out.fixed(current.lease().value());
+            });
         }
     }
 }

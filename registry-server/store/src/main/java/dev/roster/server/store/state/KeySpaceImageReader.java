@@ -3,6 +3,7 @@ package dev.roster.server.store.state;
 import dev.roster.server.store.BackupReader;
 import dev.roster.server.store.ChunkReader;
 import dev.roster.server.store.CorruptStateException;
+import dev.roster.server.store.ImageFile;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
@@ -17,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Builds contents from an image that {@link KeySpaceImage} wrote. */
 final class KeySpaceImageReader {
+    private final DataInput input;
     private final ChunkReader chunks;
     private final HistoryLimits limits;
     private final Contents present;
@@ -26,6 +28,7 @@ final class KeySpaceImageReader {
 
     private KeySpaceImageReader(DataInput input, HistoryLimits limits, Contents present) throws IOException {
         this.chunks = new ChunkReader(input, KeySpaceImage.MAGIC, KeySpaceImage.FORMAT);
+        this.input = input;
         this.limits = limits;
         this.present = present;
     }
@@ -116,7 +119,7 @@ final class KeySpaceImageReader {
             throw reader.damaged("key", start, "is not after the one before");
         }
         lastKey = key;
-        Value value = present.share(key, reader.value("value"));
+        Value value = readValue(reader, key);
         Revision created = revision(reader, "created");
         Revision modified = revision(reader, "modified");
         if (created.equals(modified)) {
@@ -125,6 +128,14 @@ final class KeySpaceImageReader {
         long version = reader.number("version");
         RevisionWriter.load(contents, key, value, created, modified, version, new LeaseId(reader.fixed("lease")));
         keys++;
+    }
+
+    private Value readValue(ValueReader reader, Key key) {
+        Value value = present.share(key, reader.value("value"));
+        if (input instanceof ImageFile file && ImageFile.isCold(key, value)) {
+            file.locate(value, -reader.remaining() - value.size());
+        }
+        return value;
     }
 
     private static Revision revision(ValueReader reader, String field) {
@@ -140,7 +151,7 @@ final class KeySpaceImageReader {
         int start = reader.offset();
         Key key = reader.key("key");
         if (kind == KeySpaceImage.PUT) {
-            Value value = present.share(key, reader.value("value"));
+            Value value = readValue(reader, key);
             writer.put(key, value, new LeaseId(reader.fixed("lease")));
             return;
         }

@@ -8,6 +8,7 @@ public final class SimulatedProcess {
     private static final long FAST_SYNC_NANOS = Duration.ofMillis(1).toNanos();
 
     private final String name;
+    private final SimulatedDisk disk = new SimulatedDisk();
     private boolean alive = true;
     private long pausedUntil;
     private long syncNanos = FAST_SYNC_NANOS;
@@ -22,6 +23,11 @@ public final class SimulatedProcess {
     /** Runs none of its tasks any more, like SIGKILL. */
     public void kill() {
         alive = false;
+        disk.losePower();
+    }
+
+    public SimulatedDisk disk() {
+        return disk;
     }
 
     public long syncs() {

@@ -5,9 +5,12 @@ import java.io.FileDescriptor;
 import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.CopyOption;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -30,8 +33,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * What rewritten classes call in place of the methods of the same names. Beside time, randomness and threads, two things differ
- * from production: a sync only takes time, so a crash loses no written byte; and log files are tiny, so the log is compacted
- * within seconds.
+ * from production: a sync only takes time, so a crash loses no written byte (but see {@link SimulatedDisk}); and log files
+ * are tiny, so the log is compacted within seconds.
  */
 public final class Substitutes {
 
@@ -164,7 +167,31 @@ public final class Substitutes {
     }
 
     @Instance
-    public static void force(FileChannel channel, boolean metadata) {
+    public static long getUsableSpace(FileStore store) {
+        return EventLoop.current().process().disk().usableBytes();
+    }
+
+    @Static(FileChannel.class)
+    public static FileChannel open(Path file, OpenOption[] options) throws IOException {
+        FileChannel channel = FileChannel.open(file, options);
+        EventLoop.current().process().disk().opened(file, channel);
+        return channel;
+    }
+
+    @Static(Files.class)
+    public static Path move(Path from, Path to, CopyOption[] options) throws IOException {
+        EventLoop.current().process().disk().moved(from, to);
+        return Files.move(from, to, options);
+    }
+
+    @Instance
+    public static int write(FileChannel channel, ByteBuffer bytes, long position) throws IOException {
+        return EventLoop.current().process().disk().write(channel, bytes, position);
+    }
+
+    @Instance
+    public static void force(FileChannel channel, boolean metadata) throws IOException {
+        EventLoop.current().process().disk().sync(channel);
         EventLoop.current().sync();
     }
 

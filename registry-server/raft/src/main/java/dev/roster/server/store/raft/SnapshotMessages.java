@@ -1,0 +1,105 @@
+package dev.roster.server.store.raft;
+
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import io.atomix.cluster.MemberId;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The messages with which a member gets a state file. They are used from data version 6 on. */
+final class SnapshotMessages {
+
+    /** An {@link Offer}. The response is the number of pieces received so far, or {@link #INSTALLED} or {@link #REJECTED}. */
+    static final String OFFER = "snapshot-offer";
+
+    /** A {@link Hold}. The response is a {@link Catalog}. */
+    static final String HOLD = "snapshot-hold";
+
+    /** A {@link PieceRequest}. The response is the piece, or empty if the member cannot supply it. */
+    static final String PIECE = "snapshot-piece";
+
+    /** The member durably has everything before the leader's log. */
+    static final long INSTALLED = -1;
+
+    /** The member is in a later term, or is not running. */
+    static final long REJECTED = -2;
+
+    static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private static final int FORMAT = 1;
+
+    private SnapshotMessages() {}
+
+    static byte[] encodeProgress(long progress) {
+        return new ValueWriter(FORMAT).number(progress).toBytes();
+    }
+
+    static long decodeProgress(byte[] bytes) {
+        return new ValueReader(bytes, FORMAT).number("progress");
+    }
+
+    /**
+     * A leader's request to install a snapshot of any member.
+     *
+     * @param oldest the lowest index from which the leader's log continues
+     * @param newest the highest index for which the member has been sent the list of members
+     */
+    record Offer(long term, MemberId leader, long oldest, long newest) {
+
+        byte[] encode() {
+            return new ValueWriter(FORMAT).number(term).text(leader.id()).number(oldest).number(newest).toBytes();
+        }
+
+        static Offer decode(byte[] bytes) {
+            ValueReader in = new ValueReader(bytes, FORMAT);
+            return new Offer(in.number("term"), MemberId.from(in.text("leader")), in.number("oldest"),
+                    in.number("newest"));
+        }
+    }
+
+    /** See {@link SnapshotRetention#hold}. */
+    record Hold(String member, long index) {
+
+        byte[] encode() {
+            return new ValueWriter(FORMAT).text(member).number(index).toBytes();
+        }
+
+        static Hold decode(byte[] bytes) {
+            ValueReader in = new ValueReader(bytes, FORMAT);
+            return new Hold(in.text("member"), in.number("index"));
+        }
+    }
+
+    /** The names of the state files that a member serves, and its current snapshot if that is one of them. */
+    record Catalog(List<String> files, @Nullable SnapshotHead current) {
+
+        boolean reaches(long index) {
+            return current != null && current.manifest().index() >= index;
+        }
+
+        byte[] encode() {
+            return new ValueWriter(FORMAT).texts(files).bytes(current == null ? new byte[0] : current.content())
+                    .toBytes();
+        }
+
+        static Catalog decode(byte[] bytes) {
+            ValueReader in = new ValueReader(bytes, FORMAT);
+            List<String> files = in.texts("files");
+            byte[] current = in.bytes("current");
+            return new Catalog(files, current.length == 0 ? null : SnapshotHead.of(current));
+        }
+    }
+
+    record PieceRequest(String file, int piece) {
+
+        byte[] encode() {
+            return new ValueWriter(FORMAT).text(file).number(piece).toBytes();
+        }
+
+        static PieceRequest decode(byte[] bytes) {
+            ValueReader in = new ValueReader(bytes, FORMAT);
+            return new PieceRequest(in.text("file"), Math.toIntExact(in.number("piece")));
+        }
+    }
+}

@@ -1,0 +1,154 @@
+package dev.roster.server.store.raft;
+
+import dev.roster.server.file.AtomicFile;
+import dev.roster.server.store.CorruptStateException;
+import dev.roster.server.store.codec.BatchMachine;
+import dev.roster.server.store.state.StateImage;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member's state files. Each holds one image, and counts only once a snapshot holds its {@link SnapshotManifest}. The
+ * newest one that was written or restored backs the {@link MappedValues}. Thread-safe.
+ */
+final class StateFiles {
+
+    /** Free space that a state file never takes, so that it cannot make a write to the log fail. */
+    private static final long LOG_RESERVE_BYTES = 4L * RaftNode.SEGMENT_BYTES;
+
+    private final Path directory;
+    private final LongSupplier usableBytes;
+    private final FatalHandler fatal;
+    private @Nullable MappedValues mapped;
+    private long mappedIndex;
+
+    StateFiles(Path directory, LongSupplier usableBytes, FatalHandler fatal) {
+        this.directory = directory;
+        this.usableBytes = usableBytes;
+        this.fatal = fatal;
+    }
+
+    Path directory() {
+        return directory;
+    }
+
+    Path pathOf(SnapshotManifest manifest) {
+        return directory.resolve(manifest.fileName());
+    }
+
+    /** Writes an image durably, and moves its cold values out of the heap. One call at a time. */
+    SnapshotManifest write(StateImage image, long index, int headerChecksum, int pieceBytes) throws IOException {
+        Path draft = directory
+                .resolve(RaftNode.GROUP + SnapshotManifest.FILE_SUFFIX + SyncedSnapshotStore.DRAFT_SUFFIX);
+        try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.CREATE,
+                StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
+            StateFileOutput output = new StateFileOutput(this, channel, pieceBytes);
+            image.writeTo(output);
+            SnapshotManifest manifest = output.finish(index, headerChecksum);
+            AtomicFile.rename(draft, pathOf(manifest));
+            moveValues(output, manifest);
+            return manifest;
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    private synchronized void moveValues(StateFileOutput output, SnapshotManifest manifest) throws IOException {
+        // A later snapshot may have been received and restored while this one was written.
+        if (manifest.index() >= mappedIndex) {
+            MappedValues next = new MappedValues(pathOf(manifest), fatal);
+            output.forEachColdValue(next::add);
+            replaceMapping(next, manifest);
+        }
+    }
+
+    /** Replaces the state of a machine. Cold values leave the heap as they are read. */
+    synchronized void restore(SnapshotManifest manifest, BatchMachine machine) throws IOException {
+        MappedValues next = new MappedValues(pathOf(manifest), fatal);
+        StateFileInput input = new StateFileInput(this, manifest, next::add);
+        machine.restore(input);
+        if (input.read() >= 0) {
+            throw new CorruptStateException("bytes are left after the state");
+        }
+        replaceMapping(next, manifest);
+    }
+
+    private void replaceMapping(MappedValues next, SnapshotManifest manifest) {
+        if (mapped != null) {
+            mapped.release();
+        }
+        mapped = next;
+        mappedIndex = manifest.index();
+    }
+
+    /** Reads all pieces, as {@link #readPiece} does. */
+    void verify(SnapshotManifest manifest) throws IOException {
+        ByteBuffer buffer = ByteBuffer.allocate(manifest.sizeOf(0));
+        for (int piece = 0; piece < manifest.pieces(); piece++) {
+            readPiece(manifest, piece, buffer);
+        }
+    }
+
+    /**
+     * Replaces the content of a buffer with a piece.
+     *
+     * @throws CorruptStateException if the piece is missing or damaged
+     */
+    void readPiece(SnapshotManifest manifest, int piece, ByteBuffer buffer) throws IOException {
+        long offset = manifest.offsetOf(piece);
+        buffer.clear().limit(manifest.sizeOf(piece));
+        try (FileChannel channel = FileChannel.open(pathOf(manifest), StandardOpenOption.READ)) {
+            while (buffer.hasRemaining()) {
+                if (channel.read(buffer, offset + buffer.position()) < 0) {
+                    throw new CorruptStateException(
+                            manifest.fileName() + " is " + (manifest.length() - channel.size()) + " bytes too short");
+                }
+            }
+        } catch (NoSuchFileException e) {
+            throw new CorruptStateException(manifest.fileName() + " is missing");
+        }
+        if (!manifest.matches(piece, buffer.flip())) {
+            throw new CorruptStateException(
+                    manifest.fileName() + " does not match its checksum after offset " + offset);
+        }
+    }
+
+    /** Syncs each piece, so that a sync of the log never waits for a whole file. */
+    static void writePiece(FileChannel channel, ByteBuffer piece, long offset) throws IOException {
+        while (piece.hasRemaining()) {
+            channel.write(piece, offset + piece.position());
+        }
+        channel.force(false);
+    }
+
+    boolean hasRoomFor(long bytes) {
+        return usableBytes.getAsLong() - LOG_RESERVE_BYTES >= bytes;
+    }
+
+    void requireRoom(long bytes) throws IOException {
+        if (!hasRoomFor(bytes)) {
+            throw new IOException("the disk of " + directory + " has " + (usableBytes.getAsLong() >> 20)
+                    + " MiB free, and the snapshot needs at least " + Math.ceilDiv(bytes + LOG_RESERVE_BYTES, 1 << 20));
+        }
+    }
+
+    void deleteAllBut(Set<String> names) throws IOException {
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(directory,
+                RaftNode.GROUP + "-*" + SnapshotManifest.FILE_SUFFIX)) {
+            for (Path file : all) {
+                if (!names.contains(String.valueOf(file.getFileName()))) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+    }
+}
