@@ -24,13 +24,15 @@ import java.util.stream.Collectors;
  * what is seen the time counts from before a registration is sent.
  *
  * <p>Arguments: instances (default 100,000), services (5,000), seconds of each measurement (3), watchers (1,000),
- * systems to measure ({@code eureka,etcd,roster}; with {@code brief} among them only the {@linkplain Settings#brief main figures}),
+ * systems to measure ({@code eureka,etcd,roster}; with {@code brief} among them only the {@linkplain Settings#brief main figures},
+ * and with {@code watchers} those without Roster's lookups),
  * directory (a temporary one). {@code 5000 300 1 60} takes five minutes, nearly all
  * of which is warming up.
  */
 public final class RegistryChurn {
 
     private static final String BRIEF = "brief";
+    private static final String WATCHERS = "watchers";
     private static final double LOOKUPS_GOAL = 5;
     private static final double SEEN_GOAL_MILLIS = 50;
     private static final double HEAP_GOAL_BYTES = 2048;
@@ -51,7 +53,9 @@ public final class RegistryChurn {
         List<String> parts = List.of((args.length > 4 ? args[4] : "eureka,etcd,roster").split(","));
         try (WorkDirectory work = WorkDirectory.of(args, 5, "registry-churn")) {
             new RegistryChurn(System.out).run(new Settings(new Scale(instances, services),
-                    Duration.ofSeconds(seconds), watchers, work.path(), parts.contains(BRIEF)), systems(parts));
+                    Duration.ofSeconds(seconds), watchers, work.path(),
+                    parts.contains(BRIEF) || parts.contains(WATCHERS),
+                    !parts.contains(WATCHERS)), systems(parts));
         }
         System.exit(0);
     }
@@ -63,7 +67,7 @@ public final class RegistryChurn {
     }
 
     private static Set<Measured> systems(List<String> names) {
-        return names.stream().filter(name -> !name.equals(BRIEF))
+        return names.stream().filter(name -> !name.equals(BRIEF) && !name.equals(WATCHERS))
                 .map(name -> Measured.valueOf(name.toUpperCase(Locale.ROOT)))
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Measured.class)));
     }

@@ -61,6 +61,10 @@ final class RosterCatalog implements Catalog {
         return HttpConnection.request("GET", SERVICES + service, "Roster-Min-Revision: 1\r\n", null);
     }
 
+    String logs() {
+        return members.stream().map(RosterProcess::log).collect(Collectors.joining("\n"));
+    }
+
     /** Returns the request that follows services. */
     byte[] watch(List<String> services) {
         return HttpConnection.request("POST", "/api/v1/watch", services.stream()

@@ -34,8 +34,14 @@ final class RosterRun {
         try (RosterCatalog catalog = new RosterCatalog(MEMBERS)) {
             RosterRun run = new RosterRun(settings, figures, catalog);
             run.run.fill();
-            run.run.lookUp();
-            run.watch();
+            if (settings.lookups()) {
+                run.run.lookUp();
+            }
+            try {
+                run.watch();
+            } catch (IllegalStateException e) {
+                throw new IllegalStateException("watching has failed; the members logged:\n" + catalog.logs(), e);
+            }
             if (!settings.brief()) {
                 run.renewTogether();
                 run.run.renew();

@@ -13,8 +13,9 @@ import java.util.stream.IntStream;
  * @param watchers how many streams are open
  * @param directory where the rivals keep their data
  * @param brief whether no more is measured than registrations, lookups at all servers, and a change that all watchers see
+ * @param lookups whether lookups are measured
  */
-record Settings(Scale scale, Duration measured, int watchers, Path directory, boolean brief) {
+record Settings(Scale scale, Duration measured, int watchers, Path directory, boolean brief, boolean lookups) {
 
     /** Clients of which each waits for its answer. */
     static final int CLIENTS = 32;
@@ -45,6 +46,10 @@ record Settings(Scale scale, Duration measured, int watchers, Path directory, bo
             throw new IllegalArgumentException(
                     watchers + " watchers: expected a multiple of " + step(scale) + ", a tenth of the services");
         }
+    }
+
+    Settings(Scale scale, Duration measured, int watchers, Path directory, boolean brief) {
+        this(scale, measured, watchers, directory, brief, true);
     }
 
     /** Watchers follow services so far apart. */
