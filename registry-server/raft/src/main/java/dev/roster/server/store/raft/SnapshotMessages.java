@@ -44,17 +44,19 @@ final class SnapshotMessages {
      *
      * @param oldest the lowest index from which the leader's log continues
      * @param newest the highest index for which the member has been sent the list of members
+     * @param committed the last entry that the leader knows to be committed; another member may know more
      */
-    record Offer(long term, MemberId leader, long oldest, long newest) {
+    record Offer(long term, MemberId leader, long oldest, long newest, long committed) {
 
         byte[] encode() {
-            return new ValueWriter(FORMAT).number(term).text(leader.id()).number(oldest).number(newest).toBytes();
+            return new ValueWriter(FORMAT).number(term).text(leader.id()).number(oldest).number(newest)
+                    .number(committed).toBytes();
         }
 
         static Offer decode(byte[] bytes) {
             ValueReader in = new ValueReader(bytes, FORMAT);
             return new Offer(in.number("term"), MemberId.from(in.text("leader")), in.number("oldest"),
-                    in.number("newest"));
+                    in.number("newest"), in.number("committed"));
         }
     }
 
@@ -74,8 +76,9 @@ final class SnapshotMessages {
     /** The names of the state files that a member serves, and its current snapshot if that is one of them. */
     record Catalog(List<String> files, @Nullable SnapshotHead current) {
 
-        boolean reaches(long index) {
-            return current != null && current.manifest().index() >= index;
+        boolean suits(Offer offer) {
+            return current != null && current.manifest().index() >= offer.oldest()
+                    && current.manifest().index() <= offer.newest();
         }
 
         byte[] encode() {

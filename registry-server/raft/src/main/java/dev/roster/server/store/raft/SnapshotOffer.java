@@ -49,7 +49,10 @@ final class SnapshotOffer {
         if (!isCurrent()) {
             return;
         }
-        Offer offer = new Offer(raft.getTerm(), raft.localMemberId(), raft.memberLog().firstIndex() - 1,
+        long list = raft.getCluster().getConfiguration().index();
+        // Not the commit index: a new leader may be unable to raise that until this member has caught up.
+        long newest = raft.configuration().listFor(member).index() == list ? raft.memberLog().lastIndex() : list - 1;
+        Offer offer = new Offer(raft.getTerm(), raft.localMemberId(), raft.memberLog().firstIndex() - 1, newest,
                 Math.max(raft.getCommitIndex(), raft.snapshots().boundary().index()));
         var _ = sendList.get().thenCompose(listed -> listed.status() == RaftResponse.Status.OK
                 ? messages.send(SnapshotMessages.OFFER, offer, Offer::encode, SnapshotMessages::decodeProgress, member,

@@ -112,17 +112,18 @@ final class SnapshotPuller {
         if (covered() >= offer.oldest()) {
             return SnapshotMessages.INSTALLED;
         }
-        if (download != null && download.index() < offer.oldest()) {
-            LOG.warn("The leader no longer has the log after entry {}, so a newer snapshot is pulled",
+        if (download != null && (download.index() < offer.oldest()
+                || (download.isComplete() && download.index() > offer.newest()))) {
+            LOG.warn("The leader cannot continue from entry {}, so another snapshot is pulled",
                     download.index());
             drop();
         }
-        if (download != null && download.isComplete() && download.index() <= offer.newest()) {
+        if (download != null && download.isComplete()) {
             install(download.head());
             return SnapshotMessages.INSTALLED;
         }
         catchingUp = true;
-        target = offer.newest();
+        target = offer.committed();
         if (needsSource(offer.leader())) {
             chooseSource(offer);
             sendHolds();
@@ -138,7 +139,7 @@ final class SnapshotPuller {
         if (raft.getRole() == RaftServer.Role.CANDIDATE) {
             raft.transition(RaftServer.Role.FOLLOWER);
         }
-        raft.noteLeaderCommitIndex(offer.newest());
+        raft.noteLeaderCommitIndex(offer.committed());
         // This also records the leader and resets the election timer.
         FollowerGuard.dropPieces(raft, offer.leader());
     }
@@ -156,7 +157,7 @@ final class SnapshotPuller {
         boolean mayStartOver = download == null || download.isOverdue();
         candidates.values().removeIf(one -> nanoTime.getAsLong() - one.heardAt() > CATALOG_LIFETIME.toNanos());
         List<Candidate> usable = new ArrayList<>(candidates.values());
-        usable.removeIf(one -> !canResume(one) && !(mayStartOver && one.catalog().reaches(offer.oldest())));
+        usable.removeIf(one -> !canResume(one) && !(mayStartOver && one.catalog().suits(offer)));
         // Members that start together spread over the sources.
         Collections.shuffle(usable);
         boolean preferLeader = !failed.isEmpty();

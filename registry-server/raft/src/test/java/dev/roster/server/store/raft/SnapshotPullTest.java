@@ -149,6 +149,29 @@ class SnapshotPullTest {
         });
     }
 
+    /** With four voters, a restarted leader learns its commit index only after the transfer. */
+    @Test
+    void catchesUpThoughTheSourceIsAheadOfWhatTheLeaderKnowsAsCommitted(@TempDir Path directory) {
+        for (boolean afterTheLastList : List.of(true, false)) {
+            run(directory, () -> {
+                cluster.addLearner("m4");
+                cluster.change(new MembershipChange.Promote("m4"));
+                if (afterTheLastList) {
+                    compactBoth();
+                }
+                cluster.put(other, "key", "later");
+                assertThat(snapshot(other)).isTrue();
+                cluster.loop.run(ofSeconds(1));
+                cluster.running().forEach(cluster::kill);
+                cluster.network
+                        .reset(message -> message.is("poll") && !message.isResponse() && message.from().equals(other));
+                SimulatedCluster.FOUNDERS.forEach(cluster::start);
+
+                assertCatchesUp();
+            });
+        }
+    }
+
     @Test
     void startsOverIfTheHeadOfTheDownloadIsDamaged(@TempDir Path directory) {
         run(directory, () -> {
