@@ -5,7 +5,6 @@ import dev.roster.api.registry.InstanceRegistration;
 import java.net.ProxySelector;
 import java.net.http.HttpClient;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -22,9 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /** What the views of one client share: connections, threads, the stream and the kept instances. Owns and ends its threads. */
@@ -230,24 +227,13 @@ final class ClientRuntime {
         if (sslContext != null) {
             http.sslContext(sslContext);
         } else if (settings.addresses.stream().allMatch(address -> "http".equalsIgnoreCase(address.getScheme()))) {
-            http.sslContext(unusedTls());
+            http.sslContext(NoTls.context());
         }
         ProxySelector proxy = settings.proxy;
         if (proxy != null) {
             http.proxy(proxy);
         }
         return http.build();
-    }
-
-    /** Without one the JDK's client would make the default context, and read all certificates that the JVM trusts. */
-    private static SSLContext unusedTls() {
-        try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(new KeyManager[0], new TrustManager[0], null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has TLS", e);
-        }
     }
 
     private static ScheduledExecutorService newScheduler(int threads, String name) {
