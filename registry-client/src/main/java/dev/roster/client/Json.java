@@ -2,6 +2,9 @@ package dev.roster.client;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.roster.api.Page;
+import dev.roster.api.watch.WatchProgress;
+import dev.roster.api.watch.WatchRequest;
+import dev.roster.api.watch.WatchSnapshot;
 import java.io.InputStream;
 import java.io.OutputStream;
 import tools.jackson.databind.DeserializationFeature;
@@ -21,6 +24,13 @@ final class Json {
             .changeDefaultPropertyInclusion(value -> value.withValueInclusion(JsonInclude.Include.NON_NULL)).build();
 
     private Json() {}
+
+    /** Jackson builds and caches the codec of a type when a reader or writer for it is created. */
+    static void preload() {
+        write(new WatchRequest(null, null, null, null));
+        read("{}", WatchProgress.class);
+        MAPPER.readerFor(WatchSnapshot.class);
+    }
 
     static byte[] write(Object value) {
         return MAPPER.writeValueAsBytes(value);

@@ -35,6 +35,14 @@ public final class RosterClient implements AutoCloseable {
         return new RosterClientBuilder();
     }
 
+    /**
+     * Loads the JSON classes that the first request would wait for, without using the network. Optional: call it early
+     * on another thread to shorten a program's start.
+     */
+    public static void preload() {
+        Json.preload();
+    }
+
     static RosterClient open(RosterClientBuilder settings) {
         ClientRuntime runtime = new ClientRuntime(settings);
         Session session = new Session(runtime.requests(), runtime.credentials(), settings.namespace, Consistency.LOCAL,

@@ -77,6 +77,7 @@ final class RosterConfigDataLocationResolver implements ConfigDataLocationResolv
             profiles.getAccepted().forEach(profile -> resources.add(
                     new RosterConfigDataResource(new ItemName(named.namespace(), base + "-" + profile), ofProfiles)));
         }
+        resources.forEach(resource -> source.prefetch(resource.item()));
         return List.copyOf(resources);
     }
 

@@ -111,8 +111,7 @@ public final class RosterConfigSource {
      * @throws IllegalArgumentException if no item can have that name
      */
     Answer load(ItemName name) {
-        ConfigImport entry = entries.computeIfAbsent(name, key -> new ConfigImport(key,
-                client.inNamespace(key.namespace()).watch().importConfig(key.name(), this::delivered)));
+        ConfigImport entry = subscribe(name);
         ImportedConfig watched = entry.watched();
         Exception failure = await(watched);
         ConfigState state = watched.current().orElse(null);
@@ -122,6 +121,20 @@ public final class RosterConfigSource {
                     watched.denial().isPresent() ? advice().grant(name) : null);
         }
         return new Answer(watched.origin(), item, failure);
+    }
+
+    /** Requests an item that is about to be loaded, so that one stream brings all of them instead of one each. */
+    void prefetch(ItemName name) {
+        try {
+            subscribe(name);
+        } catch (IllegalArgumentException e) {
+            // Loading it reports the invalid name.
+        }
+    }
+
+    private ConfigImport subscribe(ItemName name) {
+        return entries.computeIfAbsent(name, key -> new ConfigImport(key,
+                client.inNamespace(key.namespace()).watch().importConfig(key.name(), this::delivered)));
     }
 
     /**
