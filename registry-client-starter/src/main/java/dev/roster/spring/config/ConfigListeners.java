@@ -44,7 +44,9 @@ final class ConfigListeners implements SmartInitializingSingleton, DisposableBea
                 continue;
             }
             Class<?> type = AutoProxyUtils.determineTargetClass(beans, name);
-            if (type != null && AnnotationUtils.isCandidateClass(type, RosterConfigListener.class)) {
+            // Most beans are Spring's own, and searching their methods slows the start.
+            if (type != null && !type.getName().startsWith("org.springframework.")
+                    && AnnotationUtils.isCandidateClass(type, RosterConfigListener.class)) {
                 follow(name, type);
             }
         }

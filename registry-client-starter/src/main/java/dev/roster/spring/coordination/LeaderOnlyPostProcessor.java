@@ -46,6 +46,12 @@ final class LeaderOnlyPostProcessor extends AbstractBeanFactoryAwareAdvisingPost
         return super.postProcessAfterInitialization(bean, beanName);
     }
 
+    /** Most beans are Spring's own, and searching their methods slows the start. */
+    @Override
+    protected boolean isEligible(Class<?> type) {
+        return !type.getName().startsWith("org.springframework.") && super.isEligible(type);
+    }
+
     private static @Nullable LeaderOnly annotation(Method method) {
         return AnnotatedElementUtils.findMergedAnnotation(method, LeaderOnly.class);
     }
