@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
@@ -110,7 +111,11 @@ final class PropertyNames {
         String[] elements = setting.path().split("\\.", -1);
         // ROSTER_DATA is the launcher's, and no misspelling of roster.data-dir.
         int most = Math.min(MAX_TYPOS, letters.length() / 6);
-        return Stream.concat(TYPES.keySet().stream(), others.stream()).map(name -> withKey(name, elements))
+        // Each start asks this for every environment variable, and few of them begin with anything like "roster".
+        boolean own = IntStream.rangeClosed(0, Math.min(letters.length(), "roster".length() + most))
+                .anyMatch(length -> distance(letters.substring(0, length), "roster") <= most);
+        return Stream.concat(own ? TYPES.keySet().stream() : Stream.<String>empty(), others.stream())
+                .map(name -> withKey(name, elements))
                 .filter(name -> Math.abs(GivenSetting.letters(name).length() - letters.length()) <= most)
                 .map(name -> Map.entry(name, distance(letters, GivenSetting.letters(name))))
                 .filter(candidate -> candidate.getValue() <= most).min(Comparator.comparingInt(Map.Entry::getValue))
