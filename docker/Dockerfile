@@ -23,11 +23,13 @@ ENV JAVA_HOME=/opt/java \
     PATH=/opt/java/bin \
     LANG=C.UTF-8
 
-# 2. Apart by how often they change: libraries seldom, our classes always.
-FROM ${BASE:-minimal} AS layers
+# 2. Apart by how often they change: libraries seldom, our classes always. Spring AOT is skipped if BASE has no compiler.
+FROM ${BASE:-$JDK} AS layers
 COPY registry-server/target/registry-server-0.2.0-exec.jar /build/roster.jar
 WORKDIR /build/data
 RUN ["java", "-Djarmode=tools", "-jar", "/build/roster.jar", "extract", "--layers", "--destination", "/build/layers"]
+WORKDIR /build/layers
+RUN ["java", "-cp", "application/roster.jar:application/lib/*:dependencies/lib/*:snapshot-dependencies/lib/*", "dev.roster.server.boot.SpringAotCompiler"]
 
 # 3. The image, but for the cache: '--target small' ends here.
 FROM ${BASE:-minimal} AS small

@@ -117,12 +117,18 @@ build_server() {
 }
 
 # prepare_start_up quick|cluster: trains the AOT cache, unless one at least as good exists. 'quick' costs about three starts and halves
-# every later one. 'cluster' also shortens the warm-up. Without a cache the server only starts more slowly.
+# every later one. 'cluster' adds Spring AOT and shortens the warm-up. Without a cache the server only starts more slowly.
 prepare_start_up() {
   lock_build
   if [ ! -f "$server_cache" ] || { [ "$1" = cluster ] && [ ! -f "$server_cache.cluster" ]; }; then
     say 'preparing a cache for faster starts (once after every build; up to two minutes)'
     rm -f "$server_cache.cluster"
+    if [ "$1" = cluster ]; then
+      # An earlier cache would not fit the changed jar.
+      rm -f "$server_cache"
+      "$jdk/bin/java" -XX:TieredStopAtLevel=1 -cp "$server_jar" dev.roster.server.boot.SpringAotCompiler >"$state/spring-aot.log" 2>&1 ||
+        say "Spring AOT failed, so the server starts more slowly: see $state/spring-aot.log"
+    fi
     if (exec_server_jvm -cp "$server_jar" dev.roster.server.cli.CacheTraining "$server_cache" "$1") >"$state/start-up.log" 2>&1; then
       : >"$server_cache.$1"
     else

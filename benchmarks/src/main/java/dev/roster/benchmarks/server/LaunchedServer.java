@@ -20,6 +20,7 @@ public record LaunchedServer(Path jar, List<String> options, Path cache) {
 
         var server = new LaunchedServer(home.resolve(packed.getFileName()), jvmOptions(), home.resolve("start-up.aot"));
         server.run("-Djarmode=tools", "-jar", packed.toString(), "extract", "--destination", home.toString());
+        server.run("-cp", server.jar.toString(), "dev.roster.server.boot.SpringAotCompiler");
         server.run("-cp", server.jar.toString(), "dev.roster.server.cli.CacheTraining", server.cache.toString(),
                 "cluster");
         return server;

@@ -40,7 +40,7 @@ public class RosterServer {
             return;
         }
         DnsCache.shorten();
-        builder().listeners(new JsonLogs()).run(args);
+        builder().listeners(new JsonLogs(), new SpringAot()).run(args);
         StartupMemoryTrim.dropSoon();
     }
 

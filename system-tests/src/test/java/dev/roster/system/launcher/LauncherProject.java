@@ -61,7 +61,7 @@ final class LauncherProject implements AutoCloseable {
                     cp "$3" "$6"
                     exit
                     ;;
-                  *CacheTraining*) exit ;;
+                  *CacheTraining* | *SpringAotCompiler*) exit ;;
                   *' join-token data/'*)
                     for file in "$@"; do :; done
                     mkdir -p "$(dirname "$file")"

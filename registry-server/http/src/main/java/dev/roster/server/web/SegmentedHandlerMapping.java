@@ -4,9 +4,12 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.http.server.PathContainer;
 import org.springframework.http.server.PathContainer.Element;
 import org.springframework.http.server.PathContainer.PathSegment;
@@ -18,9 +21,12 @@ import org.springframework.web.util.ServletRequestPathUtils;
 /**
  * Skips handlers whose path segments cannot match. For every request, Spring would evaluate method, headers and media
  * types of all two hundred handlers with path variables before their path. The result is the same.
+ *
+ * <p>Lazy controllers of the console are mapped at the first request that may be for them, which shortens the start.
  */
 final class SegmentedHandlerMapping extends RequestMappingHandlerMapping {
     private final ConcurrentHashMap<RequestMappingInfo, PathShape> shapes = new ConcurrentHashMap<>();
+    private final Queue<String> deferred = new ConcurrentLinkedQueue<>();
 
     /** A request whose path need not be looked for again for each handler. */
     private static final class Asked extends HttpServletRequestWrapper {
@@ -29,6 +35,33 @@ final class SegmentedHandlerMapping extends RequestMappingHandlerMapping {
         Asked(HttpServletRequest request) {
             super(request);
             path = ServletRequestPathUtils.getParsedRequestPath(request).pathWithinApplication();
+        }
+    }
+
+    @Override
+    protected void processCandidateBean(String name) {
+        if (name.startsWith("dev.roster.console.")
+                && obtainApplicationContext() instanceof BeanDefinitionRegistry beans
+                && beans.containsBeanDefinition(name) && beans.getBeanDefinition(name).isLazyInit()) {
+            deferred.add(name);
+        } else {
+            super.processCandidateBean(name);
+        }
+    }
+
+    @Override
+    protected @Nullable HandlerMethod getHandlerInternal(HttpServletRequest request) throws Exception {
+        if (!deferred.isEmpty() && !request.getRequestURI().startsWith("/api/", request.getContextPath().length())) {
+            mapDeferred();
+        }
+        return super.getHandlerInternal(request);
+    }
+
+    /** A name leaves the queue only once it is mapped, so concurrent requests wait here. */
+    private synchronized void mapDeferred() {
+        while (!deferred.isEmpty()) {
+            super.processCandidateBean(deferred.element());
+            deferred.remove();
         }
     }
 
