@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/** One port on loopback in front of several, for Consul's clients, which know one address. Connections go to each in turn. */
+/** One port on loopback in front of several, for clients that know one address. Connections go to each in turn. */
 final class Balancer implements AutoCloseable {
 
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
