@@ -30,6 +30,7 @@ cluster() {
       shift
       cluster_upgrade "$@"
       ;;
+    finalize) jar_command cluster "$@" ;;
     # What 'upgrade' has done to each of the three.
     replace)
       set -- "${2-}"

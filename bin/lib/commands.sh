@@ -38,7 +38,7 @@ jar_command() {
   esac
   case "$* " in
     *' --password-file'* | *' --token-file'* | *' --roster.data-dir'*) ;;
-    'backup '* | 'backups take '* | 'members '* | 'config '* | 'secrets '* | 'audit '* | 'access '* | 'app '* | 'render '* | 'apply '* | 'export '*)
+    'backup '* | 'backups take '* | 'members '* | 'cluster '* | 'config '* | 'secrets '* | 'audit '* | 'access '* | 'app '* | 'render '* | 'apply '* | 'export '*)
       set -- "$@" "--password-file=$(absolute "$root" "$data/admin-password")"
       ;;
   esac

@@ -63,7 +63,7 @@ class LauncherCommandsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"backup x", "backups take", "members", "config export x", "secrets keys x", "audit verify",
-            "access list x", "app x", "render x", "doctor", "cluster upgrade --restart=x"})
+            "access list x", "app x", "render x", "doctor", "cluster upgrade --restart=x", "cluster finalize"})
     void takesCredentialsFromTheCallersFolder(String command) {
         project.write("token", "another one, in the clone");
 
