@@ -5047,6 +5047,7 @@ paths:
         it has applied, and is waited for when an instance is drained. Role reader.
       parameters:
         - {name: Roster-Movable, in: header, description: 'With `true`, the stream may have events `move` (WatchMove, without `id`), which ask the client to resume at another member. The stream stays open. Agents send `agent`.', schema: {type: string}, example: 'true'}
+        - {name: Roster-Move-To, in: header, description: 'The `member` of a `move` event. Any other member responds with 409 and closes the connection.', schema: {type: string}, example: member-1}
         - {name: Roster-Log-Levels-For, in: header, description: 'An instance, as `namespace/service/id`. If the caller may register it, the stream also has events `log-levels` (InstanceLogLevels, without `id`): one at the start and one after each change. The body may then be empty.', schema: {type: string}, example: default/inventory/inventory-0:8081}
         - {name: Roster-Merged-For, in: header, description: 'For a request with `since`: up to 32 clients that share this stream, separated by commas, each as `subscriber;acknowledged revision;instance for log levels`. The stream ends before a gray release step or a change of their log levels. Agents send it.', schema: {type: string}}
         - {name: Roster-Snapshot-For, in: header, description: 'For a request without `subscriber`: get the gray versions of this subscriber, without replacing its stream. Agents send it.', schema: {type: string}}
@@ -5082,6 +5083,7 @@ paths:
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
         '410': {$ref: '#/components/responses/RevisionCompacted'}
         '413': {$ref: '#/components/responses/BodyTooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
@@ -11025,7 +11027,8 @@ components:
     WatchMove:
       type: object
       properties:
-        address: {type: string, description: URL of a member with room; absent if it advertises none}
+        member: {type: string, description: A member with room}
+        address: {type: string, description: Its URL; absent if it advertises none}
     WatchProgress:
       type: object
       required: [revision]

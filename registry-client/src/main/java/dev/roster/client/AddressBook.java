@@ -77,14 +77,16 @@ final class AddressBook {
     }
 
     /**
-    * Returns a random configured address that works, other than the given one. If there is none it returns the given one,
+    * Returns the other configured addresses that work, in random order. If there is none it returns the given one,
     * which may be a load balancer.
     */
-    synchronized URI other(URI address) {
+    synchronized List<URI> others(URI address) {
         Instant now = clock.instant();
-        List<Entry> others = entries.stream()
-                .filter(entry -> entry != learned && !entry.restsAt(now) && !entry.address.equals(address)).toList();
-        return others.isEmpty() ? address : others.get(random.nextInt(others.size())).address;
+        List<URI> others = new ArrayList<>(entries.stream().filter(entry -> entry != learned && !entry.restsAt(now))
+                .map(entry -> entry.address).toList());
+        others.remove(address);
+        Collections.shuffle(others, new Random(random.nextLong()));
+        return others.isEmpty() ? List.of(address) : others;
     }
 
     /** Uses an address from now on, which need not be a configured one. */

@@ -5,8 +5,8 @@ import dev.roster.api.watch.WatchMove;
 import dev.roster.api.watch.WatchRequest;
 import dev.roster.client.Transport.Attempt;
 import java.net.URI;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -16,6 +16,9 @@ import tools.jackson.core.JacksonException;
 /** Opens watch streams: at the current address, or at another one when a member asks for a move. */
 final class StreamOpener {
     private static final Logger LOG = LoggerFactory.getLogger(StreamOpener.class);
+
+    /** Attempts to find the member of a move. */
+    private static final int ATTEMPTS = 4;
 
     private final Transport transport;
     private final AddressBook addresses;
@@ -45,11 +48,16 @@ final class StreamOpener {
     }
 
     Opening open(URI address, WatchRequest request, @Nullable LogLevelReceiver logLevels) throws InterruptedException {
-        Call call = Call.watch(request).withHeader(WatchMove.HEADER, "true");
-        if (logLevels != null) {
-            call = call.withHeader("Roster-Log-Levels-For", logLevels.instance());
-        }
+        return open(address, call(request, logLevels));
+    }
+
+    private Opening open(URI address, Call call) throws InterruptedException {
         return new Opening(address, floor.revision(), transport.open(address, call, credentials));
+    }
+
+    private static Call call(WatchRequest request, @Nullable LogLevelReceiver logLevels) {
+        Call call = Call.watch(request).withHeader(WatchMove.HEADER, "true");
+        return logLevels == null ? call : call.withHeader("Roster-Log-Levels-For", logLevels.instance());
     }
 
     /**
@@ -62,16 +70,28 @@ final class StreamOpener {
     Opening move(URI from, String event, WatchRequest request, @Nullable LogLevelReceiver logLevels)
             throws InterruptedException {
         try {
-            Set<URI> targets = new LinkedHashSet<>();
-            Json.read(event, WatchMove.class).target(from).ifPresent(targets::add);
-            targets.add(addresses.other(from));
-            for (URI target : targets) {
-                Opening opening = open(target, request, logLevels);
+            WatchMove move = Json.read(event, WatchMove.class);
+            Call call = call(request, logLevels);
+            if (move.member() != null) {
+                call = call.withHeader(WatchMove.TARGET_HEADER, move.member());
+            }
+            Deque<URI> targets = new ArrayDeque<>(addresses.others(from));
+            move.target(from).ifPresent(advertised -> {
+                targets.remove(advertised);
+                targets.addFirst(advertised);
+            });
+            for (int i = 0; i < ATTEMPTS && !targets.isEmpty(); i++) {
+                URI target = targets.remove();
+                Opening opening = open(target, call);
                 if (opening.response().attempt() instanceof Attempt.Answered) {
                     addresses.moveTo(target);
                     return opening;
                 }
                 LOG.debug("The watch stream cannot move to {}: {}", target, opening.response().attempt());
+                if (opening.response().attempt() instanceof Attempt.Refused refused
+                        && refused.problem().status() == 409) {
+                    targets.add(target);
+                }
             }
         } catch (RosterException | JacksonException e) {
             LOG.debug("The watch stream cannot move", e);

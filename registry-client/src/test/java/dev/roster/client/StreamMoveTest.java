@@ -72,6 +72,18 @@ class StreamMoveTest {
     }
 
     @Test
+    void triesSeveralConnectionsToReachTheNamedMember() {
+        client.watch().config("app");
+        Stream stream = begin(one);
+        one.watchAnswer(Answer.problem(409, "conflict", ""));
+
+        stream.send("move", 5, "{\"member\":\"b\"}");
+
+        assertReceives(one, stream, 6);
+        assertThat(one.asked()).filteredOn(request -> request.header("Roster-move-to").equals("b")).hasSize(4);
+    }
+
+    @Test
     void usesAnAdvertisedAddressUntilItFails() {
         client.watch().config("app");
         begin(one).send("move", 5, "{\"address\":\"" + other.address() + "\"}");
@@ -102,8 +114,9 @@ class StreamMoveTest {
     void ignoresAWeakerOrMalformedAddress() {
         URI sender = URI.create("https://127.0.0.1:1");
 
-        assertThat(new WatchMove("https://127.0.0.1:2/").target(sender)).contains(URI.create("https://127.0.0.1:2"));
+        assertThat(new WatchMove("b", "https://127.0.0.1:2/").target(sender))
+                .contains(URI.create("https://127.0.0.1:2"));
         assertThat(List.of("http://127.0.0.1:2", "https://ann@127.0.0.1", "https://127.0.0.1:70000", "/path", "a b"))
-                .allSatisfy(address -> assertThat(new WatchMove(address).target(sender)).isEmpty());
+                .allSatisfy(address -> assertThat(new WatchMove("b", address).target(sender)).isEmpty());
     }
 }

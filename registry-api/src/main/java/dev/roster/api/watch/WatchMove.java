@@ -8,12 +8,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * Asks a client to resume its stream at another member, because this one has more than its share. The stream stays open.
  *
- * @param address URL of a member with room; null if it advertises none
+ * @param member id of a member with room
+ * @param address its URL; null if it advertises none
  */
-public record WatchMove(@Nullable String address) {
+public record WatchMove(@Nullable String member, @Nullable String address) {
 
     /** The request header by which a client asks for these events. */
     public static final String HEADER = "Roster-Movable";
+
+    /**
+     * The request header that names the member. Any other one responds with 409 and closes the connection: behind a load
+     * balancer, a client's pooled connections never lead to a new member.
+     */
+    public static final String TARGET_HEADER = "Roster-Move-To";
 
     /**
      * Returns the address, unless it is malformed or would take credentials from HTTPS to HTTP.

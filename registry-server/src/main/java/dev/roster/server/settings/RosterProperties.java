@@ -182,7 +182,8 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
             @DefaultValue("1h") @DurationMin(seconds = 10) Duration maxLifetime,
             @DefaultValue("true") boolean rebalance, @Nullable URI advertisedUrl) {
         public Watch {
-            if (advertisedUrl != null && new WatchMove(advertisedUrl.toString()).target(advertisedUrl).isEmpty()) {
+            if (advertisedUrl != null
+                    && new WatchMove(null, advertisedUrl.toString()).target(advertisedUrl).isEmpty()) {
                 throw new IllegalArgumentException(
                         "advertised-url is " + advertisedUrl + ", expected a URL such as https://a.example.org:7400");
             }

@@ -50,7 +50,7 @@ class ClientSpreadIT {
 
     /** How the clients can reach the replica. */
     enum Route {
-        LIST, BALANCER, ADVERTISED, AGENT
+        LIST, BALANCER, ADVERTISED, AGENT, AGENT_BEHIND_BALANCER
     }
 
     @AfterEach
@@ -64,7 +64,7 @@ class ClientSpreadIT {
     @EnumSource
     void clientsMoveToANewReplicaWithoutLosingAnEvent(Route route) throws IOException {
         RosterProcessBuilder voterSettings = RosterProcess.builder().startTimeout(PATIENCE)
-                .property("roster.cluster.member", "a");
+                .property("roster.cluster.member", "a").property("roster.cluster.joins-by-itself", "true");
         RosterProcessBuilder replicaSettings = RosterProcess.builder().startTimeout(PATIENCE)
                 .property("roster.cluster.member", "r")
                 .property("roster.cluster.replica", "true");
@@ -77,12 +77,14 @@ class ClientSpreadIT {
             replicaSettings.property("roster.watch.advertised-url", replica.address().toString());
         }
         voter.start().awaitReady();
+        List<URI> balancer = loopback(
+                keep(new Balancer(List.of(voter.address().getPort(), replica.address().getPort()))).port());
         watch(voter, switch (route) {
             case LIST -> List.of(voter.address(), replica.address());
-            case BALANCER ->
-                loopback(keep(new Balancer(List.of(voter.address().getPort(), replica.address().getPort()))).port());
+            case BALANCER -> balancer;
             case ADVERTISED -> List.of(voter.address());
-            case AGENT -> startAgent(voter);
+            case AGENT -> startAgent(voter.address());
+            case AGENT_BEHIND_BALANCER -> startAgent(balancer.getFirst());
         });
         assertAllAreCurrent();
         String token = voter.issueToken(Role.ADMIN);
@@ -125,11 +127,11 @@ class ClientSpreadIT {
         assertThat(seen).containsOnly(IntStream.rangeClosed(0, registered).boxed().toList());
     }
 
-    private List<URI> startAgent(RosterProcess server) throws IOException {
+    private List<URI> startAgent(URI server) throws IOException {
         int port = FreePorts.next();
         keep(JavaProcess.start(Runtime.version().feature(), directory,
                 List.of("-Xmx384m", "-jar", ServerCommand.jar(), "agent",
-                        "--roster.agent.servers=" + server.address(), "--roster.agent.port=" + port,
+                        "--roster.agent.servers=" + server, "--roster.agent.port=" + port,
                         "--roster.agent.host=127.0.0.1")));
         return loopback(port);
     }

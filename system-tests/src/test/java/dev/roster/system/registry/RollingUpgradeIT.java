@@ -88,6 +88,7 @@ class RollingUpgradeIT {
                 for (int round = 0; round < ROUNDS; round++) {
                     upgrade(cluster, supervisor, publishers, RosterProcessBuilder::ownServerJar);
                     assertThat(versions(cluster, api)).containsOnly(DataVersion.NEWEST.toString());
+                    assertThat(cluster.client().cluster().status().finalized()).isFalse();
                     upgrade(cluster, supervisor, publishers, member -> member.serverJar(released));
                     assertThat(versions(cluster, api)).as("back at %s", release).containsOnly(releasedVersion);
                 }

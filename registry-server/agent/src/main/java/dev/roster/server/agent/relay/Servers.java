@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -45,12 +46,18 @@ public final class Servers implements FailureSource, AutoCloseable {
     /** Consecutive unanswered probes before a server counts as down; a single one may be a GC pause. */
     private static final int SILENT_AFTER = 2;
 
+    /** Attempts to find the member of a move. */
+    private static final int MOVE_ATTEMPTS = 4;
+
     private static final Logger log = LoggerFactory.getLogger(Servers.class);
 
     private final InstantSource clock;
     private final HttpClient http;
     private final ThreadFactory threads;
     private final Map<Upstream, Thread> probers = new ConcurrentHashMap<>();
+
+    /** The member at which the next stream should be opened. */
+    private final AtomicReference<@Nullable String> moveTo = new AtomicReference<>();
 
     // Guarded by this. Servers are tried in this order.
     private final List<Upstream> order = new ArrayList<>();
@@ -92,13 +99,18 @@ public final class Servers implements FailureSource, AutoCloseable {
      * @throws RelayError if none has answered
      */
     UpstreamResponse send(UpstreamRequest request) throws RelayError {
+        String member = request.opensStream() ? moveTo.getAndSet(null) : null;
+        UpstreamResponse moved = member == null ? null : openAt(member, request);
+        if (moved != null) {
+            return moved;
+        }
         UpstreamResponse unavailable = null;
         String failure = "";
         for (Upstream server : reachable()) {
             try {
                 UpstreamResponse reply = server.send(request);
                 if (reply.status() == 200 && request.opensStream()) {
-                    return reply.withBody(new MovableStream(reply.body(), event -> move(server, event)));
+                    return movable(server, reply);
                 }
                 if (!reply.isUnavailable()) {
                     return reply;
@@ -151,11 +163,39 @@ public final class Servers implements FailureSource, AutoCloseable {
         }
     }
 
-    /** Prefers the server that a {@code move} event names if it responds, and else the next one. */
+    private UpstreamResponse movable(Upstream server, UpstreamResponse stream) {
+        return stream.withBody(new MovableStream(stream.body(), event -> move(server, event)));
+    }
+
+    /** Looks for a member among the servers, which may be load balancers. Returns null if it is not found. */
+    private @Nullable UpstreamResponse openAt(String member, UpstreamRequest request) {
+        List<Upstream> servers = reachable();
+        try {
+            for (int i = 0; i < MOVE_ATTEMPTS && !servers.isEmpty(); i++) {
+                Upstream server = servers.get(i % servers.size());
+                UpstreamResponse reply = server.send(request.withHeader(WatchMove.TARGET_HEADER, member));
+                if (reply.status() == 200) {
+                    askFirst(new Upstream(server.address(), http));
+                    return movable(server, reply);
+                }
+                reply.close();
+                if (reply.status() != 409) {
+                    break;
+                }
+            }
+        } catch (IOException e) {
+            log.debug("A stream cannot move to {}", member, e);
+        }
+        return null;
+    }
+
+    /** Prefers the address that a {@code move} event names if it responds, and else the next server. */
     private void move(Upstream from, String event) {
         askLast(from);
         try {
-            Optional<URI> address = Wire.JSON.readValue(event, WatchMove.class).target(from.address());
+            WatchMove move = Wire.JSON.readValue(event, WatchMove.class);
+            moveTo.set(move.member());
+            Optional<URI> address = move.target(from.address());
             if (address.isPresent()) {
                 Upstream named = new Upstream(address.get(), http);
                 try (UpstreamResponse reply = named.send(PROBE)) {

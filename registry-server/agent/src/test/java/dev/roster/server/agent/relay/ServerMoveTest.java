@@ -45,7 +45,9 @@ class ServerMoveTest {
                 exchange -> {
                     try (exchange) {
                         exchange.getResponseHeaders().set("Name", name);
-                        exchange.sendResponseHeaders(name.equals(unavailable) ? 503 : 200, 0);
+                        String target = exchange.getRequestHeaders().getFirst("Roster-Move-To");
+                        exchange.sendResponseHeaders(
+                                name.equals(unavailable) ? 503 : target == null || target.equals(name) ? 200 : 409, 0);
                         if (List.of("agent").equals(exchange.getRequestHeaders().get("Roster-Movable"))) {
                             exchange.getResponseBody()
                                     .write((CHANGE + "event: move\ndata: " + move + "\n\n" + CHANGE).getBytes(UTF_8));
@@ -75,6 +77,19 @@ class ServerMoveTest {
     void movesToTheNextServer() throws Exception {
         try (Servers servers = servers(stub("a"), stub("b"))) {
             assertThat(List.of(watch(servers), watch(servers))).containsExactlyInAnyOrder("a", "b");
+        }
+    }
+
+    @Test
+    void findsTheNamedMemberOrElseUsesAnyServer() throws Exception {
+        move = "{\"member\":\"b\"}";
+        try (Servers servers = servers(stub("a"), stub("b"), stub("c"))) {
+            watch(servers);
+            assertThat(watch(servers)).isEqualTo("b");
+
+            move = "{\"member\":\"unlisted\"}";
+            assertThat(watch(servers)).isEqualTo("b");
+            assertThat(watch(servers)).isIn("a", "c");
         }
     }
 

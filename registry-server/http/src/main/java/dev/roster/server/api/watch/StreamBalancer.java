@@ -2,6 +2,9 @@ package dev.roster.server.api.watch;
 
 import dev.roster.api.watch.WatchMove;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.charset.StandardCharsets;
@@ -14,6 +17,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -73,9 +77,19 @@ public final class StreamBalancer {
             List<MemberLoad> targets = planner.plan(own(""), streams.movable(), others);
             skipped = targets.isEmpty() ? IDLE_ROUNDS : 0;
             for (int i = 0; i < targets.size(); i++) {
-                String url = targets.get(i).url();
-                var _ = ticker.schedule(() -> move(url), ROUND.toMillis() * i / targets.size(), TimeUnit.MILLISECONDS);
+                MemberLoad target = targets.get(i);
+                var _ = ticker.schedule(() -> move(target), ROUND.toMillis() * i / targets.size(),
+                        TimeUnit.MILLISECONDS);
             }
+        }
+    }
+
+    /** Rejects a stream that is moving to another member than this one. */
+    void requireTarget(@Nullable String member) {
+        if (member != null && !member.equals(peers.self())) {
+            throw new ProblemException(
+                    ProblemReport.of(ProblemKind.CONFLICT, "This is " + peers.self() + ", not the member in "
+                            + WatchMove.TARGET_HEADER + ". Try another connection").withHeader("Connection", "close"));
         }
     }
 
@@ -94,9 +108,10 @@ public final class StreamBalancer {
         return responses.stream().flatMap(response -> response.join().stream()).toList();
     }
 
-    private void move(String url) {
+    private void move(MemberLoad target) {
         streams.nextMovable().ifPresent(stream -> {
-            String data = json.writeValueAsString(new WatchMove(url.isEmpty() ? null : url));
+            String data = json
+                    .writeValueAsString(new WatchMove(target.member(), target.url().isEmpty() ? null : target.url()));
             moves.increment();
             stream.add(("event: move\ndata: " + data + "\n\n").getBytes(StandardCharsets.UTF_8));
         });

@@ -7,8 +7,8 @@ import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.admission.NamespaceLoad;
 import dev.roster.server.api.wire.ResponseBudget;
 import dev.roster.server.config.ItemKey;
-import dev.roster.server.feed.ChangeFeed;
 import dev.roster.server.feed.ChangeFeed.Snapshot;
+import dev.roster.server.feed.ChangeFeed;
 import dev.roster.server.feed.KeySelection;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.feed.WatchSelection;
@@ -66,10 +66,12 @@ final class WatchController {
     private final NamespaceLoad load;
     private final ResponseBudget budget;
     private final LogLevels logLevels;
+    private final StreamBalancer balancer;
 
     WatchController(ChangeFeed feed, ReadFence fence, WatchStreams streams, EventEncoder encoder, WatchLimits limits,
             Subscribers subscribers, Reauthorization reauthorization, ConcurrencyLimits concurrency,
-            ResponseBudget budget, LogLevels logLevels) {
+            ResponseBudget budget, LogLevels logLevels, StreamBalancer balancer) {
+        this.balancer = balancer;
         this.logLevels = logLevels;
         this.budget = budget;
         this.load = concurrency.namespaceStreams();
@@ -90,8 +92,10 @@ final class WatchController {
             @RequestHeader(name = WatchRequestReader.LOG_LEVELS_HEADER, required = false) @Nullable String logLevelsFor,
             @RequestHeader(name = WatchMove.HEADER, required = false) @Nullable String movable,
             @RequestHeader(name = MergedClient.HEADER, required = false) @Nullable String mergedFor,
+            @RequestHeader(name = WatchMove.TARGET_HEADER, required = false) @Nullable String moveTo,
             @RequestBody WatchRequest body, HttpServletRequest request,
             HttpServletResponse response) {
+        balancer.requireTarget(moveTo);
         SecretsAccess access = SecretsAccess.of(caller, secrets);
         WatchSelection interest = WatchRequestReader.interest(body, caller.address(), snapshotFor,
                 WatchRequestReader.logLevels(caller, logLevelsFor));

@@ -58,7 +58,7 @@ class MovePlannerTest {
 
     @Test
     void fillsANewMemberBehindALoadBalancer() {
-        run(180, (_, _) -> random.nextInt(4));
+        run(90, (own, target) -> random.ints(3, 0, 4).anyMatch(member -> member == target) ? target : own);
 
         assertThat(streams[3]).isBetween(11_475L, 12_750L);
         assertThat(run(HOUR, (_, _) -> random.nextInt(4))).isZero();
@@ -94,9 +94,9 @@ class MovePlannerTest {
     @Test
     void balancesReplicasWhenClientsCannotReachTheVoters() {
         streams = new long[]{9000, 9000, 0, 0, 0, 0};
-        run(HOUR, (_, _) -> random.nextInt(3));
+        run(HOUR, (own, target) -> target < 3 ? target : own);
 
         assertThat(streams[2]).isBetween(5400L, 6600L);
-        assertThat(run(HOUR, (_, _) -> random.nextInt(3))).isLessThan(1800);
+        assertThat(run(HOUR, (own, target) -> target < 3 ? target : own)).isLessThan(1800);
     }
 }
