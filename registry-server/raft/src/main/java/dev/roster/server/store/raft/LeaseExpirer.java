@@ -300,13 +300,13 @@ final class LeaseExpirer {
          */
         LeaseMetrics(MeterRegistry registry, Supplier<ExpiryState> state) {
             expired = Counter.builder("roster.lease.expired")
-                    .description("Leases that expired without a heartbeat; leader only")
+                    .description("Leases that expired without a heartbeat, shared ones by instances; leader only")
                     .register(registry);
             Gauge.builder("roster.lease.live", state, now -> now.get().leases())
-                    .description("Leases that the leader watches, without those of keys").strongReference(true)
+                    .description("Leases that the leader watches, shared ones by instances, none of keys").strongReference(true)
                     .register(registry);
             Gauge.builder("roster.lease.overdue", state, now -> now.get().overdue())
-                    .description("Leases past their deadline and not yet expired; leader only")
+                    .description("Leases past their deadline, shared ones by instances; leader only")
                     .strongReference(true).register(registry);
             Gauge.builder("roster.lease.held.back", state, now -> now.get().heldBack() ? 1 : 0)
                     .description("1 while self-preservation suspends expiry; leader only")
