@@ -22,7 +22,10 @@ import tools.jackson.databind.json.JsonMapper;
 @Component
 final class PreparedResponses {
 
-    /** Cache size: the responses for as many instances as the heap suits. Rarely used ones are evicted. */
+    /**
+     * Cache size: the responses for as many instances as the heap suits. Rarely used ones are evicted,
+     * and all give way when the heap is short, as while a snapshot is installed.
+     */
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 6;
 
     /**
@@ -38,7 +41,7 @@ final class PreparedResponses {
     private final JsonMapper json;
     private final InstantSource clock;
     private final Cache<LookupQuery, PreparedResponse> answers = Caffeine.newBuilder().maximumWeight(MAX_BYTES)
-            .weigher((LookupQuery _, PreparedResponse answer) -> answer.weight()).build();
+            .weigher((LookupQuery _, PreparedResponse answer) -> answer.weight()).softValues().build();
     private final Counter encoded;
     private final Counter shared;
 
