@@ -15,8 +15,8 @@ import org.springframework.http.MediaType;
  */
 public final class KnownRequests<M> {
 
-    /** The clients of a large cluster ask for a few thousand objects, in a few ways each. */
-    private static final int MAX_KNOWN = 20_000;
+    /** Several for each service that fits into the heap. An entry takes about 600 bytes. */
+    private static final long MAX_KNOWN = Math.max(20_000, Runtime.getRuntime().maxMemory() / (16 * 1024));
 
     private static final int MAX_CHARACTERS = 512;
 
