@@ -153,6 +153,11 @@ class RegistryConfiguration {
         return Job.every("empty-services", Duration.ofSeconds(10), services::sweep);
     }
 
+    @Bean
+    Job healthSurveyJob(HealthSurvey survey) {
+        return Job.every("service-health", Duration.ofMinutes(1), survey::prepare);
+    }
+
     /** Counts at the usual scrape interval. */
     @Bean
     Job censusJob(RegistryCounts census) {

@@ -41,6 +41,9 @@ public final class HealthSurvey {
     /** Number of services whose keys are re-read when one of them changes. */
     private static final int NEIGHBOURS = 100;
 
+    /** Keys from which the first evaluation of a namespace would make its caller wait noticeably. */
+    private static final int LARGE = 50_000;
+
     private final Store store;
     private final Map<NamespaceName, Survey> surveys = new LinkedHashMap<>(16, 0.75f, true) {
         private static final long serialVersionUID = 1L;
@@ -53,6 +56,16 @@ public final class HealthSurvey {
 
     public HealthSurvey(Store store) {
         this.store = store;
+    }
+
+    /** Evaluates large namespaces ahead of their queries, since a million instances take seconds. Call it periodically. */
+    public void prepare() {
+        ReadView view = store.view();
+        for (NamespaceName namespace : new RegistryView(view).namespaces()) {
+            if (view.span(RegistryKeys.all(namespace), LARGE) == LARGE) {
+                survey(namespace);
+            }
+        }
     }
 
     /** Returns all services, the worst first and otherwise by name. Does no access check. */

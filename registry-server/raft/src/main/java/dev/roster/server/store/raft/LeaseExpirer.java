@@ -303,7 +303,8 @@ final class LeaseExpirer {
                     .description("Leases that expired without a heartbeat, shared ones by instances; leader only")
                     .register(registry);
             Gauge.builder("roster.lease.live", state, now -> now.get().leases())
-                    .description("Leases that the leader watches, shared ones by instances, none of keys").strongReference(true)
+                    .description("Leases that the leader watches, shared ones by instances, none of keys")
+                    .strongReference(true)
                     .register(registry);
             Gauge.builder("roster.lease.overdue", state, now -> now.get().overdue())
                     .description("Leases past their deadline, shared ones by instances; leader only")
