@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
@@ -214,28 +215,43 @@ final class SnapshotTaker {
         SnapshotDraft snapshot = draft.snapshot();
         try {
             Boundary last = new Boundary(snapshot.index(), termOf(snapshot.index()));
+            List<StateFiles.Written> written = new ArrayList<>();
             for (Part part : draft.parts()) {
                 long start = snapshot.length();
                 snapshot.append(ByteBuffer.allocate(Integer.BYTES));
                 snapshot.append(part.header().duplicate());
                 try (OutputStream sealed = SnapshotSeal.writer(new Appending(snapshot), last)) {
-                    writeState(part, snapshot.index(), new DataOutputStream(sealed));
+                    writeState(part, snapshot.index(), new DataOutputStream(sealed)).ifPresent(written::add);
                 }
                 snapshot.putInt(start, (int) (snapshot.length() - start - Integer.BYTES));
             }
-            return snapshot.persist();
+            Snapshot persisted = snapshot.persist();
+            written.forEach(this::moveValues);
+            return persisted;
         } catch (IOException | RuntimeException e) {
             snapshot.delete();
             throw new IllegalStateException("snapshot of entry " + snapshot.index(), e);
         }
     }
 
-    private void writeState(Part part, long index, DataOutput sealed) throws IOException {
+    private Optional<StateFiles.Written> writeState(Part part, long index, DataOutput sealed) throws IOException {
         if (DataVersion.SCALE.isAfter(part.image().dataVersion())) {
             part.image().writeTo(sealed);
-        } else {
-            files.write(part.image(), index, SnapshotManifest.checksum(part.header()),
-                    Math.min(PIECE_BYTES, raft.getStorage().maxLogSegmentSize())).writeTo(sealed);
+            return Optional.empty();
+        }
+        StateFiles.Written written = files.write(part.image(), index, SnapshotManifest.checksum(part.header()),
+                Math.min(PIECE_BYTES, raft.getStorage().maxLogSegmentSize()));
+        written.manifest().writeTo(sealed);
+        return Optional.of(written);
+    }
+
+    private void moveValues(StateFiles.Written written) {
+        try {
+            files.moveValues(written);
+        } catch (IOException e) {
+            if (!stopped) {
+                LOG.warn("{} can't be mapped, so new documents stay in the heap", written.manifest().fileName(), e);
+            }
         }
     }
 

@@ -45,8 +45,10 @@ final class StateFiles {
         return directory.resolve(manifest.fileName());
     }
 
-    /** Writes an image durably, and moves its cold values out of the heap. One call at a time. */
-    SnapshotManifest write(StateImage image, long index, int headerChecksum, int pieceBytes) throws IOException {
+    record Written(SnapshotManifest manifest, StateFileOutput output) {}
+
+    /** Writes an image durably. One call at a time. */
+    Written write(StateImage image, long index, int headerChecksum, int pieceBytes) throws IOException {
         Path draft = directory
                 .resolve(RaftNode.GROUP + SnapshotManifest.FILE_SUFFIX + SyncedSnapshotStore.DRAFT_SUFFIX);
         try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.CREATE,
@@ -55,18 +57,19 @@ final class StateFiles {
             image.writeTo(output);
             SnapshotManifest manifest = output.finish(index, headerChecksum);
             AtomicFile.rename(draft, pathOf(manifest));
-            moveValues(output, manifest);
-            return manifest;
+            return new Written(manifest, output);
         } finally {
             Files.deleteIfExists(draft);
         }
     }
 
-    private synchronized void moveValues(StateFileOutput output, SnapshotManifest manifest) throws IOException {
+    /** Moves cold values out of the heap. Call once the manifest is durable, since a mapped file keeps its disk space. */
+    synchronized void moveValues(Written written) throws IOException {
+        SnapshotManifest manifest = written.manifest();
         // A later snapshot may have been received and restored while this one was written.
         if (manifest.index() >= mappedIndex) {
             MappedValues next = new MappedValues(pathOf(manifest), fatal);
-            output.forEachColdValue(next::add);
+            written.output().forEachColdValue(next::add);
             replaceMapping(next, manifest);
         }
     }
@@ -141,11 +144,14 @@ final class StateFiles {
         }
     }
 
+    /** Also keeps a file whose manifest is on disk: the next start uses that, even if its snapshot failed afterwards. */
     void deleteAllBut(Set<String> names) throws IOException {
         try (DirectoryStream<Path> all = Files.newDirectoryStream(directory,
                 RaftNode.GROUP + "-*" + SnapshotManifest.FILE_SUFFIX)) {
             for (Path file : all) {
-                if (!names.contains(String.valueOf(file.getFileName()))) {
+                String name = String.valueOf(file.getFileName());
+                Path manifest = directory.resolve(name.substring(0, name.lastIndexOf('-')) + ".snapshot");
+                if (!names.contains(name) && Files.notExists(manifest)) {
                     Files.deleteIfExists(file);
                 }
             }

@@ -69,6 +69,7 @@ class SnapshotFormatTest {
         try (AtomixReplicator member = group.start("m1")) {
             member.agreeOn(DataVersion.SCALE).join();
             member.takeSnapshot().join();
+            assertThat(member.stateMachine().view().find(KEY).orElseThrow().value().external()).isNotNull();
             // The size decides when the next snapshot is due. If it read as 0, a growing state would cost quadratic time.
             assertThat(group.meters("m1").get("roster.store.snapshot.size").gauge().value())
                     .isGreaterThan(raft.listFiles((_, name) -> name.endsWith(".state"))[0].length());

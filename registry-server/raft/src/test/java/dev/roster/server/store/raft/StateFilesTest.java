@@ -78,7 +78,19 @@ class StateFilesTest {
     }
 
     private SnapshotManifest write() throws IOException {
-        return files.write(machine.image(), ++index, 0, PIECE_BYTES);
+        StateFiles.Written written = files.write(machine.image(), ++index, 0, PIECE_BYTES);
+        files.moveValues(written);
+        return written.manifest();
+    }
+
+    @Test
+    void neverDeletesAFileWhoseManifestIsOnDisk() throws IOException {
+        SnapshotManifest manifest = write();
+        Files.createFile(directory.resolve("roster-1.snapshot"));
+
+        files.deleteAllBut(Set.of());
+
+        assertThat(files.pathOf(manifest)).exists();
     }
 
     @Test
