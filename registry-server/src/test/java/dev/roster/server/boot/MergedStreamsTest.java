@@ -17,9 +17,11 @@ import dev.roster.client.Watched;
 import dev.roster.server.ServerTest;
 import dev.roster.server.settings.AgentProperties;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
@@ -158,6 +160,23 @@ class MergedStreamsTest extends ServerTest {
         soon(() -> assertThat(other.sizes).contains(changes));
         soon(() -> assertThat(acknowledging(0)).containsExactly("other"));
         assertThat(revoked).noneMatch(one -> one.sizes.contains(changes));
+    }
+
+    @Test
+    void anAbandonedMergeLeavesTheClientAmongTheSubscribers() throws Exception {
+        var _ = new Application("a", token);
+        HttpRequest merge = json(withToken(get("/api/v1/watch"), token.secret()).header("Roster-Merged-For", "a;0;"),
+                "POST",
+                "{\"services\":[{\"namespace\":\"merged\",\"name\":\"" + name + "\"}],\"since\":" + change() + "}")
+                .build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            HttpResponse<InputStream> response = http.send(merge, HttpResponse.BodyHandlers.ofInputStream());
+            response.body().close();
+            assertThat(response.statusCode()).isEqualTo(200);
+        }
+
+        long last = change();
+        soon(() -> assertThat(acknowledging(last)).containsExactly("a"));
     }
 
     @Test

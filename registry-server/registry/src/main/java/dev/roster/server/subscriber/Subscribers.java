@@ -101,6 +101,9 @@ public final class Subscribers {
         private volatile @Nullable Instant endedAt;
         private volatile Set<ServiceKey> routed = Set.of();
 
+        /** Whether a merged stream has taken its name without replacing it. Guarded by the enclosing instance. */
+        private boolean overlapped;
+
         private Connection(WatchId id, @Nullable Reader reader, Caller caller, Instant since, Set<ServiceKey> services,
                 long acknowledged) {
             this.id = id;
@@ -141,8 +144,21 @@ public final class Subscribers {
      * @throws TooManyFollowedException if all streams would exceed the limit of subscriptions
      */
     public synchronized Connection connect(Caller caller, @Nullable SubscriberName name,
-            Collection<ServiceKey> services,
-            long acknowledged) {
+            Collection<ServiceKey> services, long acknowledged) {
+        return connect(caller, name, services, acknowledged, false);
+    }
+
+    /**
+     * Registers a client of an agent's merged stream. An open stream with its name stays registered until it ends,
+     * because the agent keeps using that one if the merge fails.
+     */
+    public synchronized Connection connectMerged(Caller caller, @Nullable SubscriberName name,
+            Collection<ServiceKey> services, long acknowledged) {
+        return connect(caller, name, services, acknowledged, true);
+    }
+
+    private Connection connect(Caller caller, @Nullable SubscriberName name, Collection<ServiceKey> services,
+            long acknowledged, boolean merged) {
         forgetOld();
         if (followed + services.size() > maxFollowed) {
             throw new TooManyFollowedException(maxFollowed);
@@ -159,7 +175,9 @@ public final class Subscribers {
         connections.put(connection.id, connection);
         if (reader != null) {
             Connection before = named.put(reader, connection);
-            if (before != null) {
+            if (before != null && merged && before.endedAt == null) {
+                before.overlapped = true;
+            } else if (before != null) {
                 drop(before);
             }
         }
@@ -169,6 +187,9 @@ public final class Subscribers {
     private synchronized void disconnect(Connection connection) {
         if (connections.remove(connection.id) == null) {
             return;
+        }
+        if (connection.overlapped && connection.reader != null) {
+            named.putIfAbsent(connection.reader, connection);
         }
         if (connection.reader == null || named.get(connection.reader) != connection) {
             drop(connection);

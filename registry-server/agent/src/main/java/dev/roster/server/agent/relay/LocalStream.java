@@ -63,10 +63,10 @@ final class LocalStream implements Closeable {
     }
 
     synchronized boolean isMergeable() {
-        return position >= 0 && !superseded && !closed;
+        return position >= 0 && !closed && (!superseded || mergedWatch != null);
     }
 
-    /** Keeps it from being merged again, which would take its subscriber name back from a newer stream. */
+    /** Leaves its subscriber name to a newer stream. It stays open, as it would on a server. */
     synchronized void supersede() {
         superseded = true;
     }
@@ -77,7 +77,7 @@ final class LocalStream implements Closeable {
 
     /** Returns its entry in {@code Roster-Merged-For}. */
     synchronized String describe() {
-        return subscriber + ";" + acknowledged + ";" + logLevels;
+        return (superseded ? "" : subscriber) + ";" + acknowledged + ";" + logLevels;
     }
 
     /** Returns the server's name for it in the merged stream, null if it is not merged. */

@@ -14,6 +14,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Collectors;
@@ -73,16 +74,6 @@ final class StreamGroup {
     boolean remove(LocalStream stream) {
         streams.remove(stream);
         return streams.isEmpty();
-    }
-
-    /** Returns once no merge with this stream is under way. */
-    void supersede(LocalStream stream) {
-        replacing.readLock().lock();
-        try {
-            stream.supersede();
-        } finally {
-            replacing.readLock().unlock();
-        }
     }
 
     /** Forwards an acknowledgement under the name that the server has for the stream now. */
@@ -163,20 +154,29 @@ final class StreamGroup {
     }
 
     private void distribute(Feed source) {
+        AtomicInteger events = new AtomicInteger();
         try {
-            SharedEvent.readAll(source.reply.body(), room, event -> source.clients.forEach(one -> one.offer(event)));
+            SharedEvent.readAll(source.reply.body(), room, event -> {
+                events.incrementAndGet();
+                source.clients.forEach(one -> one.offer(event));
+            });
         } catch (IOException | RelayError e) {
             log.debug("A merged stream has ended", e);
         } finally {
-            ended(source);
+            ended(source, events.get() > 1);
         }
     }
 
-    private void ended(Feed source) {
+    /**
+     * Resumes a stream that has worked, so that its clients need not reconnect when it moves or expires. If they have to
+     * split, the server ends the resumed one at once.
+     */
+    private void ended(Feed source, boolean hasWorked) {
         replacing.writeLock().lock();
         try {
             if (source.equals(feed)) {
-                replace(null);
+                List<LocalStream> clients = source.clients.stream().filter(LocalStream::isMergeable).toList();
+                replace(hasWorked && !clients.isEmpty() ? open(clients) : null);
             }
         } finally {
             replacing.writeLock().unlock();

@@ -8,14 +8,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -39,7 +37,10 @@ final class StreamGroups {
 
     record Subscription(String token, String target, Set<?> services, Set<?> items) {}
 
-    /** @param watch the stream's name as its client knows it */
+    /**
+     * @param watch the stream's name as its client knows it
+     * @param subscriber its token's id and its subscriber name; empty without a name
+     */
     record Member(Subscription subscription, StreamGroup group, LocalStream stream, String watch, String subscriber) {}
 
     StreamGroups(Servers servers, Semaphore room, Executor executor, MeterRegistry meters) {
@@ -49,14 +50,6 @@ final class StreamGroups {
         Gauge.builder("roster.agent.streams.merged",
                 () -> byWatch.values().stream().filter(one -> one.stream.mergedWatch() != null).count())
                 .description("Local watch streams that are served by a merged stream").register(meters);
-    }
-
-    /** Call before a stream is opened: its subscriber may have left an earlier one unnoticed. */
-    void supersede(@Nullable String subscriber) {
-        Member earlier = subscriber == null ? null : bySubscriber.get(subscriber);
-        if (earlier != null) {
-            earlier.group.supersede(earlier.stream);
-        }
     }
 
     Member join(Subscription subscription, UpstreamRequest request, WatchRequest wanted, String logLevels,
@@ -69,7 +62,7 @@ final class StreamGroups {
             StreamGroup group = equal.stream().filter(StreamGroup::hasRoom).findFirst().orElseThrow();
             Member member = new Member(subscription, group, group.add(wanted, logLevels, reply),
                     reply.header("Roster-Watch"),
-                    Objects.requireNonNullElse(wanted.subscriber(), ""));
+                    wanted.subscriber() == null ? "" : subscription.token + " " + wanted.subscriber());
             byWatch.put(member.watch, member);
             if (!member.subscriber.isEmpty()) {
                 Member earlier = bySubscriber.put(member.subscriber, member);

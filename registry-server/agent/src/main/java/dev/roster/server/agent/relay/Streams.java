@@ -80,7 +80,6 @@ final class Streams {
             throws IOException, RelayError, InterruptedException {
         StreamSubscriptions followed = new StreamSubscriptions(cache, holder, wanted,
                 exchange.parameter("secrets").orElse(""));
-        groups.supersede(wanted.subscriber());
         try (UpstreamResponse reply = servers.send(request.within(cache.has(holder) ? PATIENCE : null))) {
             if (!reply.leavesItToTheCache() || followed.keptBytes() == 0) {
                 begun.accept(Outcome.PASSED);

@@ -44,6 +44,19 @@ class LocalStreamTest {
         assertThat(room.availablePermits()).isEqualTo(ROOM);
     }
 
+    @Test
+    void aMergedStreamStaysWhenAnotherTakesItsName() {
+        LocalStream stream = new LocalStream(new WatchRequest(null, null, 3L, null, "a"), "", () -> {}, () -> {});
+        stream.reached(5);
+        stream.mergeAs("watch");
+        assertThat(stream.describe()).isEqualTo("a;3;");
+
+        stream.supersede();
+
+        assertThat(stream.isMergeable()).isTrue();
+        assertThat(stream.describe()).isEqualTo(";3;");
+    }
+
     private static LocalStream at(long revision) {
         LocalStream stream = new LocalStream(new WatchRequest(null, null, null, null), "", () -> {}, () -> {});
         stream.reached(revision);

@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -119,12 +120,16 @@ final class WatchController {
         try {
             // Register before the first event is built, so that a list of the service's subscribers misses no reader.
             if (merged.isEmpty()) {
-                listed.add(subscribe(caller, name, interest, since == null ? 0 : since));
+                listed.add(subscribers.connect(caller, name, interest.services(), since == null ? 0 : since));
             } else {
-                merged.forEach(one -> listed.add(subscribe(caller, one.name(), interest, one.acknowledged())));
+                merged.forEach(one -> listed
+                        .add(subscribers.connectMerged(caller, one.name(), interest.services(), one.acknowledged())));
                 response.setHeader("Roster-Merged-Watches",
                         listed.stream().map(one -> one.id().toString()).collect(Collectors.joining(",")));
             }
+            Set<ServiceKey> routed = interest.items().stream().flatMap(item -> RoutingItems.serviceOf(item).stream())
+                    .collect(Collectors.toSet());
+            listed.forEach(one -> one.watchesRulesOf(routed));
             stream.atEnd(release);
             response.setHeader(WATCH_HEADER, listed.getFirst().id().toString());
             RevisionHeader.set(response, begin(stream, access, interest, merged, since, revision));
@@ -145,14 +150,6 @@ final class WatchController {
     private static boolean isMovable(@Nullable String header, HttpServletRequest request) {
         return "agent".equals(header) || ("true".equals(header)
                 && Collections.list(request.getHeaders("Via")).stream().noneMatch(via -> via.contains("roster-agent")));
-    }
-
-    private Subscribers.Connection subscribe(Caller caller, @Nullable SubscriberName name, WatchSelection interest,
-            long acknowledged) {
-        Subscribers.Connection subscriber = subscribers.connect(caller, name, interest.services(), acknowledged);
-        subscriber.watchesRulesOf(interest.items().stream().flatMap(item -> RoutingItems.serviceOf(item).stream())
-                .collect(Collectors.toSet()));
-        return subscriber;
     }
 
     private WatchStream open(Caller caller, SecretsAccess access, WatchSelection interest, Runnable taken) {
