@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ final class Acknowledgements {
     private final ScheduledExecutorService scheduler;
     private final ReentrantLock lock = new ReentrantLock();
     private final Set<Hold> holds = new HashSet<>();
+    private final AtomicInteger untaken = new AtomicInteger();
     private @Nullable Stream stream;
     private long taken;
     private long told;
@@ -65,7 +67,16 @@ final class Acknowledgements {
         } finally {
             lock.unlock();
         }
-        return () -> taken(of, revision);
+        untaken.incrementAndGet();
+        return () -> {
+            untaken.decrementAndGet();
+            taken(of, revision);
+        };
+    }
+
+    /** Returns whether listeners have yet to see a change, which resuming after it would acknowledge. */
+    boolean awaitsListeners() {
+        return untaken.get() > 0;
     }
 
     private void taken(@Nullable Stream of, long revision) {

@@ -91,6 +91,9 @@ final class StreamOpener {
                 if (opening.response().attempt() instanceof Attempt.Refused refused
                         && refused.problem().status() == 409) {
                     targets.add(target);
+                } else if (i > 0) {
+                    // Changes wait meanwhile, and each failure may be a timeout.
+                    break;
                 }
             }
         } catch (RosterException | JacksonException e) {

@@ -313,7 +313,9 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     private @Nullable Opening move(URI from, Event event, @Nullable LogLevelReceiver logLevels)
             throws InterruptedException {
         WatchRequest request = followed.wanted().map(Followed.Wanted::request).orElse(null);
-        return request == null || isOutdated() ? null : opener.move(from, event.data(), named(request), logLevels);
+        return request == null || isOutdated() || acknowledgements.awaitsListeners()
+                ? null
+                : opener.move(from, event.data(), named(request), logLevels);
     }
 
     /** A member ends a stream now and then, to see the credentials anew or to stop: that alone is no outage. */

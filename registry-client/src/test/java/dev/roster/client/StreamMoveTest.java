@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -81,6 +82,22 @@ class StreamMoveTest {
 
         assertReceives(one, stream, 6);
         assertThat(one.asked()).filteredOn(request -> request.header("Roster-move-to").equals("b")).hasSize(4);
+    }
+
+    @Test
+    void staysWhileAListenerHasNotSeenAChange() {
+        CompletableFuture<Boolean> listener = new CompletableFuture<>();
+        client.watch().service("orders", service -> listener.join());
+        try {
+            Stream stream = one.stream()
+                    .send("snapshot", 5, WatchTest.snapshot(5, WatchTest.service("orders", 5, "a"), null))
+                    .send("move", 5, "{}");
+
+            assertReceives(one, stream, 6);
+            assertThat(one.hasStream()).isFalse();
+        } finally {
+            listener.complete(true);
+        }
     }
 
     @Test

@@ -426,7 +426,7 @@ class WatchTest {
         seen.add(state.name() + "=" + (state.item() == null ? "none" : state.item().version()));
     }
 
-    private static String snapshot(long revision, String services, String configs) {
+    static String snapshot(long revision, String services, String configs) {
         return "{\"revision\": %d, \"services\": [%s], \"configs\": [%s], \"addedByANewerServer\": 1}".formatted(
                 revision,
                 services == null ? "" : services, configs == null ? "" : configs);
@@ -437,7 +437,7 @@ class WatchTest {
                 instances == null ? "" : instances, configs == null ? "" : configs);
     }
 
-    private static String service(String name, long revision, String... ids) {
+    static String service(String name, long revision, String... ids) {
         Builder<String> instances = java.util.stream.Stream.builder();
         for (String id : ids) {
             instances.add(instanceJson(name, id));

@@ -47,7 +47,7 @@ public final class Subscribers {
     public static final int MAX_FOLLOWED = 1_000_000;
 
     /** Maximum number of ended streams that are remembered; beyond it, the oldest is dropped. */
-    static final int MAX_REMEMBERED = 10_000;
+    static final int MAX_REMEMBERED = 100_000;
 
     private final String member;
     private final int maxFollowed;
