@@ -28,7 +28,8 @@ enum MemberChange {
         Optional<ClusterStatus.Member> answering = named.filter(Quorum::counts);
         return cluster.leader() != null && after(id, cluster).spare() >= 0 && switch (this) {
             case ADD -> named.isEmpty();
-            case PROMOTE -> answering.filter(member -> !member.voter()).isPresent();
+            case PROMOTE ->
+                answering.filter(member -> !member.voter() && !Boolean.TRUE.equals(member.replica())).isPresent();
             case LEAD -> answering.filter(ClusterStatus.Member::voter).isPresent() && !id.equals(cluster.leader());
             case REMOVE -> named.isPresent();
         };

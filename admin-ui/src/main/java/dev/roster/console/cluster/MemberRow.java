@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member as the table shows it.
  *
- * @param task {@code leads}, {@code follows} or {@code learns}
+ * @param task {@code leads}, {@code follows}, {@code learns} or {@code replica}
  * @param here whether it has answered the console
  * @param load null if it has not told: it is away, or of an older version
  * @param changes what an admin can do to it now
@@ -33,19 +33,24 @@ record MemberRow(ClusterStatus.Member member, String task, boolean here, @Nullab
         return member.reachable() && !Quorum.counts(member);
     }
 
-    /** Those that do not answer or are stalled come first, then the leader. */
+    /** Those that do not answer or are stalled come first, then the leader; read replicas come last. */
     static List<MemberRow> of(ClusterStatus cluster, List<MemberUsage> usages) {
         return cluster.members().stream()
                 .sorted(Comparator.comparing(Quorum::counts)
-                        .thenComparing(member -> !member.id().equals(cluster.leader())))
+                        .thenComparing(member -> !member.id().equals(cluster.leader()))
+                        .thenComparing(member -> Boolean.TRUE.equals(member.replica())))
                 .map(member -> of(member, cluster, usages)).toList();
     }
 
     private static MemberRow of(ClusterStatus.Member member, ClusterStatus cluster, List<MemberUsage> usages) {
         String id = member.id();
-        return new MemberRow(member, id.equals(cluster.leader()) ? "leads" : member.voter() ? "follows" : "learns",
+        return new MemberRow(member, id.equals(cluster.leader()) ? "leads" : taskOf(member),
                 id.equals(cluster.member()),
                 usages.stream().filter(usage -> usage.member().equals(id)).findFirst().map(Load::of).orElse(null),
                 Stream.of(MemberChange.values()).filter(change -> change.isPossible(id, cluster)).toList());
+    }
+
+    private static String taskOf(ClusterStatus.Member member) {
+        return member.voter() ? "follows" : Boolean.TRUE.equals(member.replica()) ? "replica" : "learns";
     }
 }

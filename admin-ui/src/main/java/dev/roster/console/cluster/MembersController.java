@@ -39,6 +39,9 @@ class MembersController {
         ClusterStatus cluster = api.ask(ApiCall.get("/cluster"), ClusterStatus.class);
         model.addAttribute("change", change.key()).addAttribute("member", member)
                 .addAttribute("possible", change == MemberChange.ADD || change.isPossible(member, cluster))
+                .addAttribute("replica",
+                        cluster.members().stream()
+                                .anyMatch(one -> one.id().equals(member) && Boolean.TRUE.equals(one.replica())))
                 .addAttribute("now", Quorum.of(cluster.members())).addAttribute("after", change.after(member, cluster))
                 .addAttribute("own", change == MemberChange.REMOVE && member.equals(cluster.member()));
         return "console/cluster/member";

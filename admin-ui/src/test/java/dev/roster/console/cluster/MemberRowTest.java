@@ -43,4 +43,13 @@ class MemberRowTest {
     void tellsWhetherAMemberMayFail(int voters, int answering, String outlook) {
         assertThat(new Quorum(voters, answering).outlook()).isEqualTo(outlook);
     }
+
+    @Test
+    void offersOnlyRemovalForAReadReplica() {
+        List<Member> all = List.of(new Member("0", null, false, true, null, 6, false, true), members.get(0),
+                members.get(1));
+
+        assertThat(MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, all), List.of())).last()
+                .extracting(row -> row.task() + " " + row.changes()).isEqualTo("replica [REMOVE]");
+    }
 }

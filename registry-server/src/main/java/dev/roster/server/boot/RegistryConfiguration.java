@@ -4,6 +4,7 @@ import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ExpiryNotice;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.cluster.ReplicaGate;
 import dev.roster.server.job.Job;
 import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.EmptyServices;
@@ -96,8 +97,10 @@ class RegistryConfiguration {
     }
 
     @Bean
-    ClusterSubscribers audience(Subscribers subscribers, Peers peers, Store store, Reauthorization reauthorization) {
-        return new ClusterSubscribers(subscribers, peers, store, reauthorization, System::nanoTime, Thread::sleep);
+    ClusterSubscribers audience(Subscribers subscribers, Peers peers, Store store, Reauthorization reauthorization,
+            ReplicaGate gate) {
+        return new ClusterSubscribers(subscribers, peers, store, reauthorization, System::nanoTime, Thread::sleep,
+                gate::catchesUpFirst);
     }
 
     /** Its job closes it. */
@@ -121,9 +124,11 @@ class RegistryConfiguration {
     }
 
     @Bean
-    Job checkJob(CheckEvaluator keeper, RestoreSeed seed) {
+    Job checkJob(CheckEvaluator keeper, RestoreSeed seed, RosterProperties properties) {
         // A backup is restored only into an empty store, and evaluating checks writes.
-        return Job.every("health-checks", Duration.ofSeconds(1), keeper::tick).onlyIf(seed::isSettled)
+        // Read replicas take no share: checks would be reassigned whenever one comes or goes.
+        return Job.every("health-checks", Duration.ofSeconds(1), keeper::tick)
+                .onlyIf(() -> seed.isSettled() && !properties.cluster().replica())
                 .atStop(keeper::leave);
     }
 

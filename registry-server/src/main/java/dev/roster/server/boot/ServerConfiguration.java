@@ -5,6 +5,7 @@ import dev.roster.server.admission.CatchUp;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.cluster.ReplicaGate;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.DeployedRevision;
 import dev.roster.server.lifecycle.FirstAdminTask;
@@ -94,11 +95,11 @@ class ServerConfiguration {
 
     @Bean
     Readiness readiness(ClusterView cluster, ObjectProvider<FirstAdminTask> task, RestoreSeed seed, DataDirectory data,
-            RosterProperties properties, WriteReadiness room, InitialDataVersion initial) {
+            RosterProperties properties, WriteReadiness room, InitialDataVersion initial, ReplicaGate gate) {
         FirstAdminTask firstAdmin = task.getIfAvailable();
         return new Readiness(cluster,
                 () -> initial.isSettled() && seed.isSettled() && (firstAdmin == null || firstAdmin.isSettled()),
-                new DeployedRevision(data, properties.cluster().deployedRevision()), room);
+                new DeployedRevision(data, properties.cluster().deployedRevision()), room, gate::isOpen);
     }
 
     @Bean

@@ -91,8 +91,12 @@ final class ClusterCommand {
         ClusterStatus cluster = read("/api/v1/cluster", ClusterStatus.class);
         Map<String, URI> addresses = HttpFleet.addresses(cluster, URI.create(server.address()),
                 Objects.requireNonNullElse(steps.members, Map.of()));
+        cluster.members().stream().filter(member -> !addresses.containsKey(member.id())).forEach(
+                replica -> out
+                        .println(replica.id() + " is a read replica, and is restarted only if --members names it"));
         try (HttpClient http = server.client()) {
-            return new RollingUpgrade(cluster.members().stream().map(ClusterStatus.Member::id).toList(),
+            return new RollingUpgrade(
+                    cluster.members().stream().map(ClusterStatus.Member::id).filter(addresses::containsKey).toList(),
                     new HttpFleet(http, server.authorization(), cluster, addresses, steps.managementPort, steps.restart,
                             plan.timeout()),
                     plan,

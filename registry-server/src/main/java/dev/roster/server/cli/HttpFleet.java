@@ -59,12 +59,15 @@ final class HttpFleet implements RollingUpgrade.Fleet {
 
     /**
      * Returns the API address of each member: as given, else its cluster host with the scheme and port of the member
-     * that was contacted first.
+     * that was contacted first. Read replicas are left out unless they are given.
      */
     static Map<String, URI> addresses(ClusterStatus cluster, URI asked, Map<String, URI> given) throws Refused {
         Map<String, URI> addresses = new HashMap<>();
         for (ClusterStatus.Member member : cluster.members()) {
             URI address = given.get(member.id());
+            if (address == null && Boolean.TRUE.equals(member.replica())) {
+                continue;
+            }
             if (address == null) {
                 address = member.id().equals(cluster.member()) ? asked : beside(asked, member);
             }

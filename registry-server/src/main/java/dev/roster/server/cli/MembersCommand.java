@@ -58,13 +58,17 @@ final class MembersCommand implements Callable<String> {
         }
         String members = status.members().stream().map(member -> "%-16s %-24s %-8s %-12s %s".formatted(member.id(),
                 member.address() == null ? "-" : member.address(),
-                member.id().equals(status.leader()) ? "leader" : member.voter() ? "voter" : "learner",
+                member.id().equals(status.leader()) ? "leader" : role(member),
                 version(member), trouble(member)).stripTrailing())
                 .collect(Collectors.joining("\n"));
         String pending = Boolean.FALSE.equals(status.finalized())
                 ? "\nThe upgrade is not finalized: see 'bin/roster cluster finalize --help'."
                 : "";
         return status.dataVersion() == null ? members : members + pending + "\ndata version " + status.dataVersion();
+    }
+
+    private static String role(ClusterStatus.Member member) {
+        return member.voter() ? "voter" : Boolean.TRUE.equals(member.replica()) ? "replica" : "learner";
     }
 
     private static String trouble(ClusterStatus.Member member) {

@@ -242,11 +242,14 @@ final class RollingUpgrade {
     }
 
     private void check(ClusterStatus status, long revision) throws Refused {
-        List<String> known = status.members().stream().map(ClusterStatus.Member::id).toList();
+        // Read replicas that are not being upgraded may come and go.
+        List<ClusterStatus.Member> listed = status.members().stream()
+                .filter(one -> members.contains(one.id()) || !Boolean.TRUE.equals(one.replica())).toList();
+        List<String> known = listed.stream().map(ClusterStatus.Member::id).toList();
         if (!known.equals(members)) {
             throw new Refused(status.member() + " knows the members " + known + ", not " + members + ".");
         }
-        for (ClusterStatus.Member other : status.members()) {
+        for (ClusterStatus.Member other : listed) {
             if (!other.reachable()) {
                 throw new Refused(status.member() + " does not reach " + other.id() + ".");
             }

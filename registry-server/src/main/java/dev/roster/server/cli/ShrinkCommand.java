@@ -100,7 +100,7 @@ final class ShrinkCommand implements Callable<String> {
             return certificates == null
                     ? null
                     : MemberCertificates.read(new RosterProperties.Tls(certificates.resolve("tls.crt"),
-                            certificates.resolve("tls.key"), certificates.resolve("ca.crt")));
+                            certificates.resolve("tls.key"), certificates.resolve("ca.crt"), null));
         } catch (StartRefusedException e) {
             throw new Refused(
                     "--certificates=" + certificates + " is not a folder with tls.crt, tls.key and ca.crt in PEM."

@@ -82,6 +82,7 @@ final class MemberCheck {
                 ClusterStatus status = read(answer, ClusterStatus.class);
                 if (answers.isEmpty()) {
                     findings.add(presence(status));
+                    replicas(status).ifPresent(findings::add);
                     findings.add(versions(status));
                     usage(url);
                 } else if (!Objects.equals(status.cluster(), answers.getFirst().cluster())) {
@@ -107,9 +108,12 @@ final class MemberCheck {
                 }
             }
         }
-        answers.stream().findFirst().map(first -> first.members().stream().map(ClusterStatus.Member::id)
-                .filter(id -> answers.stream().noneMatch(answer -> answer.member().equals(id)))
-                .collect(Collectors.joining(", "))).filter(rest -> !rest.isEmpty())
+        answers.stream().findFirst()
+                .map(first -> first.members().stream().filter(member -> !isReplica(member))
+                        .map(ClusterStatus.Member::id)
+                        .filter(id -> answers.stream().noneMatch(answer -> answer.member().equals(id)))
+                        .collect(Collectors.joining(", ")))
+                .filter(rest -> !rest.isEmpty())
                 .ifPresent(rest -> findings.add(Finding.skipped("clock", "that of " + rest + " was not compared",
                         "Name the addresses of all members in --url, separated by commas.")));
         return findings;
@@ -139,18 +143,19 @@ final class MemberCheck {
     }
 
     static Finding presence(ClusterStatus status) {
-        List<String> away = status.members().stream().filter(member -> !member.reachable())
+        List<ClusterStatus.Member> members = status.members().stream().filter(member -> !isReplica(member)).toList();
+        List<String> away = members.stream().filter(member -> !member.reachable())
                 .map(ClusterStatus.Member::id).toList();
-        long voters = status.members().stream().filter(ClusterStatus.Member::voter).count();
+        long voters = members.stream().filter(ClusterStatus.Member::voter).count();
         String found = "%s hears from %d of %d%s, and %s leads".formatted(status.member(),
-                status.members().size() - away.size(), status.members().size(),
+                members.size() - away.size(), members.size(),
                 away.isEmpty() ? "" : ", not from " + String.join(", ", away),
                 Objects.requireNonNullElse(status.leader(), "nobody"));
         if (status.leader() == null) {
             return Finding.bad(CHECK, found, "a leader", "Nothing can be written: bring back " + (voters / 2 + 1)
                     + " of the " + voters + " voters (docs/operating/cluster.md).");
         }
-        List<String> stalled = status.members().stream()
+        List<String> stalled = members.stream()
                 .filter(member -> member.reachable() && Boolean.TRUE.equals(member.stalled()))
                 .map(ClusterStatus.Member::id).toList();
         if (!stalled.isEmpty()) {
@@ -163,6 +168,23 @@ final class MemberCheck {
         }
         return new Finding(away.isEmpty() ? Level.GOOD : Level.WARNING, CHECK, found, "all, and a leader",
                 "Start the unreachable members, or remove them (docs/operating/cluster.md).");
+    }
+
+    static Optional<Finding> replicas(ClusterStatus status) {
+        List<ClusterStatus.Member> replicas = status.members().stream().filter(MemberCheck::isReplica).toList();
+        if (replicas.isEmpty()) {
+            return Optional.empty();
+        }
+        List<String> down = replicas.stream().filter(one -> !one.reachable() || Boolean.TRUE.equals(one.stalled()))
+                .map(one -> one.id() + (one.reachable() ? " is stalled" : " is unreachable")).toList();
+        String found = "read replicas: " + replicas.size() + (down.isEmpty() ? "" : "; " + String.join(", ", down));
+        return Optional.of(
+                new Finding(down.isEmpty() ? Level.GOOD : Level.WARNING, CHECK, found, "all reachable, none stalled",
+                        "The quorum is not affected. Restart them; the leader drops unreachable ones after a minute."));
+    }
+
+    private static boolean isReplica(ClusterStatus.Member member) {
+        return Boolean.TRUE.equals(member.replica());
     }
 
     static Finding versions(ClusterStatus status) {

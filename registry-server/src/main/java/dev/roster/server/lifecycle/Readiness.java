@@ -19,8 +19,11 @@ public final class Readiness {
     private final BooleanSupplier hasAdmin;
     private final DeployedRevision deployed;
     private final WriteReadiness room;
+    private final BooleanSupplier servesStreams;
 
-    public Readiness(ClusterView cluster, BooleanSupplier hasAdmin, DeployedRevision deployed, WriteReadiness room) {
+    public Readiness(ClusterView cluster, BooleanSupplier hasAdmin, DeployedRevision deployed, WriteReadiness room,
+            BooleanSupplier servesStreams) {
+        this.servesStreams = servesStreams;
         this.cluster = cluster;
         this.hasAdmin = hasAdmin;
         this.deployed = deployed;
@@ -36,7 +39,7 @@ public final class Readiness {
     /** Up while the data is current, unless a full disk makes other members the better choice. */
     public Health cluster() {
         ClusterState state = cluster.state();
-        return health(state.isReady() && isAdmitted(state) && !room.isLeftToOthers());
+        return health(state.isReady() && isAdmitted(state) && !room.isLeftToOthers() && servesStreams.getAsBoolean());
     }
 
     /** Whether there is room for new data. */

@@ -319,6 +319,9 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * @param certificate Certificate of this member with its chain, PEM.
      * @param privateKey Private key of the certificate, PEM (PKCS #8), not encrypted.
      * @param ca Certificates of the authorities that members trust, PEM.
+     * @param sharedName DNS name that the certificates of all members have. If set, it is verified instead of a member's
+     *     host, for read replicas whose addresses are not known in advance.
      */
-    public record Tls(@NotNull Path certificate, @NotNull Path privateKey, @NotNull Path ca) {}
+    public record Tls(@NotNull Path certificate, @NotNull Path privateKey, @NotNull Path ca,
+            @Pattern(regexp = "[A-Za-z0-9.-]+", message = "must be a DNS name") @Nullable String sharedName) {}
 }

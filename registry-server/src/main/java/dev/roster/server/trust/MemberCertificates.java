@@ -33,7 +33,7 @@ public final class MemberCertificates {
             if (identity == null || trusted == null) {
                 throw new IllegalStateException("no certificate in one of the files");
             }
-            return new MemberTls(identity, "", trusted);
+            return new MemberTls(identity, "", trusted, tls.sharedName());
         } catch (IllegalStateException | IllegalArgumentException | java.io.UncheckedIOException e) {
             throw new StartRefusedException(
                     "The certificates of roster.cluster.tls can't be used: " + e.getMessage() + ".",

@@ -229,6 +229,16 @@ class RollingUpgradeTest {
     }
 
     @Test
+    void includesAReadReplicaOnlyIfItIsNamed() throws Exception {
+        URI asked = URI.create("http://a:7400");
+        ClusterStatus cluster = new ClusterStatus("c", "a", "a", 1, 1, List.of(cluster().members().getFirst(),
+                new ClusterStatus.Member("r", null, false, false, null, null, false, true)));
+
+        assertThat(HttpFleet.addresses(cluster, asked, Map.of())).containsOnlyKeys("a");
+        assertThat(HttpFleet.addresses(cluster, asked, Map.of("r", asked))).containsOnlyKeys("a", "r");
+    }
+
+    @Test
     void putsNothingIntoTheCommandThatAShellWouldRead() {
         URI asked = URI.create("http://a:7400");
 

@@ -146,4 +146,14 @@ class MemberCheckTest {
         assertThat(MemberCheck.room(new MemberUsage("a", 0L, 1, 1, 1L << 40, false, 100, 100, 0, 1)))
                 .extracting(Finding::level).containsExactly(Level.GOOD, Level.BAD);
     }
+
+    @Test
+    void reportsReadReplicasApartFromTheQuorum() {
+        var status = status("a", 1, A, new Member("r", null, false, false, null, null, false, true));
+
+        assertThat(MemberCheck.presence(status).level()).isEqualTo(Level.GOOD);
+        assertThat(MemberCheck.replicas(status).orElseThrow().line()).startsWith("warning")
+                .contains("r is unreachable");
+        assertThat(MemberCheck.replicas(status("a", 1, A))).isEmpty();
+    }
 }

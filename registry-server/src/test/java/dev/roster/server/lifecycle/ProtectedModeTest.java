@@ -62,6 +62,8 @@ class ProtectedModeTest {
                 refusal("without TLS", "roster.cluster.bind-address=127.0.0.1", local, MEMBERS,
                         "roster.cluster.bind-address=0.0.0.0"),
                 refusal("joins-by-itself opens the member port", "roster.cluster.members", local, JOINS, beyond),
+                refusal("roster.cluster.replica is true", "List the voters", local, "roster.cluster.replica=true"),
+                refusal("Both roster.cluster.replica", "asks for a vote", local, JOINS, "roster.cluster.replica=true"),
                 refusal("joins-by-itself opens the member port", "roster.cluster.members", local, JOINS, CERTIFICATE,
                         KEY, AUTHORITY),
                 refusal("called member-9", "roster.cluster.member", local, MEMBERS, "roster.cluster.member=member-9"),

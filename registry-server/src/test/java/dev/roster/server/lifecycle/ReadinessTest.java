@@ -77,7 +77,7 @@ class ReadinessTest {
 
         try (DataDirectory data = DataDirectory.open(directory)) {
             Readiness readiness = new Readiness(() -> state, () -> admin, new DeployedRevision(data, null),
-                    room(state));
+                    room(state), () -> true);
 
             assertThat(readiness.cluster().getStatus().getCode()).isEqualTo(all);
             assertThat(readiness.reads().getStatus().getCode()).isEqualTo(readers);
@@ -95,7 +95,8 @@ class ReadinessTest {
                 1, true);
 
         try (DataDirectory data = DataDirectory.open(directory)) {
-            Readiness probes = new Readiness(() -> state, () -> true, new DeployedRevision(data, null), room(state));
+            Readiness probes = new Readiness(() -> state, () -> true, new DeployedRevision(data, null), room(state),
+                    () -> true);
 
             assertThat(probes.cluster().getStatus().getCode()).isEqualTo(readiness);
             assertThat(probes.reads().getStatus().getCode()).isEqualTo("UP");
@@ -111,7 +112,8 @@ class ReadinessTest {
         WriteReadiness writeRoom = room(state);
 
         try (DataDirectory data = DataDirectory.open(directory)) {
-            Readiness readiness = new Readiness(() -> state, () -> true, new DeployedRevision(data, null), writeRoom);
+            Readiness readiness = new Readiness(() -> state, () -> true, new DeployedRevision(data, null), writeRoom,
+                    () -> true);
             room = false;
             writeRoom.look();
             assertThat(readiness.cluster().getStatus().getCode()).isEqualTo("OUT_OF_SERVICE");

@@ -57,7 +57,7 @@ class RosterPropertiesTest {
         assertThat(properties.cluster().bindAddress().getHostAddress()).isEqualTo("10.0.0.1");
         assertThat(properties.cluster().port()).isEqualTo(7411);
         assertThat(properties.cluster().tls())
-                .isEqualTo(new RosterProperties.Tls(Path.of("cert.pem"), Path.of("key.pem"), Path.of("ca.pem")));
+                .isEqualTo(new RosterProperties.Tls(Path.of("cert.pem"), Path.of("key.pem"), Path.of("ca.pem"), null));
     }
 
     @Test

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 /**
  * Three members are killed, stopped and cut off from each other, in an order that follows from a seed, while clients write.
  * {@code -Droster.fault.seconds} says for how long, {@code -Droster.fault.seed} repeats the order, {@code -Droster.fault.kinds}
- * names some of {@link Fault} to bring only these.
+ * names some of {@link Fault} to bring only these. {@code -Droster.fault.replicas} adds read replicas.
  */
 @Isolated
 @Tag("faults")
@@ -24,6 +24,7 @@ class FaultsIT {
     private static final Duration LENGTH = Duration.ofSeconds(Long.getLong("roster.fault.seconds", 20));
     private static final long SEED = Long.getLong("roster.fault.seed", System.nanoTime());
     private static final String KINDS = System.getProperty("roster.fault.kinds", "");
+    private static final int REPLICAS = Integer.getInteger("roster.fault.replicas", 0);
     private static final int CLIENTS = 8;
     private static final int HOLDERS = 6;
     /** All keys, those of holders, those that they compete for, some of the load. */
@@ -39,7 +40,7 @@ class FaultsIT {
         System.out.println("roster.fault.seed=" + SEED + ", " + LENGTH.toSeconds() + " s");
         Random random = new Random(SEED);
         List<Long> recoveries = new ArrayList<>();
-        try (StoreGroup group = StoreGroup.start(directory, 3)) {
+        try (StoreGroup group = StoreGroup.start(directory, 3, REPLICAS)) {
             Nemesis nemesis = new Nemesis(group, kinds(), random);
             Load load = new Load(group.members(), CLIENTS, random);
             Holders holders = new Holders(group.members(), HOLDERS, random);
@@ -73,7 +74,7 @@ class FaultsIT {
             violations.addAll(leases.violations());
             violations.addAll(watchers.violations(events, group.newestCompaction()));
             Verdict verdict = new Verdict(operations, violations, load.hung(), group.fatalities());
-            verdict.print("three members, " + nemesis.done());
+            verdict.print("three voters, " + REPLICAS + " read replicas, " + nemesis.done());
             Verdict.printTimes("next write acknowledged after everything ran again", recoveries);
             Verdict.printTimes("leases ended after their time", leases.lateness());
             System.out.printf("watchers: %d times begun, %d revisions told, %d times compacted%n",

@@ -8,6 +8,7 @@ import dev.roster.server.store.raft.MembershipRefusedException.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -119,8 +120,10 @@ final class Nemesis {
         Thread.sleep(random.nextInt(KILLED_MILLIS));
         victim.wipe();
         victim.start();
-        group.change(new AddLearner(victim.id()), Reason.EXISTS);
-        group.change(new Promote(victim.id()), Reason.NOTHING_TO_DO);
+        if (!StoreProcess.isReplica(victim.id())) {
+            group.change(new AddLearner(victim.id()), Reason.EXISTS);
+            group.change(new Promote(victim.id()), Reason.NOTHING_TO_DO);
+        }
         victim.awaitWhole();
     }
 
@@ -166,14 +169,22 @@ final class Nemesis {
         List<StoreMember> members = group.members();
         StoreMember one = members.get(random.nextInt(members.size()));
         return switch (fault) {
-            case KILL_ONE, STOP_ONE, WIPE_ONE, DAMAGE_ONE, REPLACE_ONE, MOVE_LEADER -> List.of(one);
+            case KILL_ONE, STOP_ONE, WIPE_ONE, DAMAGE_ONE, REPLACE_ONE -> List.of(one);
+            case MOVE_LEADER -> StoreProcess.isReplica(one.id()) ? victims(fault) : List.of(one);
             case KILL_LEADER, STOP_LEADER, CUT_LEADER, DEAF_LEADER, MUTE_LEADER, SLOW_LEADER -> List.of(group.leader());
             case CUT_FOLLOWER -> {
                 StoreMember leader = group.leader();
                 List<StoreMember> followers = members.stream().filter(member -> member != leader).toList();
                 yield List.of(followers.get(random.nextInt(followers.size())));
             }
-            case KILL_TWO, STOP_TWO, CUT_PAIR, CUT_ONE_WAY -> members.stream().filter(member -> member != one).toList();
+            case KILL_TWO, STOP_TWO, CUT_PAIR, CUT_ONE_WAY -> {
+                List<StoreMember> two = new ArrayList<>(members);
+                two.remove(one);
+                while (two.size() > 2) {
+                    two.remove(random.nextInt(two.size()));
+                }
+                yield two;
+            }
             case KILL_ALL, CUT_ALL, SLOW_ALL -> members;
         };
     }

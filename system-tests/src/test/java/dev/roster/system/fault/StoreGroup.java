@@ -34,7 +34,12 @@ final class StoreGroup implements AutoCloseable {
 
     /** Starts members {@code m1}, {@code m2}, … and waits until they are ready. */
     static StoreGroup start(Path directory, int size) throws IOException, InterruptedException {
-        StoreGroup group = of(directory, size);
+        return start(directory, size, 0);
+    }
+
+    /** Also starts the read replicas {@code r1}, {@code r2}, … */
+    static StoreGroup start(Path directory, int size, int replicas) throws IOException, InterruptedException {
+        StoreGroup group = of(directory, size, replicas);
         try {
             group.members.forEach(StoreMember::start);
             group.awaitReady();
@@ -45,11 +50,14 @@ final class StoreGroup implements AutoCloseable {
         }
     }
 
-    private static StoreGroup of(Path directory, int size) throws IOException {
+    private static StoreGroup of(Path directory, int size, int replicas) throws IOException {
         Set<Integer> taken = new HashSet<>();
         Map<String, Integer> ports = new TreeMap<>();
         for (int i = 1; i <= size; i++) {
             ports.put("m" + i, freePort(taken));
+        }
+        for (int i = 1; i <= replicas; i++) {
+            ports.put("r" + i, freePort(taken));
         }
         Links links = new Links(ports);
         List<StoreMember> members = new ArrayList<>();

@@ -5,6 +5,7 @@ import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
+import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -50,6 +51,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
@@ -83,17 +85,34 @@ final class StoreProcess {
 
     public static void main(String[] arguments) throws IOException {
         List<MemberAddress> members = Stream.of(arguments[1].split(",")).map(MemberAddress::valueOf).toList();
-        RaftConfig config = RaftConfig.of(arguments[0], members, "127.0.0.1", Path.of(arguments[2]));
+        RaftConfig config = RaftConfig.of(arguments[0],
+                members.stream().filter(one -> !isReplica(one.id()) || one.id().equals(arguments[0])).toList(),
+                "127.0.0.1", Path.of(arguments[2]));
         try {
-            AtomixReplicator replicator = AtomixReplicator.start(config, new BatchMachine(StateMachine.empty()),
+            AtomixReplicator replicator = AtomixReplicator.start(
+                    isReplica(config.member()) ? config.asReplica() : config, new BatchMachine(StateMachine.empty()),
                     new SimpleMeterRegistry(), (message, cause) -> {
                         System.out.println("FATAL " + message + " " + cause);
                         Runtime.getRuntime().halt(FATAL_EXIT);
                     });
+            if (members.stream().map(MemberAddress::id).anyMatch(StoreProcess::isReplica)) {
+                allowReplicas(replicator);
+            }
             new StoreProcess(replicator).serve(Integer.parseInt(arguments[3]));
         } catch (MemberStartException e) {
             System.out.println("REFUSED " + e.reason() + " " + e.action());
             System.exit(1);
+        }
+    }
+
+    static boolean isReplica(String id) {
+        return id.startsWith("r");
+    }
+
+    private static void allowReplicas(AtomixReplicator replicator) {
+        if (DataVersion.SCALE.isAfter(replicator.stateMachine().dataVersion())) {
+            var _ = replicator.agreeOn(DataVersion.SCALE).whenCompleteAsync((_, _) -> allowReplicas(replicator),
+                    CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS));
         }
     }
 

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * stream is registered before its first event is built, and a member responds only once it has applied the awaited
  * revision. So a stream missing from the responses starts at that revision or later. A subscriber whose stream has just
  * ended is still awaited until it reconnects to any member or is forgotten. A member that does not respond may have
- * subscribers: it is reported, and the wait continues.
+ * subscribers: it is reported, and the wait continues. A read replica that is down is not asked; it ends its streams.
  */
 public final class ClusterSubscribers {
 
@@ -58,6 +59,7 @@ public final class ClusterSubscribers {
     private final Reauthorization reauthorization;
     private final LongSupplier nanoTime;
     private final Pause pause;
+    private final BooleanSupplier catchesUpFirst;
 
     /**
      * Registers the handlers for requests from other members.
@@ -65,10 +67,12 @@ public final class ClusterSubscribers {
      * @param own the streams of this member
      * @param nanoTime measures the wait for acknowledgements
      * @param pause sleeps between polls
+     * @param catchesUpFirst see {@link dev.roster.server.cluster.ReplicaGate#catchesUpFirst}
      */
     public ClusterSubscribers(Subscribers own, Peers peers, Store store, Reauthorization reauthorization,
             LongSupplier nanoTime,
-            Pause pause) {
+            Pause pause, BooleanSupplier catchesUpFirst) {
+        this.catchesUpFirst = catchesUpFirst;
         this.own = own;
         this.peers = peers;
         this.store = store;
@@ -221,7 +225,7 @@ public final class ClusterSubscribers {
     }
 
     private SubscribersResponse answer(SubscribersRequest question) {
-        if (store.view().revision().value() < question.revision()) {
+        if (store.view().revision().value() < question.revision() && !catchesUpFirst.getAsBoolean()) {
             ReadView _ = Outcome.await(store.viewNotBefore(new Revision(question.revision())));
         }
         return SubscribersResponse.of(question, own.of(question.service()));

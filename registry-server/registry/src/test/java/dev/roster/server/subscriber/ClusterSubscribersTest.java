@@ -46,6 +46,7 @@ class ClusterSubscribersTest {
     private final Member two = new Member("m2");
     private final Member three = new Member("m3");
     private long nanos;
+    private boolean catchingUp;
 
     private final class Member {
         private final Subscribers subscribers;
@@ -61,7 +62,7 @@ class ClusterSubscribersTest {
                         if (next != null) {
                             next.run();
                         }
-                    });
+                    }, () -> catchingUp);
         }
 
         Subscribers.Connection connect(@Nullable String name, long acknowledged) {
@@ -226,9 +227,17 @@ class ClusterSubscribersTest {
                 () -> nanos,
                 _ -> {
                     throw new InterruptedException("the server stops");
-                });
+                }, () -> false);
 
         assertThat(audience.await(CALLER, ORDERS, 10, PATIENCE, 5).isNobody()).isFalse();
         assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @Test
+    void doesNotWaitForAReplicaThatCatchesUpBeforeItServes() {
+        catchingUp = true;
+
+        assertThat(one.audience.await(CALLER, ORDERS, 1000, PATIENCE, 10).isNobody()).isTrue();
+        assertThat(nanos).isZero();
     }
 }

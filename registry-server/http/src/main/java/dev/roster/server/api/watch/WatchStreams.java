@@ -2,6 +2,7 @@ package dev.roster.server.api.watch;
 
 import dev.roster.server.admission.CallerQuota;
 import dev.roster.server.admission.ConcurrencyLimits;
+import dev.roster.server.cluster.ReplicaGate;
 import dev.roster.server.config.delivery.DeliveryObserver;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
@@ -23,6 +24,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -58,6 +60,7 @@ final class WatchStreams implements SmartLifecycle {
     private volatile @Nullable ScheduledFuture<?> ticks;
     private volatile @Nullable ScheduledFuture<?> ends;
     private volatile boolean stopping;
+    private volatile BooleanSupplier current = () -> true;
     private volatile @Nullable DeliveryObserver observer;
 
     WatchStreams(WatchLimits limits, ConcurrencyLimits concurrency, EventEncoder encoder, InstantSource clock,
@@ -104,6 +107,10 @@ final class WatchStreams implements SmartLifecycle {
         if (stopping) {
             stream.end();
             throw refused("This member is stopping");
+        }
+        if (!current.getAsBoolean()) {
+            stream.end();
+            throw refused("This read replica is cut off or catching up. Use another member");
         }
         return stream;
     }
@@ -187,6 +194,12 @@ final class WatchStreams implements SmartLifecycle {
             log.debug("The stream is closed because the server is shutting down", e);
             stream.end();
         }
+    }
+
+    @Autowired
+    void guardWith(ReplicaGate gate) {
+        current = gate::isOpen;
+        gate.onClose(() -> streams.forEach(WatchStream::end));
     }
 
     @Autowired

@@ -96,7 +96,7 @@ record ServerStatus(ClusterState cluster, Traffic.Totals traffic, @Nullable Cens
         if (cluster.members().size() == 1) {
             return "standalone";
         }
-        return cluster.isLedByMember() ? "leader" : "follower";
+        return cluster.isLedByMember() ? "leader" : cluster.isReplica() ? "observer" : "follower";
     }
 
     /** The build records no time, so this is the date of the program's file. */

@@ -364,12 +364,14 @@ public final class AtomixReplicator implements Replicator {
     /** Records that clients can reach this member (the initial assumption). Leases get a full TTL from now. */
     public void serve() {
         silence.serve();
+        node.setServing(true);
         expiry.tellThatThisMemberServes();
     }
 
     /** Records that clients can't reach this member. While it leads, no lease expires for lack of a keep-alive. */
     public void ceaseToServe() {
         silence.cease();
+        node.setServing(false);
     }
 
     /**

@@ -71,6 +71,7 @@ final class GuardedMessaging extends NettyMessagingService {
     private final Duration idleTimeout;
     private final Map<Address, Integer> slowHandshakes = new ConcurrentHashMap<>();
     private volatile Consumer<MemberIdentity> callers = _ -> {};
+    private volatile @Nullable String sharedName;
 
     /** Platform threads, since a lookup blocks in native code. They end by themselves when idle. */
     private final Executor connector = Executors
@@ -224,6 +225,11 @@ final class GuardedMessaging extends NettyMessagingService {
                 });
     }
 
+    /** Sets the name to verify in certificates instead of the dialed host. */
+    void expectName(@Nullable String name) {
+        sharedName = name;
+    }
+
     /** Returns Atomix's handler for TLS, which verifies the dialed name, and for the protocol's version. */
     private ChannelHandler atomixHandshake(Address to, CompletableFuture<Channel> done) {
         try {
@@ -232,7 +238,7 @@ final class GuardedMessaging extends NettyMessagingService {
                     .getDeclaredConstructors()[0];
             initializer.setAccessible(true);
             return (ChannelHandler) (enableNettyTls
-                    ? initializer.newInstance(this, done, to)
+                    ? initializer.newInstance(this, done, sharedName == null ? to : Address.from(sharedName, to.port()))
                     : initializer.newInstance(this, done));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("Atomix's handshake can't be set up", e);

@@ -39,6 +39,9 @@ final class MemberReachability {
     /** Members that are started together need not be ready together. */
     static final Duration PATIENCE_AT_START = Duration.ofSeconds(20);
 
+    /** Longer than {@code ReplicaGate} lets a read replica that is cut off keep its streams. */
+    static final Duration REPLICA_DOWN_AFTER = Duration.ofSeconds(16);
+
     /** Consecutive checks that a member must pass to count as reachable again. */
     private static final int STEADY = 3;
 
@@ -141,11 +144,16 @@ final class MemberReachability {
             unreachable = (int) all.stream().filter(entry -> !entry.replica && isAbsent(entry)).count();
             replicas = (int) all.stream().filter(Entry::replica).count();
             replicasDown = all.stream().filter(Entry::replica)
-                    .filter(entry -> (!entry.reached && isAbsent(entry)) || stalled.get().contains(entry.member))
+                    .filter(entry -> isDown(entry, now) || stalled.get().contains(entry.member))
                     .map(Entry::member).collect(Collectors.toUnmodifiableSet());
             lookForLeader(now);
             measure(all);
         }
+    }
+
+    private boolean isDown(Entry replica, long now) {
+        Absence absence = absences.get(replica.member);
+        return !replica.reached && absence != null && now - absence.since >= REPLICA_DOWN_AFTER.toNanos();
     }
 
     private boolean isAbsent(Entry entry) {
@@ -153,7 +161,7 @@ final class MemberReachability {
         return absence != null && absence.told;
     }
 
-    /** Returns the read replicas that are stalled, or unreachable for {@link #PATIENCE}. For any thread. */
+    /** Returns the read replicas that are stalled, or unreachable for {@link #REPLICA_DOWN_AFTER}. For any thread. */
     Set<String> replicasDown() {
         return replicasDown;
     }

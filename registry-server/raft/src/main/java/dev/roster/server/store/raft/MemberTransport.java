@@ -65,6 +65,7 @@ final class MemberTransport extends AtomixCluster {
         this.tls = tls;
         this.directory = directory;
         if (service instanceof GuardedMessaging tcp) {
+            tcp.expectName(tls == null ? null : tls.sharedName());
             tcp.verifier().useMembers(membershipService::getMembers);
             tcp.onCaller(caller -> forgetOldAddress(tcp.verifier().identity(), caller));
         }

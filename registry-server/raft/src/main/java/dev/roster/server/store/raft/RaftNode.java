@@ -264,6 +264,12 @@ final class RaftNode implements AutoCloseable {
         return list;
     }
 
+    void setServing(boolean serving) {
+        if (replica != null) {
+            replica.setServing(serving);
+        }
+    }
+
     /** Keeps a read replica from joining again if this change removes it. */
     CompletableFuture<Void> noting(MembershipChange change, CompletableFuture<Void> outcome) {
         return replica != null && change.equals(new MembershipChange.Remove(raft.localMemberId().id()))

@@ -42,6 +42,7 @@ final class ReplicaJoin {
     /** Counted in checks, so that a pause of this process is not taken for the leader's silence. */
     private Duration silence = Duration.ZERO;
     private volatile boolean leaving;
+    private volatile boolean serving = true;
 
     /** @param messages not scoped to a cluster */
     ReplicaJoin(DurableRaftContext raft, MemberList list, ClusterIdentity identity,
@@ -72,7 +73,7 @@ final class ReplicaJoin {
 
     /** Returns the cluster id, once a committed list has this replica. */
     CompletableFuture<UUID> start() {
-        raft.getThreadContext().execute(this::check);
+        raft.getThreadContext().schedule(raft.getHeartbeatInterval(), this::check);
         return admitted;
     }
 
@@ -81,7 +82,7 @@ final class ReplicaJoin {
             return;
         }
         raft.getThreadContext().schedule(raft.getHeartbeatInterval(), this::check);
-        if (raft.hasHeardLeader()) {
+        if (raft.hasHeardLeader() || !serving) {
             silence = Duration.ZERO;
             logged.clear();
             return;
@@ -146,6 +147,11 @@ final class ReplicaJoin {
         if (logged.add(reason)) {
             LOG.warn("This read replica is not ready, and keeps asking to join: {}", reason);
         }
+    }
+
+    /** While its server starts, a replica could not respond to other members, and would keep their drains waiting. */
+    void setServing(boolean serving) {
+        this.serving = serving;
     }
 
     /** Stops asking to be added, after an admin has removed this replica. */

@@ -183,7 +183,9 @@ final class ReplicationGuard {
                 } else {
                     onFailure.run();
                     state.resetFailureCount();
-                    for (int i = 0; i < FAILURES; i++) {
+                    // A read replica stays below 3, so that its failures never make the leader step down.
+                    int failures = state.getMember().getType() == MemberList.REPLICA ? 1 : FAILURES;
+                    for (int i = 0; i < failures; i++) {
                         state.incrementFailureCount();
                     }
                 }

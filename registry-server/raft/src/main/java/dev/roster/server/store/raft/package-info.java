@@ -144,6 +144,8 @@
  * <li>backs off from an unreachable member for up to a minute, and then sends only heartbeats, which a member without
  *     data cannot answer (Z 43947). Guard: {@code ReplicationGuard} does not back off; {@code FollowerGuard} adopts the
  *     term first. Tests: {@code ReplicationFaultsTest}.
+ * <li>a member without a vote gets entries only with heartbeats, and ignores those after the committed one. Guard, for
+ *     read replicas: {@code CommitNotices}, {@code FollowerGuard}. Tests: {@code ReadReplicaTest}.
  * <li>a member that gets no entries goes on naming its leader; a learner never forgets one. Guard: {@code StallWatch}
  *     makes it not ready. Tests: {@code StallWatchTest}, {@code StalledMemberTest}.
  * </ul>

@@ -57,7 +57,7 @@ final class ProbeHandler {
 
     void ready(HttpExchange exchange, String check) {
         probe(exchange, check, Map.of("serializable_read", this::readsReplica, "linearizable_read", this::isHealthy,
-                "non_learner", this::isVoter));
+                "non_learner", this::isNoLearner));
     }
 
     private void probe(HttpExchange exchange, String check, Map<String, BooleanSupplier> checks) {
@@ -123,9 +123,11 @@ final class ProbeHandler {
         return tree.index() >= 0;
     }
 
-    private boolean isVoter() {
+    /** Unlike a learner of etcd, a read replica serves all requests, so it passes. */
+    private boolean isNoLearner() {
         ClusterView.ClusterState state = cluster.state();
-        return state.members().stream().anyMatch(one -> one.id().equals(state.member()) && one.voter());
+        return state.members().stream()
+                .anyMatch(one -> one.id().equals(state.member()) && (one.voter() || one.replica()));
     }
 
     private boolean isHealthy() {
