@@ -4,6 +4,34 @@
 # An upgrade with another number changes the members of the running cluster too (helm/README.md). With 1 nothing is replicated.
 replicaCount: 3
 
+# Members that serve clients but never vote, in a Deployment of their own. The members' other values apply to them too.
+readReplicas:
+  # boolean: whether there are any. Changing it restarts the voters one at a time; changing their number does not.
+  enabled: false
+  # integer, 0 to 30: their number without autoscaling.
+  replicaCount: 2
+  # ResourceRequirements: empty means those of the voters. A replica holds the whole state, so it needs at least as much memory.
+  resources: {}
+  # map of string to string: empty means that of the voters.
+  nodeSelector: {}
+  # list of tolerations: empty means those of the voters.
+  tolerations: []
+  # Affinity: not inherited, since the voters' anti-affinity on a replica would keep voters off its node.
+  affinity: {}
+  autoscaling:
+    # boolean: whether a HorizontalPodAutoscaler sets their number.
+    enabled: false
+    # integer, 1 to 30: the smallest number.
+    minReplicas: 2
+    # integer, 1 to 30: the largest number.
+    maxReplicas: 10
+    # integer: the target CPU use, in percent of the request.
+    targetCPUUtilizationPercentage: 70
+    # list of MetricSpec: used instead of CPU, such as roster_watch_streams from a metrics adapter.
+    metrics: []
+    # HorizontalPodAutoscalerBehavior: empty adds at most two replicas in two minutes, and removes one in five.
+    behavior: {}
+
 image:
   # string: registry and name of the image. 'roster' is in no registry: it exists only where it was built from a clone.
   repository: roster

@@ -10,6 +10,5 @@ spec:
   # One at a time, whatever the number of members: the others stay a majority even if one more fails of five.
   maxUnavailable: 1
   selector:
-    matchLabels:
-      {{- include "roster.selectorLabels" . | nindent 6 }}
+    {{- include "roster.roleSelector" (dict "root" . "replica" false) | nindent 4 }}
 {{- end }}

@@ -128,7 +128,9 @@ class ApiServersIT {
     private static Manifest podOf(Manifest template, Map<String, Object> changes) {
         Map<Object, Object> spec = new HashMap<>(template.map("spec"));
         List<Object> volumes = new ArrayList<>((List<?>) template.get("spec.volumes"));
-        volumes.add(Map.of("name", "data", "persistentVolumeClaim", Map.of("claimName", "data")));
+        if (template.items("spec.volumes").stream().noneMatch(volume -> volume.text("name").equals("data"))) {
+            volumes.add(Map.of("name", "data", "persistentVolumeClaim", Map.of("claimName", "data")));
+        }
         spec.put("volumes", volumes);
         spec.putAll(changes);
         return new Manifest(Map.of("apiVersion", "v1", "kind", "Pod", "spec", spec, "metadata",

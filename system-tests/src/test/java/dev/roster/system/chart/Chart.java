@@ -163,7 +163,8 @@ record Chart(List<Manifest> manifests) {
 
     /** The pod whose container has a name: roster, test, backup or shrink. */
     Manifest pod(String container) {
-        return pods().stream().filter(pod -> pod.text("spec.containers.0.name").equals(container)).findFirst()
+        return pods().stream().filter(pod -> pod.text("spec.containers.0.name").equals(container))
+                .filter(pod -> !pod.map("metadata.labels").containsKey("roster.dev/role")).findFirst()
                 .orElseThrow(() -> new AssertionError("no pod with the container " + container + " in " + kinds()));
     }
 

@@ -33,6 +33,10 @@ class ChartValuesTest {
             replicaCount: 9                                   | /replicaCount
             replicaCount: three                               | /replicaCount
             replicas: 3                                       | 'replicas' not allowed
+            readReplicas: {replicaCount: 31}                  | /readReplicas/replicaCount
+            {replicaCount: 1, readReplicas: {enabled: true}}  | readReplicas needs a certificate
+            readReplicas: {enabled: true, autoscaling: {enabled: true, minReplicas: 11}} | minReplicas is 11
+            readReplicas: {enabled: true, autoscaling: {enabled: true}, resources: {limits: {memory: 2Gi}}} | needs a CPU request
             image: {repository: ''}                           | /image/repository
             image: {pullPolicy: Sometimes}                    | /image/pullPolicy
             image: {digest: latest}                           | /image/digest

@@ -83,13 +83,19 @@ final class Containers {
         }
         Map<String, String> environment = new HashMap<>();
         for (Manifest variable : container.itemsIfAny("env")) {
-            environment.put(variable.text("name"), valueOf(variable, pod, name, uid));
+            environment.put(variable.text("name"),
+                    variable.find("value") == null
+                            ? valueOf(variable, pod, name, uid)
+                            : expand(variable.text("value"), environment));
         }
         List<String> arguments = container.texts("args").stream()
-                .map(argument -> Pattern.compile("\\$\\((\\w+)\\)").matcher(argument)
-                        .replaceAll(variable -> Matcher.quoteReplacement(environment.get(variable.group(1)))))
-                .toList();
+                .map(argument -> expand(argument, environment)).toList();
         return new Container(root, logOf(name), mounts, environment, arguments);
+    }
+
+    private static String expand(String text, Map<String, String> environment) {
+        return Pattern.compile("\\$\\((\\w+)\\)").matcher(text).replaceAll(
+                variable -> Matcher.quoteReplacement(environment.getOrDefault(variable.group(1), variable.group())));
     }
 
     static int ordinalOf(String member) {

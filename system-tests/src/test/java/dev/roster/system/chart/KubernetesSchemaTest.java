@@ -13,6 +13,7 @@ import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceAccount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.autoscaling.v2.HorizontalPodAutoscaler;
 import io.fabric8.kubernetes.api.model.batch.v1.CronJob;
 import io.fabric8.kubernetes.api.model.batch.v1.Job;
 import io.fabric8.kubernetes.api.model.gatewayapi.v1.BackendTLSPolicy;
@@ -50,7 +51,7 @@ class KubernetesSchemaTest {
     private static final Map<String, Class<?>> TYPES = Stream
             .<Class<?>>of(StatefulSet.class, Service.class, Secret.class,
                     ServiceAccount.class, NetworkPolicy.class, PodDisruptionBudget.class, ConfigMap.class, Pod.class,
-                    Job.class, Deployment.class, Role.class, RoleBinding.class,
+                    Job.class, Deployment.class, HorizontalPodAutoscaler.class, Role.class, RoleBinding.class,
                     CronJob.class, Certificate.class, Issuer.class, ServiceMonitor.class, PrometheusRule.class,
                     Ingress.class, HTTPRoute.class, BackendTLSPolicy.class)
             .collect(Collectors.toMap(Class::getSimpleName, Function.identity()));

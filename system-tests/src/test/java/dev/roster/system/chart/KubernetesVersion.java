@@ -31,6 +31,7 @@ enum KubernetesVersion {
     /** By {@code apiVersion} and kind. */
     private static final Map<String, String> KINDS = Map.ofEntries(entry("apps/v1 StatefulSet", "apps.v1.StatefulSet"),
             entry("apps/v1 Deployment", "apps.v1.Deployment"),
+            entry("autoscaling/v2 HorizontalPodAutoscaler", "autoscaling.v2.HorizontalPodAutoscaler"),
             entry("rbac.authorization.k8s.io/v1 Role", "rbac.v1.Role"),
             entry("rbac.authorization.k8s.io/v1 RoleBinding", "rbac.v1.RoleBinding"),
             entry("v1 Service", "core.v1.Service"), entry("v1 Secret", "core.v1.Secret"),

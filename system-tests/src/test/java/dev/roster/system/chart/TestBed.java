@@ -182,6 +182,8 @@ final class TestBed implements AutoCloseable {
         if (pod.name().matches("demo-roster-\\d+")) {
             history.add(pod);
             members.put(Containers.ordinalOf(pod.name()), pod);
+        } else if (pod.name().startsWith("demo-roster-replica-")) {
+            history.add(pod);
         } else {
             workloads.add(pod);
             proxy.serve(sandbox);
@@ -242,6 +244,11 @@ final class TestBed implements AutoCloseable {
     /** Returns the pods that members have now, by ordinal. */
     List<Pod> members() {
         return List.copyOf(members.values());
+    }
+
+    /** Returns the read replicas to which the Service leads. */
+    List<Pod> readyReplicas() {
+        return history.stream().filter(pod -> pod.isReady() && pod.name().contains("-replica-")).toList();
     }
 
     /** Returns all pods that members have had, oldest first. */

@@ -11,7 +11,7 @@ enum ValueSet {
              auth: null, podSecurityContext: null, securityContext: null, global: null, extraEnvFrom: null, extraVolumes: null,
              extraVolumeMounts: null, extraContainers: null, extraInitContainers: null, ingress: null, httpRoute: null,
              trustedProxies: null, controller: null, protocolService: null, docsUrl: null, valuesVersion: null,
-             apply: null, upgradeWithoutMajority: null, probes: {serviceLeadsTo: null, startupSeconds: 60, periodSeconds: 5},
+             apply: null, readReplicas: null, upgradeWithoutMajority: null, probes: {serviceLeadsTo: null, startupSeconds: 60, periodSeconds: 5},
              service: {tlsSecret: null, tlsHost: null, tlsTrustKey: null, sessionAffinity: null, appProtocol: null,
                        externalTrafficPolicy: null, loadBalancerSourceRanges: null, protocolPorts: null,
                        type: NodePort, port: 80, annotations: {a: b}},
@@ -33,6 +33,10 @@ enum ValueSet {
             {replicaCount: 7, service: {type: LoadBalancer}, probes: {serviceLeadsTo: readers},
              protocols: {etcd: 2379, eureka: 8761, config: 8888, consul: 8500, dns: 8600, nacos: 8848, zookeeper: 2181, apollo: 8080},
              topologySpread: [{topologyKey: zone, maxSkew: 1, whenUnsatisfiable: DoNotSchedule}]}"""),
+
+    READ_REPLICAS(0, """
+            {readReplicas: {enabled: true, autoscaling: {enabled: true}, nodeSelector: {pool: reads}},
+             protocols: {dns: 8600}, protocolService: {enabled: true}, service: {tlsSecret: web}}"""),
 
     SHRINKING(5,
             "{replicaCount: 3, jobs: {podLabels: {a: b}, podAnnotations: {a: b}, resources: {limits: {memory: 1Gi}}}}"),

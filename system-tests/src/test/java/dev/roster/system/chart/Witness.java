@@ -76,7 +76,8 @@ final class Witness implements AutoCloseable {
         for (int member = 0; member < members; member++) {
             JsonNode cluster = require(member, "GET", "/api/v1/cluster", "");
             assertThat(
-                    cluster.get("members").valueStream().map(one -> one.get("id").asString() + " " + one.get("voter")))
+                    cluster.get("members").valueStream().filter(one -> !one.path("replica").asBoolean(false))
+                            .map(one -> one.get("id").asString() + " " + one.get("voter")))
                     .containsExactlyElementsOf(
                             IntStream.range(0, members).mapToObj(i -> "demo-roster-" + i + " true").toList());
             assertThat(itemsOf(member)).containsAll(items);
@@ -86,6 +87,22 @@ final class Witness implements AutoCloseable {
         }
         return "%d voters have all %d acknowledged publications; longest time between two: %d ms".formatted(members,
                 items.size(), Duration.ofNanos(longestGap.getAndSet(0)).toMillis());
+    }
+
+    /** Returns the read replicas that the first member lists. */
+    List<String> listedReplicas() {
+        return require(0, "GET", "/api/v1/cluster", "").get("members").valueStream()
+                .filter(one -> one.get("replica").asBoolean()).map(one -> one.get("id").asString()).toList();
+    }
+
+    /** Asserts that a read replica has the last publication, and can decrypt the secret. */
+    void checkReplica(Pod replica) {
+        String last = acknowledged.getLast();
+        assertThat(call(replica.address(), "GET", CONFIGS + last + "?consistency=linearizable", "", TestBed.PATIENCE)
+                .body())
+                .contains("name=" + last);
+        assertThat(call(replica.address(), "GET", CONFIGS + "orders", "", TestBed.PATIENCE).body())
+                .contains("password=hunter2");
     }
 
     private Set<String> itemsOf(int member) {
