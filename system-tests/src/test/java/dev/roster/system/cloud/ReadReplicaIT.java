@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,10 +34,14 @@ class ReadReplicaIT {
 
     @AutoClose
     private final RosterCluster cluster = RosterCluster.start();
-    @AutoClose("shutdownNow")
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final List<RosterProcess> voters = cluster.members();
     private final RosterClient admin = cluster.client();
+
+    @AfterEach
+    void closeConnections() {
+        http.shutdownNow();
+    }
 
     @Test
     void servesClientsAndComesAndGoesByItself() throws Exception {
