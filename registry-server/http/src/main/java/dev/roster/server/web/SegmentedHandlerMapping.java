@@ -2,6 +2,7 @@ package dev.roster.server.web;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -10,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.core.MethodParameter;
 import org.springframework.http.server.PathContainer;
 import org.springframework.http.server.PathContainer.Element;
 import org.springframework.http.server.PathContainer.PathSegment;
@@ -47,6 +49,19 @@ final class SegmentedHandlerMapping extends RequestMappingHandlerMapping {
         } else {
             super.processCandidateBean(name);
         }
+    }
+
+    /**
+     * Resolves parameter names before requests share them. Spring 7.1.0 does so lazily, and a thread that races with
+     * the first caller can get null, which fails its request.
+     */
+    @Override
+    protected HandlerMethod createHandlerMethod(Object handler, Method method) {
+        HandlerMethod created = super.createHandlerMethod(handler, method);
+        for (MethodParameter parameter : created.getMethodParameters()) {
+            var _ = parameter.getParameterName();
+        }
+        return created;
     }
 
     @Override
