@@ -2,19 +2,26 @@ package dev.roster.server.registry;
 
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.Txn;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +42,7 @@ public final class EmptyServices {
     private final LongSupplier nanoTime;
     private final Counter removed;
     private Map<ServiceKey, EmptySince> empty = new HashMap<>();
+    private @Nullable Revision swept;
 
     /**
      * Creates the sweeper.
@@ -59,11 +67,12 @@ public final class EmptyServices {
      */
     private record EmptySince(long revision, long nanos) {}
 
-    /** Checks every service once. */
+    /** Checks the services that were empty or have changed. */
     public void sweep() {
         long now = nanoTime.getAsLong();
         Map<ServiceKey, EmptySince> next = new HashMap<>();
-        new RegistryView(store.view()).forEachEmptyService(service -> {
+        ReadView view = store.view();
+        new RegistryView(view).forEachEmptyService(candidates(view), service -> {
             if (!service.definition().persistent()) {
                 EmptySince before = empty.get(service.key());
                 next.put(service.key(), before != null && before.revision() == service.revision()
@@ -72,11 +81,32 @@ public final class EmptyServices {
             }
         });
         empty = next;
+        swept = view.revision();
         next.forEach((service, since) -> {
             if (now - since.nanos() >= keep.toNanos()) {
                 remove(service, since.revision());
             }
         });
+    }
+
+    private Collection<ServiceKey> candidates(ReadView view) {
+        Revision since = swept;
+        if (since == null) {
+            return new RegistryView(view).serviceKeys();
+        }
+        Set<ServiceKey> services = new HashSet<>(empty.keySet());
+        try {
+            for (KeyRange range : List.of(RegistryKeys.all(), RegistryKeys.unhealthy())) {
+                view.changes(range, since, (_, events) -> {
+                    events.stream().filter(event -> event.current() == null || RegistryKeys.isDefinition(event.key()))
+                            .forEach(event -> services.add(RegistryKeys.service(event.key())));
+                    return true;
+                });
+            }
+            return services;
+        } catch (RevisionCompactedException _) {
+            return new RegistryView(view).serviceKeys();
+        }
     }
 
     private void remove(ServiceKey service, long revision) {

@@ -8,6 +8,7 @@ import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -147,9 +148,9 @@ public final class RegistryView {
         return services;
     }
 
-    /** Visits every service that has a definition but no instance, healthy or not, in all namespaces. */
-    void forEachEmptyService(Consumer<DefinedService> consumer) {
-        for (ServiceKey service : serviceKeys()) {
+    /** Visits those of some services that have a definition but no instance, healthy or not. */
+    void forEachEmptyService(Collection<ServiceKey> services, Consumer<DefinedService> consumer) {
+        for (ServiceKey service : services) {
             if (view.find(RegistryKeys.of(service)).isPresent()
                     && firstService(RegistryKeys.instances(service)).isEmpty()
                     && firstService(RegistryKeys.unhealthy(service)).isEmpty()) {
