@@ -2,8 +2,8 @@ package dev.roster.benchmarks.etcd;
 
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
-import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
+import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
@@ -27,7 +27,11 @@ public final class EtcdConnections implements AutoCloseable {
     private final AtomicInteger next = new AtomicInteger();
 
     public EtcdConnections(List<Integer> ports) {
-        channels = IntStream.range(0, CONNECTIONS_PER_MEMBER * ports.size())
+        this(ports, CONNECTIONS_PER_MEMBER * ports.size());
+    }
+
+    public EtcdConnections(List<Integer> ports, int connections) {
+        channels = IntStream.range(0, connections)
                 .<ManagedChannel>mapToObj(i -> NettyChannelBuilder.forAddress("127.0.0.1", ports.get(i % ports.size()))
                         .usePlaintext().maxInboundMessageSize(MAX_ANSWER_BYTES).build())
                 .toList();

@@ -75,11 +75,15 @@ final class EtcdRun implements AutoCloseable {
     }
 
     private void watch() throws Exception {
-        watch(Visibility.ALL, leases, _ -> settings.scale().services(), settings.watchers());
+        watch(connections, Visibility.ALL, leases, _ -> settings.scale().services(), settings.watchers());
+        int next = leases + Visibility.ALL.changes();
+        try (EtcdConnections own = new EtcdConnections(group.clientPorts(), settings.watchers())) {
+            watch(own, Visibility.STEADY, next, _ -> settings.scale().services() + 1, settings.watchers());
+        }
         if (settings.brief()) {
             return;
         }
-        watch(Visibility.FEW, leases + Visibility.ALL.changes(), watcher -> watcher % followed(),
+        watch(connections, Visibility.FEW, next + Visibility.STEADY.changes(), watcher -> watcher % followed(),
                 settings.watchersOfEach());
     }
 
@@ -87,10 +91,11 @@ final class EtcdRun implements AutoCloseable {
         return settings.watchers() / settings.watchersOfEach();
     }
 
-    private void watch(Visibility visibility, int first, IntUnaryOperator followed, int watchers) throws Exception {
+    private void watch(EtcdConnections through, Visibility visibility, int first, IntUnaryOperator followed,
+            int watchers) throws Exception {
         SeenTimes times = visibility.times(watchers, group.processes());
         for (int watcher = 0; watcher < settings.watchers(); watcher++) {
-            EtcdWatch.open(connections, prefix(followed.applyAsInt(watcher)), false, (_, keyValue) -> {
+            EtcdWatch.open(through, prefix(followed.applyAsInt(watcher)), false, (_, keyValue) -> {
                 String key = EtcdWatch.keyOf(keyValue);
                 times.seen(Integer.parseInt(key.substring(key.lastIndexOf('/') + 1)) - first);
             }).join();

@@ -78,10 +78,12 @@ final class RosterRun {
             }).toList());
             // First what all see: thousands of events of each server warm up the way to those who watch.
             register(streams, Visibility.ALL, scale.instances(), settings.watchers(), scale::services);
+            int next = scale.instances() + Visibility.ALL.changes();
+            register(streams, Visibility.STEADY, next, settings.watchers(), scale::services);
             if (settings.brief()) {
                 return;
             }
-            register(streams, Visibility.FEW, scale.instances() + Visibility.ALL.changes(), settings.watchersOfEach(),
+            register(streams, Visibility.FEW, next + Visibility.STEADY.changes(), settings.watchersOfEach(),
                     () -> settings.anyFollowed(ThreadLocalRandom.current()));
         }
     }

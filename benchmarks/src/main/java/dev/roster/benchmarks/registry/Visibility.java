@@ -21,6 +21,10 @@ record Visibility(String name, int changes, int perSecond, int warmUp) {
     /** Each change is seen by everybody. */
     static final Visibility ALL = new Visibility("seen by all watchers, of one service", 60, 2, 40);
 
+    /** As {@link #ALL}, but etcd's watchers have a connection each too, and idle time and compilation count little. */
+    static final Visibility STEADY = new Visibility("seen by all watchers, on equal connections, 10 changes a second",
+            600, 10, 400);
+
     static final String P50 = FEW.p50();
     static final String P99 = FEW.p99();
 
