@@ -3,11 +3,12 @@ package dev.roster.client;
 import dev.roster.api.watch.AcknowledgementRequest;
 import dev.roster.client.Transport.Attempt;
 import java.net.URI;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Tells the member that serves the stream up to which revision it is taken in, so that whoever drains an instance knows that
  * nothing is sent to it any more. One request at a time: what is taken in meanwhile is told by the next one. A request that
- * fails is made again when the stream says something next. Safe for use by several threads; nothing here waits.
+ * fails is made again when the stream says something next. Safe for use by several threads.
  */
 final class Acknowledgements {
     private static final Logger LOG = LoggerFactory.getLogger(Acknowledgements.class);
@@ -27,7 +28,8 @@ final class Acknowledgements {
     private final ScheduledExecutorService scheduler;
     private final ReentrantLock lock = new ReentrantLock();
     private final Set<Hold> holds = new HashSet<>();
-    private final AtomicInteger untaken = new AtomicInteger();
+    private final Condition listenersDone = lock.newCondition();
+    private int untaken;
     private @Nullable Stream stream;
     private long taken;
     private long told;
@@ -64,24 +66,32 @@ final class Acknowledgements {
         lock.lock();
         try {
             of = stream;
+            untaken++;
         } finally {
             lock.unlock();
         }
-        untaken.incrementAndGet();
-        return () -> {
-            untaken.decrementAndGet();
-            taken(of, revision);
-        };
+        return () -> taken(of, revision);
     }
 
-    /** Returns whether listeners have yet to see a change, which resuming after it would acknowledge. */
-    boolean awaitsListeners() {
-        return untaken.get() > 0;
+    /** Waits until listeners have seen every change of a service. Returns false on a timeout. */
+    boolean awaitListeners(Duration timeout) throws InterruptedException {
+        lock.lock();
+        try {
+            long left = timeout.toNanos();
+            while (untaken > 0 && left > 0) {
+                left = listenersDone.awaitNanos(left);
+            }
+            return untaken == 0;
+        } finally {
+            lock.unlock();
+        }
     }
 
     private void taken(@Nullable Stream of, long revision) {
         lock.lock();
         try {
+            untaken--;
+            listenersDone.signalAll();
             // What was taken in of another stream says nothing about what this one follows.
             if (of != null && of.equals(stream)) {
                 taken = Math.max(taken, revision);

@@ -51,6 +51,9 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     /** The pause after a member has rejected a stream for log levels alone, as an older or a busy one does. */
     private static final Duration STANDBY = Duration.ofMinutes(1);
 
+    /** How long a reconnect waits for listeners before it asks for a snapshot instead of resuming. */
+    private static final Duration LISTENER_WAIT = Duration.ofSeconds(1);
+
     /** The server says something every 10 s. */
     static final Duration SILENCE = Duration.ofSeconds(30);
 
@@ -256,15 +259,17 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     }
 
     /** A stream of keys has no name: it acknowledges nothing, and would be taken for the successor of the one that does. */
-    private WatchRequest named(WatchRequest request) {
+    private WatchRequest named(WatchRequest request) throws InterruptedException {
         if (request.keys() != null) {
             return request;
         }
         if (optional) {
             return new WatchRequest(null, null, null, null);
         }
-        // A member takes the revision at which a stream resumes as acknowledged.
-        Long since = acknowledgements.isHeld() ? null : request.since();
+        // A member takes the revision at which a stream resumes as acknowledged. Listeners first: they take holds.
+        boolean resume = request.since() != null && acknowledgements.awaitListeners(LISTENER_WAIT)
+                && !acknowledgements.isHeld();
+        Long since = resume ? request.since() : null;
         return new WatchRequest(request.services(), request.configs(), since, request.client(), streamSubscriber);
     }
 
@@ -313,7 +318,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     private @Nullable Opening move(URI from, Event event, @Nullable LogLevelReceiver logLevels)
             throws InterruptedException {
         WatchRequest request = followed.wanted().map(Followed.Wanted::request).orElse(null);
-        return request == null || isOutdated() || acknowledgements.awaitsListeners()
+        return request == null || isOutdated() || !acknowledgements.awaitListeners(Duration.ZERO)
                 ? null
                 : opener.move(from, event.data(), named(request), logLevels);
     }

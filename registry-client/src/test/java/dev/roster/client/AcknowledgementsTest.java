@@ -41,6 +41,20 @@ class AcknowledgementsTest {
     }
 
     @Test
+    void doesNotResumeBeforeItsListenersHaveRun() {
+        client.watch().service("stock", _ -> waitToGoOn());
+        server.stream().send("snapshot", 5, snapshot(5)).end();
+
+        Stream second = server.stream();
+        assertThat(second.request()).doesNotContain("since");
+        second.send("snapshot", 6, snapshot(6));
+        goOn.countDown();
+
+        await().atMost(SOON).untilAsserted(() -> assertThat(acknowledgements()).last().asString()
+                .endsWith("{\"revision\":6}"));
+    }
+
+    @Test
     void acknowledgesWhatItsListenersHaveSeen() {
         client.watch().service("stock", _ -> waitToGoOn());
         Stream stream = server.stream();
