@@ -71,7 +71,9 @@ final class MachineCheck {
                 machine.heap(), machine.openFiles());
         long http = Objects.requireNonNullElse(settings.maxConnections(),
                 Math.max(MemberCapacity.BASE_CONNECTIONS, Math.max(capacity.connections(), capacity.streams())));
-        long wanted = http + (settings.protocols().protocols().isEmpty() ? 0 : capacity.protocolConnections());
+        long protocols = Objects.requireNonNullElse(settings.protocols().maxConnections(),
+                Math.max(MemberCapacity.BASE_PROTOCOL_CONNECTIONS, capacity.protocolConnections()));
+        long wanted = http + (settings.protocols().protocols().isEmpty() ? 0 : protocols);
         return machine.openFiles().stream()
                 .mapToObj(limit -> new Finding(
                         limit >= wanted ? Level.GOOD : limit < LEAST_OPEN_FILES ? Level.BAD : Level.WARNING,

@@ -30,7 +30,8 @@ public record MemberCapacity(int instances, int streams, int connections, int pr
     /** The default of {@link #connections} with a small heap, if there are enough open files. */
     public static final int BASE_CONNECTIONS = 20_000;
 
-    private static final int BASE_PROTOCOL_CONNECTIONS = 10_000;
+    /** The same for {@link #protocolConnections}. */
+    public static final int BASE_PROTOCOL_CONNECTIONS = 10_000;
 
     /** An instance takes half of this. The store's quota bounds all namespaces together. */
     private static final int HEAP_PER_INSTANCE = 2 << 10;
@@ -64,11 +65,12 @@ public record MemberCapacity(int instances, int streams, int connections, int pr
         long sockets = Math.max(files / 2, files - RESERVED_FILES);
         int wanted = Objects.requireNonNullElse(roster.watch().maxStreams(), atLeast(1, heap / HEAP_PER_STREAM));
         int foreign = Objects.requireNonNullElse(protocols.maxConnections(),
-                (int) Math.min(sockets, atLeast(BASE_PROTOCOL_CONNECTIONS, Math.min(wanted, sockets / 3))));
-        long left = protocols.protocols().isEmpty() ? sockets : sockets - foreign;
+                (int) Math.min(sockets / 3, atLeast(BASE_PROTOCOL_CONNECTIONS, wanted)));
+        // A configured limit of the protocol ports may exceed the open files, which must not close the HTTP port.
+        long left = protocols.protocols().isEmpty() ? sockets : Math.max(sockets / 3, sockets - foreign);
         // An application has one connection for its stream, and one for requests.
         int connections = Objects.requireNonNullElse(maxConnections,
-                (int) Math.min(sockets, atLeast(BASE_CONNECTIONS, Math.min(2L * wanted, left))));
+                (int) Math.min(left, atLeast(BASE_CONNECTIONS, 2L * wanted)));
         // Below the limit of connections, at which a client would wait instead of being rejected.
         long accepted = connections < 0 ? sockets : Math.min(sockets, connections);
         int streams = Objects.requireNonNullElse(roster.watch().maxStreams(),

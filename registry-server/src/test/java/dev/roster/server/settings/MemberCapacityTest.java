@@ -21,6 +21,15 @@ class MemberCapacityTest {
                 OptionalLong.of(openFiles));
     }
 
+    @ParameterizedTest
+    @CsvSource({"990, 20000, 12667, 6333", "256, 4096, 2064, 1032", "8192, 1024, 342, 170", "256, 31000, 20000, 10000"})
+    void theDefaultsTogetherLeaveFilesForTheLog(long heapMib, long openFiles, int http, int protocols) {
+        MemberCapacity capacity = capacity(heapMib, openFiles, Map.of("roster.protocol.enabled", "etcd"));
+
+        assertThat(capacity.connections()).isEqualTo(http);
+        assertThat(capacity.protocolConnections()).isEqualTo(protocols);
+    }
+
     @Test
     void threeGigabytesAdmitAMillionInstancesInFiftyThousandServices() {
         int instances = capacity(2900, 20_000, Map.of()).instances();
