@@ -4,7 +4,9 @@ import dev.roster.server.file.AtomicFile;
 import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.codec.BatchMachine;
 import dev.roster.server.store.state.StateImage;
+import java.io.DataOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
@@ -31,6 +33,9 @@ final class StateFiles {
     private @Nullable MappedValues mapped;
     private long mappedIndex;
 
+    /** The least size of the last image if it did not fit on the disk, otherwise 0. */
+    private volatile long neededBytes;
+
     StateFiles(Path directory, LongSupplier usableBytes, FatalHandler fatal) {
         this.directory = directory;
         this.usableBytes = usableBytes;
@@ -49,6 +54,15 @@ final class StateFiles {
 
     /** Writes an image durably. One call at a time. */
     Written write(StateImage image, long index, int headerChecksum, int pieceBytes) throws IOException {
+        if (neededBytes > 0 && !hasRoomFor(neededBytes)) {
+            // Writing would fill the disk again. Measuring notices a state that has shrunk, but uses up the image.
+            ByteCounter counter = new ByteCounter();
+            image.writeTo(new DataOutputStream(counter));
+            neededBytes = counter.bytes;
+            requireRoom(counter.bytes);
+            throw new IOException("the snapshot fits on the disk again, and is written at the next attempt");
+        }
+        neededBytes = 0;
         Path draft = directory
                 .resolve(RaftNode.GROUP + SnapshotManifest.FILE_SUFFIX + SyncedSnapshotStore.DRAFT_SUFFIX);
         try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.CREATE,
@@ -58,8 +72,28 @@ final class StateFiles {
             SnapshotManifest manifest = output.finish(index, headerChecksum);
             AtomicFile.rename(draft, pathOf(manifest));
             return new Written(manifest, output);
+        } catch (IOException | RuntimeException e) {
+            if (!hasRoomFor(pieceBytes)) {
+                neededBytes = draft.toFile().length() + pieceBytes;
+            }
+            throw e;
         } finally {
             Files.deleteIfExists(draft);
+        }
+    }
+
+    private static final class ByteCounter extends OutputStream {
+
+        private long bytes;
+
+        @Override
+        public void write(int value) {
+            bytes++;
+        }
+
+        @Override
+        public void write(byte[] values, int offset, int length) {
+            bytes += length;
         }
     }
 

@@ -11,6 +11,7 @@ import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.codec.BatchMachine;
 import dev.roster.server.store.state.StateMachine;
+import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +83,29 @@ class StateFilesTest {
         StateFiles.Written written = files.write(machine.image(), ++index, 0, PIECE_BYTES);
         files.moveValues(written);
         return written.manifest();
+    }
+
+    @Test
+    void aRetryWritesNothingUntilTheStateFits() throws IOException {
+        LongSummaryStatistics used = new LongSummaryStatistics();
+        files = new StateFiles(directory, () -> {
+            long bytes = Arrays.stream(directory.toFile().listFiles()).mapToLong(File::length).sum();
+            used.accept(bytes);
+            return 4L * RaftNode.SEGMENT_BYTES + 200_000 - bytes;
+        }, (message, cause) -> fatal.add(message));
+        put(document(1), 300_000);
+        assertThatThrownBy(this::write).hasMessageContaining("the snapshot needs");
+        long before = used.getSum();
+
+        assertThatThrownBy(this::write).hasMessageContaining("the snapshot needs");
+        assertThat(used.getSum()).isEqualTo(before);
+
+        put(document(1), 190_000);
+        machine.stateMachine().forgetHistory();
+        assertThatThrownBy(this::write).hasMessageContaining("at the next attempt");
+        BatchMachine restored = new BatchMachine(StateMachine.empty());
+        files.restore(write(), restored);
+        assertThat(get(restored, document(1)).toBytes()).isEqualTo(bytes(190_000));
     }
 
     @Test
