@@ -95,14 +95,19 @@ final class ClusterScope implements ClusterCommunicationService {
         return messages.<M, R>send(scoped(subject), message, encoder, decoder, to, timeout).exceptionally(error -> {
             Throwable cause = error instanceof CompletionException ? error.getCause() : error;
             throw new CompletionException(cause instanceof MessagingException.NoRemoteHandler
-                    ? notConnected(to)
+                    ? new NoHandlerException(to)
                     : cause);
         });
     }
 
     /** Treats a member without a handler as unreachable: only then do Atomix clients try another member. */
-    private static ConnectException notConnected(MemberId to) {
-        return new ConnectException(to + " belongs to another cluster, or is not ready yet");
+    static final class NoHandlerException extends ConnectException {
+
+        private static final long serialVersionUID = 1;
+
+        NoHandlerException(MemberId to) {
+            super(to + " belongs to another cluster, or is not ready yet");
+        }
     }
 
     private static <R> CompletableFuture<R> notYet() {

@@ -22,16 +22,18 @@ final class SnapshotOffer {
     private final RaftMemberContext state;
     private final MemberId member;
     private final Supplier<CompletableFuture<ConfigureResponse>> sendList;
+    private final Runnable onUnsupported;
     private final RaftRole leadership;
     private final CompletableFuture<InstallResponse> installed = new CompletableFuture<>();
 
     SnapshotOffer(DurableRaftContext raft, ClusterCommunicationService messages, RaftMemberContext state,
-            Supplier<CompletableFuture<ConfigureResponse>> sendList) {
+            Supplier<CompletableFuture<ConfigureResponse>> sendList, Runnable onUnsupported) {
         this.raft = raft;
         this.messages = messages;
         this.state = state;
         this.member = state.getMember().memberId();
         this.sendList = sendList;
+        this.onUnsupported = onUnsupported;
         this.leadership = raft.getRaftRole();
     }
 
@@ -54,12 +56,17 @@ final class SnapshotOffer {
         long newest = raft.configuration().listFor(member).index() == list ? raft.memberLog().lastIndex() : list - 1;
         Offer offer = new Offer(raft.getTerm(), raft.localMemberId(), raft.memberLog().firstIndex() - 1, newest,
                 Math.max(raft.getCommitIndex(), raft.snapshots().boundary().index()));
-        var _ = sendList.get().thenCompose(listed -> listed.status() == RaftResponse.Status.OK
+        CompletableFuture<ConfigureResponse> configured = sendList.get();
+        var _ = configured.thenCompose(listed -> listed.status() == RaftResponse.Status.OK
                 ? messages.send(SnapshotMessages.OFFER, offer, Offer::encode, SnapshotMessages::decodeProgress, member,
                         SnapshotMessages.TIMEOUT)
                 : CompletableFuture.completedFuture(SnapshotMessages.REJECTED))
                 .whenCompleteAsync((progress, error) -> {
                     if (error != null) {
+                        if (!configured.isCompletedExceptionally()
+                                && error.getCause() instanceof ClusterScope.NoHandlerException) {
+                            onUnsupported.run();
+                        }
                         installed.completeExceptionally(error);
                     } else if (isCurrent()) {
                         onResponse(progress);

@@ -91,6 +91,11 @@ public final class SimulatedNetwork {
         return lose(message -> side.contains(message.from()) != side.contains(message.to()));
     }
 
+    /** Removes a running member's handler of a call, which an older release would lack. */
+    public void removeHandler(String member, String call) {
+        endpoints.get(member).handlers.keySet().removeIf(subject -> subject.endsWith(call));
+    }
+
     /** Ends all faults. Messages that are delayed still arrive late. */
     public void heal() {
         faults.clear();
