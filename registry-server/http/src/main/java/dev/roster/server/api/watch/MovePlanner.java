@@ -31,6 +31,9 @@ final class MovePlanner {
     private static final Duration FIRST_EXCLUSION = Duration.ofSeconds(30);
     private static final int MAX_DOUBLINGS = 6;
 
+    /** How long a member that does not respond is remembered: as long as the longest exclusion. */
+    private static final Duration RETENTION = FIRST_EXCLUSION.multipliedBy(1L << MAX_DOUBLINGS);
+
     private final InstantSource clock;
     private final RandomGenerator random;
     private final Map<String, Progress> progress = new HashMap<>();
@@ -48,7 +51,7 @@ final class MovePlanner {
      */
     List<MemberLoad> plan(MemberLoad own, int movable, List<MemberLoad> others) {
         Instant now = clock.instant();
-        progress.keySet().retainAll(others.stream().map(MemberLoad::member).toList());
+        progress.values().removeIf(one -> one.lastSeen.plus(RETENTION).isBefore(now));
         others.forEach(other -> progressOf(other).judge(other, others.size() + 1, now));
         List<MemberLoad> usable = others.stream().filter(other -> !now.isBefore(progressOf(other).excludedUntil))
                 .toList();
@@ -97,8 +100,10 @@ final class MovePlanner {
         private int asked;
         private int failures;
         private Instant excludedUntil = Instant.MIN;
+        private Instant lastSeen = Instant.MIN;
 
         void judge(MemberLoad load, int members, Instant now) {
+            lastSeen = now;
             if (asked >= EXPECTED_ARRIVALS * members) {
                 if ((load.streams() - streamsBefore) * EXPECTED_ARRIVALS * members < asked) {
                     excludedUntil = now.plus(FIRST_EXCLUSION.multipliedBy(1L << failures));

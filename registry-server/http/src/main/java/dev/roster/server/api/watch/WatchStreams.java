@@ -15,11 +15,9 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.LinkedHashSet;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
@@ -49,7 +47,9 @@ final class WatchStreams implements SmartLifecycle {
     private final InstantSource clock;
     private final ScheduledExecutorService ticker;
     private final Set<WatchStream> streams = ConcurrentHashMap.newKeySet();
-    private final Queue<WatchStream> levelsOnly = new ConcurrentLinkedQueue<>();
+
+    /** Streams that carry only log levels, the oldest first. Guarded by itself. */
+    private final SequencedSet<WatchStream> levelsOnly = new LinkedHashSet<>();
 
     /** Streams whose clients can move, the one that was asked last at the end. Guarded by itself. */
     private final SequencedSet<WatchStream> movable = new LinkedHashSet<>();
@@ -125,12 +125,17 @@ final class WatchStreams implements SmartLifecycle {
             throw refused("This member has " + streams.size() + " watches, too many for one with only log levels");
         }
         WatchStream stream = open(reader + " (log levels)", access, lifetime);
-        levelsOnly.add(stream);
+        synchronized (levelsOnly) {
+            levelsOnly.add(stream);
+        }
         return stream;
     }
 
     private boolean endOneWithOnlyLogLevels() {
-        WatchStream stream = levelsOnly.poll();
+        WatchStream stream;
+        synchronized (levelsOnly) {
+            stream = levelsOnly.isEmpty() ? null : levelsOnly.removeFirst();
+        }
         if (stream != null) {
             stream.end();
         }
@@ -145,7 +150,9 @@ final class WatchStreams implements SmartLifecycle {
 
     void remove(WatchStream stream) {
         if (streams.remove(stream)) {
-            levelsOnly.remove(stream);
+            synchronized (levelsOnly) {
+                levelsOnly.remove(stream);
+            }
             synchronized (movable) {
                 movable.remove(stream);
             }

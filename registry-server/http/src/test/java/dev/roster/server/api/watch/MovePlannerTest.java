@@ -49,6 +49,19 @@ class MovePlannerTest {
     }
 
     @Test
+    void anExclusionOutlastsAMissedResponse() {
+        MovePlanner planner = new MovePlanner(() -> now, random);
+        MemberLoad own = new MemberLoad("a", 1000, 2000, "");
+        List<MemberLoad> others = List.of(new MemberLoad("b", 0, 2000, ""));
+        assertThat(planner.plan(own, 1000, others)).isNotEmpty();
+        assertThat(planner.plan(own, 1000, others)).isEmpty();
+
+        assertThat(planner.plan(own, 1000, List.of())).isEmpty();
+
+        assertThat(planner.plan(own, 1000, others)).isEmpty();
+    }
+
+    @Test
     void fillsANewMemberWithoutANeedlessMoveAndThenRests() {
         int moves = run(45, (_, target) -> target);
 
