@@ -5,8 +5,13 @@ import dev.roster.api.watch.WatchMove;
 import dev.roster.api.watch.WatchRequest;
 import dev.roster.client.Transport.Attempt;
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,16 +25,28 @@ final class StreamOpener {
     /** Attempts to find the member of a move. */
     private static final int ATTEMPTS = 4;
 
+    /** For all attempts of a move together, since no change is applied meanwhile. */
+    private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(3);
+
+    /** How long moves skip a target that did not respond. */
+    private static final Duration SKIP_TIME = Duration.ofMinutes(5);
+
     private final Transport transport;
     private final AddressBook addresses;
     private final RevisionFloor floor;
     private final Supplier<Credentials> credentials;
+    private final InstantSource clock;
 
-    StreamOpener(Transport transport, AddressBook addresses, RevisionFloor floor, Supplier<Credentials> credentials) {
+    /** Used by the stream's thread only. */
+    private final Map<URI, Instant> skippedUntil = new HashMap<>();
+
+    StreamOpener(Transport transport, AddressBook addresses, RevisionFloor floor, Supplier<Credentials> credentials,
+            InstantSource clock) {
         this.transport = transport;
         this.addresses = addresses;
         this.floor = floor;
         this.credentials = credentials;
+        this.clock = clock;
     }
 
     /**
@@ -48,11 +65,7 @@ final class StreamOpener {
     }
 
     Opening open(URI address, WatchRequest request, @Nullable LogLevelReceiver logLevels) throws InterruptedException {
-        return open(address, call(request, logLevels));
-    }
-
-    private Opening open(URI address, Call call) throws InterruptedException {
-        return new Opening(address, floor.revision(), transport.open(address, call, credentials));
+        return new Opening(address, floor.revision(), transport.open(address, call(request, logLevels), credentials));
     }
 
     private static Call call(WatchRequest request, @Nullable LogLevelReceiver logLevels) {
@@ -80,14 +93,26 @@ final class StreamOpener {
                 targets.remove(advertised);
                 targets.addFirst(advertised);
             });
+            Instant start = clock.instant();
+            skippedUntil.values().removeIf(start::isAfter);
+            targets.removeAll(skippedUntil.keySet());
             for (int i = 0; i < ATTEMPTS && !targets.isEmpty(); i++) {
+                Duration left = MOVE_TIMEOUT.minus(Duration.between(start, clock.instant()).abs());
+                if (left.toMillis() <= 0) {
+                    break;
+                }
                 URI target = targets.remove();
-                Opening opening = open(target, call);
+                Opening opening = new Opening(target, floor.revision(),
+                        transport.open(target, call, credentials, left));
                 if (opening.response().attempt() instanceof Attempt.Answered) {
                     addresses.moveTo(target);
                     return opening;
                 }
                 LOG.debug("The watch stream cannot move to {}: {}", target, opening.response().attempt());
+                if (opening.response().attempt() instanceof Attempt.Failed failed && failed.problem() == null
+                        && !target.equals(from)) {
+                    skippedUntil.put(target, start.plus(SKIP_TIME));
+                }
                 if (opening.response().attempt() instanceof Attempt.Refused refused
                         && refused.problem().status() == 409) {
                     targets.add(target);

@@ -103,7 +103,12 @@ final class Transport {
 
     /** Opens an answer of any size, such as a stream of events. The attempt is {@code Answered} with no body when it is there to read. */
     Opened open(URI address, Call call, Supplier<Credentials> credentials) throws InterruptedException {
-        HttpRequest request = request(address, call, credentials).timeout(requestTimeout.plus(call.patience())).build();
+        return open(address, call, credentials, requestTimeout.plus(call.patience()));
+    }
+
+    Opened open(URI address, Call call, Supplier<Credentials> credentials, Duration timeout)
+            throws InterruptedException {
+        HttpRequest request = request(address, call, credentials).timeout(timeout).build();
         try {
             HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
             if (response.statusCode() == 200 && isForeign(response)) {

@@ -91,7 +91,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     WatchStream(RosterClientBuilder settings, Supplier<Credentials> credentials, Transport transport,
             AddressBook addresses, RevisionFloor floor, ScheduledExecutorService scheduler, Dispatcher dispatcher,
             Function<Subscriptions.Listener, F> followed, Runnable onConnection) {
-        this.opener = new StreamOpener(transport, addresses, floor, credentials);
+        this.opener = new StreamOpener(transport, addresses, floor, credentials, settings.clock);
         this.addresses = addresses;
         this.floor = floor;
         this.clock = settings.clock;

@@ -9,8 +9,10 @@ import dev.roster.client.StubServer.Stream;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -48,6 +50,38 @@ class StreamMoveTest {
         assertThat(stream.header("Roster-Movable")).isEqualTo("true");
         assertReceives(server, stream, since + 1);
         return stream;
+    }
+
+    @Test
+    void skipsATargetThatRecentlyDidNotRespond() {
+        client.watch().config("app");
+        Stream stream = begin(one);
+        one.watchAnswer(Answer.problem(503, "overloaded", ""));
+        other.watchAnswer(Answer.broken());
+        String move = "{\"address\":\"" + other.address() + "\"}";
+        assertReceives(one, stream.send("move", 5, move), 6);
+        int requests = other.asked().size();
+
+        assertReceives(one, stream.send("move", 6, move), 7);
+
+        assertThat(other.asked()).isNotEmpty().hasSize(requests);
+    }
+
+    @Test
+    void startsNoAttemptAfterTheDeadlineOfAMove() {
+        AtomicReference<Instant> now = new AtomicReference<>(Instant.EPOCH);
+        client.close();
+        client = RosterClient.builder().address(one.address()).clock(now::get).build();
+        client.watch().config("app");
+        Stream stream = begin(one);
+        one.watchAnswer((server, exchange, body) -> {
+            now.updateAndGet(time -> time.plusSeconds(2));
+            Answer.problem(409, "conflict", "").give(server, exchange, body);
+        });
+
+        assertReceives(one, stream.send("move", 5, "{\"member\":\"b\"}"), 6);
+
+        assertThat(one.asked()).filteredOn(request -> request.header("Roster-move-to").equals("b")).hasSize(2);
     }
 
     @Test
