@@ -116,8 +116,8 @@ public final class Request {
         return index() != 0 || !text("hash").isEmpty();
     }
 
-    /** Returns a key of what is asked, whoever asks and however long they wait. */
-    Object question() {
+    /** Returns the path and query as a cache key, without the token and the blocking parameters. */
+    Object cacheKey() {
         Map<String, List<String>> parameters = new HashMap<>(query);
         parameters.keySet().removeAll(Set.of("index", "hash", "wait", "token"));
         return List.of(exchange.rawPath(), parameters);

@@ -28,7 +28,7 @@ public final class SharedResponses {
      * @param source all that determines the response beside path and parameters, including what the caller may see
      */
     public Response get(Request request, Object source, Supplier<Response> encode) {
-        return request.mayWait() ? share(request.question(), source, encode) : encode.get();
+        return request.mayWait() ? share(request.cacheKey(), source, encode) : encode.get();
     }
 
     Response share(Object question, Object source, Supplier<Response> encode) {
