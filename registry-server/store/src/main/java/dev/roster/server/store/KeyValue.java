@@ -13,7 +13,7 @@ package dev.roster.server.store;
 public record KeyValue(Key key, Value value, Revision created, Revision modified, long version, LeaseId lease) {
 
     /** Memory overhead beyond key and value (measured: docs/internals/store.md). An image needs less. */
-    private static final int OWN_BYTES = 300;
+    public static final int OWN_BYTES = 300;
 
     /** Returns about how many bytes it takes in memory. */
     public long memoryBytes() {

@@ -98,9 +98,9 @@ final class Contents {
     /** Accounts for a change of the next revision. */
     void count(Version change) {
         Version before = change.previous;
-        long stored = memoryOf(change.current);
+        long stored = change.memoryBytes();
         cost += HistoryLimits.costOf(change);
-        keyBytes += stored - memoryOf(before == null ? null : before.current);
+        keyBytes += stored - (before == null ? 0 : before.memoryBytes());
         storedSincePruning += stored;
     }
 
@@ -121,10 +121,6 @@ final class Contents {
     /** Returns the estimated memory use in bytes, excluding history within its limit. */
     long bytes() {
         return publishedBytes + (long) leases.count() * Lease.MEMORY_BYTES;
-    }
-
-    private static long memoryOf(@Nullable KeyValue key) {
-        return key == null ? 0 : key.memoryBytes();
     }
 
     private void publishBytes() {
@@ -272,8 +268,7 @@ final class Contents {
         /** Returns what keeping a change costs: itself, and the value that it superseded. */
         static long costOf(Version change) {
             Version previous = change.previous;
-            KeyValue superseded = previous == null ? null : previous.current;
-            return CHANGE_BYTES + change.key.size() + (superseded == null ? 0 : superseded.value().size());
+            return CHANGE_BYTES + (previous == null || previous.current == null ? change.key.size() : previous.bytes);
         }
     }
 }

@@ -3,12 +3,15 @@ package dev.roster.server.store.state;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,9 +62,37 @@ final class KeyIndex {
         return ordered.subMap(range.from(), true, to, false).values();
     }
 
+    /** Returns the number of keys, including deleted ones that are not pruned yet. */
+    int size() {
+        return hashed.size();
+    }
+
+    /**
+     * Returns a copy of {@link #in}. It finds the end by identity instead of reading each key, so only the thread that
+     * writes may call it.
+     */
+    List<KeyChain> list(KeyRange range) {
+        Key to = range.to();
+        if (to == null || range.isSingleKey() || range.from().compareTo(to) >= 0) {
+            return List.copyOf(in(range));
+        }
+        Map.Entry<Key, KeyChain> beyond = ordered.ceilingEntry(to);
+        KeyChain end = beyond == null ? null : beyond.getValue();
+        List<KeyChain> chains = new ArrayList<>();
+        for (KeyChain chain : ordered.tailMap(range.from(), true).values()) {
+            if (chain == end) {
+                break;
+            }
+            chains.add(chain);
+        }
+        return chains;
+    }
+
     /** The versions of one key, newest first. One thread adds to it while any number read. */
     static final class KeyChain {
         static final int NO_SLOT = -1;
+        private static final AtomicReferenceFieldUpdater<KeyChain, Version> NEWEST = AtomicReferenceFieldUpdater
+                .newUpdater(KeyChain.class, Version.class, "newest");
 
         /** Its place among the keys of its lease. Only for the thread that writes. */
         int leaseSlot = NO_SLOT;
@@ -75,8 +106,9 @@ final class KeyIndex {
             return newest;
         }
 
+        /** A release store suffices: no reader needs the version before the volatile write of its revision. */
         void add(Version version) {
-            newest = version;
+            NEWEST.lazySet(this, version);
         }
 
         /** Returns the revision of the earliest unpruned version after a revision, or {@link Long#MAX_VALUE}. */

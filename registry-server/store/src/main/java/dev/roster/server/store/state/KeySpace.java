@@ -1,6 +1,7 @@
 package dev.roster.server.store.state;
 
 import dev.roster.server.store.ChangeSink;
+import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.CommitParts;
 import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.Command.ExpireLeases;
@@ -8,13 +9,12 @@ import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RaiseDataVersion;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.Command.RevokeLeases;
-import dev.roster.server.store.Command;
+import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.CommandResult.Compacted;
 import dev.roster.server.store.CommandResult.LeaseGranted;
 import dev.roster.server.store.CommandResult.LeasesRevoked;
 import dev.roster.server.store.CommandResult.Restored;
 import dev.roster.server.store.CommandResult.TxnResult;
-import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Lease;
@@ -22,12 +22,11 @@ import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.RevisionCause;
+import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.RevisionAheadException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
-import dev.roster.server.store.StoreException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.state.Contents.HistoryLimits;
-import dev.roster.server.store.state.KeyIndex.KeyChain;
 import java.io.DataInput;
 import java.io.IOException;
 import java.time.Instant;
@@ -103,24 +102,14 @@ final class KeySpace implements StateMachine {
         for (LeaseId id : ids) {
             LeaseTable.Holding holding = contents.leases.find(id);
             if (holding != null) {
-                deleteKeys(holding, writer);
-                contents.leases.remove(id);
+                if (holding.size() > 0) {
+                    leaseEnds.add(contents.revision().value() + 1);
+                }
+                writer.revoke(holding);
                 revoked.add(id);
             }
         }
         return new LeasesRevoked(List.copyOf(revoked), writer.publish());
-    }
-
-    private void deleteKeys(LeaseTable.Holding holding, RevisionWriter writer) {
-        for (Key key : holding.keys()) {
-            KeyChain chain = contents.keys.find(key);
-            if (chain == null) {
-                throw new IllegalStateException(
-                        "lease " + holding.lease.id() + " holds a key that is not there: " + key);
-            }
-            leaseEnds.add(contents.revision().value() + 1);
-            writer.delete(chain);
-        }
     }
 
     private Compacted compact(Compact command) {

@@ -9,6 +9,7 @@ import java.lang.invoke.VarHandle;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /** The leases with the keys attached to each. One thread changes it; any may look a lease up. */
 final class LeaseTable {
     private static final @Nullable KeyChain[] NO_SLOTS = {};
+    /** Sorting many keys costs as much per key as scanning about this many in the index. */
+    private static final int SCANNED_PER_SORTED = 8;
     private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(KeyChain[].class);
 
     private final ConcurrentMap<LeaseId, Holding> holdings = new ConcurrentHashMap<>();
@@ -102,7 +105,9 @@ final class LeaseTable {
             } else if (key.startsWith(Lease.PUNCTUAL_PREFIX)) {
                 punctual = true;
             }
-            weight.addAndGet(weight() - before);
+            if (weight() != before) {
+                weight.addAndGet(weight() - before);
+            }
         }
 
         void attach(KeyChain chain) {
@@ -125,7 +130,9 @@ final class LeaseTable {
             slots[chain.leaseSlot] = null;
             chain.leaseSlot = KeyChain.NO_SLOT;
             size = size() - 1;
-            count(chain.newest().key, -1);
+            if (instances > 0) {
+                count(chain.newest().key, -1);
+            }
             if (size < slots.length / 16) {
                 repack();
             }
@@ -142,6 +149,25 @@ final class LeaseTable {
                 }
             }
             slots = packed;
+        }
+
+        /**
+         * Returns the attached keys in their order. Members prune at their own pace and may take different branches,
+         * with the same result. Only for the thread that writes.
+         */
+        List<KeyChain> chains(KeyIndex index) {
+            List<KeyChain> chains = new ArrayList<>(size);
+            if (size > index.size() / SCANNED_PER_SORTED) {
+                for (KeyChain chain : index.all()) {
+                    if (chain.leaseSlot != KeyChain.NO_SLOT && chain.leaseSlot < used
+                            && slots[chain.leaseSlot] == chain) {
+                        chains.add(chain);
+                    }
+                }
+            } else {
+                keys().forEach(key -> chains.add(Objects.requireNonNull(index.find(key))));
+            }
+            return chains;
         }
 
         /** Returns the keys in their order, which does not depend on their slots. */

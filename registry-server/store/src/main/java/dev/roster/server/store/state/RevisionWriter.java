@@ -85,9 +85,14 @@ final class RevisionWriter {
         contents.leases.add(new Lease(grant.id(), grant.ttl()));
     }
 
-    /** Removes a lease whose keys are deleted. */
-    void removeLease(LeaseId id) {
-        contents.leases.remove(id);
+    /** Removes a lease, and deletes its keys in their order. */
+    void revoke(LeaseTable.Holding holding) {
+        for (KeyChain chain : holding.chains(contents.keys)) {
+            // The slots are dropped with the lease, so they need no update.
+            chain.leaseSlot = KeyChain.NO_SLOT;
+            delete(chain);
+        }
+        contents.leases.remove(holding.lease.id());
     }
 
     /** Publishes the changes, if any, as the next revision. Returns the resulting revision. */
@@ -127,7 +132,7 @@ final class RevisionWriter {
     }
 
     private void detach(KeyChain chain, KeyValue before) {
-        LeaseTable.Holding holding = holding(contents, before.lease());
+        LeaseTable.Holding holding = chain.leaseSlot == KeyChain.NO_SLOT ? null : holding(contents, before.lease());
         if (holding != null) {
             holding.detach(chain);
         }

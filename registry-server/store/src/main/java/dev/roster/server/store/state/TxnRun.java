@@ -6,16 +6,16 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.QueryKeys;
 import dev.roster.server.store.Operation.ReadKeys;
 import dev.roster.server.store.Operation.UpdateKey;
-import dev.roster.server.store.Operation;
+import dev.roster.server.store.OperationResult;
 import dev.roster.server.store.OperationResult.KeyPut;
 import dev.roster.server.store.OperationResult.KeysDeleted;
 import dev.roster.server.store.OperationResult.KeysFound;
-import dev.roster.server.store.OperationResult;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.StoreException.KeyNotFoundException;
@@ -87,7 +87,7 @@ final class TxnRun {
         if (holds) {
             branches.forEach(branch -> run.carryOut(branch, writer));
         }
-        run.delete(staged, writer);
+        run.delete(new DeleteKeys(staged, false), writer);
         return new TxnResult(holds, List.of(), writer.publish());
     }
 
@@ -132,8 +132,7 @@ final class TxnRun {
     private void release(LeaseId lease, RevisionWriter writer) {
         LeaseTable.Holding holding = contents.leases.find(lease);
         if (holding != null && holding.instances() == 0) {
-            holding.keys().forEach(key -> delete(KeyRange.of(key), writer));
-            writer.removeLease(lease);
+            writer.revoke(holding);
         }
     }
 
@@ -230,24 +229,17 @@ final class TxnRun {
     }
 
     private KeysDeleted delete(DeleteKeys delete, RevisionWriter writer) {
-        List<KeyValue> deleted = delete(delete.range(), writer);
-        return delete.withPrevious() ? new KeysDeleted(deleted) : new KeysDeleted(List.of(), deleted.size());
-    }
-
-    private List<KeyValue> delete(KeyRange range, RevisionWriter writer) {
-        if (range.isSingleKey()) {
-            KeyChain chain = contents.keys.find(range.from());
-            KeyValue deleted = chain == null ? null : writer.delete(chain);
-            return deleted == null ? List.of() : List.of(deleted);
-        }
         List<KeyValue> previous = new ArrayList<>();
-        for (KeyChain chain : contents.keys.in(range)) {
-            @Nullable
+        int count = 0;
+        for (KeyChain chain : contents.keys.list(delete.range())) {
             KeyValue deleted = writer.delete(chain);
             if (deleted != null) {
-                previous.add(deleted);
+                count++;
+                if (delete.withPrevious()) {
+                    previous.add(deleted);
+                }
             }
         }
-        return previous;
+        return new KeysDeleted(previous, count);
     }
 }

@@ -17,6 +17,9 @@ final class Version {
     /** The key after the change, null if it was deleted. */
     final @Nullable KeyValue current;
 
+    /** The size of key and value, 0 for a deletion. Kept here because reading it from them costs five cache misses. */
+    final int bytes;
+
     /** The version before; null if there was none or it is compacted. */
     @Nullable
     Version previous;
@@ -29,7 +32,13 @@ final class Version {
         this.key = key;
         this.revision = revision;
         this.current = current;
+        this.bytes = current == null ? 0 : key.size() + current.value().size();
         this.previous = previous;
+    }
+
+    /** Returns {@link KeyValue#memoryBytes} of the key after the change, 0 if it was deleted. */
+    long memoryBytes() {
+        return current == null ? 0 : KeyValue.OWN_BYTES + bytes;
     }
 
     /** Returns the change as watches see it. */
