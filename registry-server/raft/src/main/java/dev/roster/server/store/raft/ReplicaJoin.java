@@ -29,7 +29,9 @@ final class ReplicaJoin {
 
     /** Longer than a follower waits, so that a replica stays ready during a normal election. */
     private static final int SILENT_ELECTION_TIMEOUTS = 3;
-    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Long enough for an election. */
+    private static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(4);
 
     private final DurableRaftContext raft;
     private final MemberList list;
@@ -161,16 +163,32 @@ final class ReplicaJoin {
 
     /** Asks the leader to remove this replica. Never fails: {@link DeadReplicas} cleans up otherwise. */
     CompletableFuture<Void> leave() {
-        MemberId leader = raft.knownLeader();
-        if (leaving || leader == null) {
+        if (leaving || (!admitted.isDone() && raft.knownLeader() == null)) {
             return CompletableFuture.completedFuture(null);
         }
         leaving = true;
         CompletableFuture<Void> left = new CompletableFuture<>();
         raft.getThreadContext().schedule(LEAVE_TIMEOUT, () -> left.complete(null));
-        var _ = MembershipRelay.ask(messages, identity.id(), leader, new MembershipChange.RemoveReplica(name()))
-                .whenComplete((_, _) -> left.complete(null));
+        raft.getThreadContext().execute(() -> askToLeave(left));
         return left;
+    }
+
+    /** Repeats without waiting for a response, which a dead leader never sends. */
+    private void askToLeave(CompletableFuture<Void> left) {
+        if (left.isDone()) {
+            return;
+        }
+        raft.getThreadContext().schedule(raft.getHeartbeatInterval(), () -> askToLeave(left));
+        MemberId leader = raft.knownLeader();
+        if (leader != null) {
+            var _ = MembershipRelay.ask(messages, identity.id(), leader, new MembershipChange.RemoveReplica(name()))
+                    .whenComplete((_, error) -> {
+                        if (error == null || (error.getCause() instanceof MembershipRefusedException refused
+                                && refused.reason() == MembershipRefusedException.Reason.UNKNOWN_MEMBER)) {
+                            left.complete(null);
+                        }
+                    });
+        }
     }
 
     private String name() {
