@@ -13,7 +13,7 @@ public interface Peers {
     /** Returns the id of this member. */
     String self();
 
-    /** Returns the ids of all other members, reachable or not, except read replicas that have been down for some seconds. */
+    /** Returns the ids of all other members, reachable or not, except read replicas that the leader finds down. */
     Set<String> others();
 
     /**

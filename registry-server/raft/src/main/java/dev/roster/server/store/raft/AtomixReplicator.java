@@ -434,11 +434,9 @@ public final class AtomixReplicator implements Replicator {
         return node.memberList().statuses(stalls.stalled(), versions);
     }
 
-    /** Returns the other members, except read replicas that are stalled or have been unreachable for some seconds. */
+    /** Returns the other members, except read replicas that have had to end their streams. */
     public Set<String> peers() {
-        Set<String> peers = node.memberList().others();
-        peers.removeAll(rollCall.replicasDown());
-        return peers;
+        return node.memberList().peers(stalls.report());
     }
 
     /** Returns the id of the cluster, empty while this member has not joined one. */

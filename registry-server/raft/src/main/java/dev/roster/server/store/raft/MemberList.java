@@ -61,6 +61,17 @@ final class MemberList {
         return others;
     }
 
+    /**
+     * Returns the other members that may have clients. A read replica that only this member cannot reach still serves, so
+     * the leader's report decides. That is some seconds old, so a silent replica counts again as soon as it is reachable.
+     */
+    Set<String> peers(StallRelay.Report report) {
+        Set<String> peers = others();
+        peers.removeIf(member -> (report.stalled().contains(member) && isReplica(member))
+                || (report.silentReplicas().contains(member) && !isReachable(MemberId.from(member))));
+        return peers;
+    }
+
     /** Returns the other voters and learners, whether listed or only configured. */
     List<MemberId> contacts() {
         return Stream.concat(config.members().stream().map(MemberAddress::id), others().stream()).distinct()

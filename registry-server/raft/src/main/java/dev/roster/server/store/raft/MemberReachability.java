@@ -39,9 +39,6 @@ final class MemberReachability {
     /** Members that are started together need not be ready together. */
     static final Duration PATIENCE_AT_START = Duration.ofSeconds(20);
 
-    /** Longer than {@code ReplicaGate} lets a read replica that is cut off keep its streams. */
-    static final Duration REPLICA_DOWN_AFTER = Duration.ofSeconds(16);
-
     /** Consecutive checks that a member must pass to count as reachable again. */
     private static final int STEADY = 3;
 
@@ -62,7 +59,7 @@ final class MemberReachability {
     private volatile long leaderSeen;
     private volatile int unreachable;
     private volatile int replicas;
-    private volatile Set<String> replicasDown = Set.of();
+    private volatile int replicasDown;
 
     /**
      * A member's status as this member sees it.
@@ -107,7 +104,7 @@ final class MemberReachability {
                 .description("Voters and learners that this member cannot reach").register(meters);
         Gauge.builder("roster.cluster.replicas", this, call -> call.replicas)
                 .description("Read replicas on the member list").register(meters);
-        Gauge.builder("roster.cluster.replicas.down", this, call -> call.replicasDown.size())
+        Gauge.builder("roster.cluster.replicas.down", this, call -> call.replicasDown)
                 .description("Read replicas that are stalled, or that this member cannot reach").register(meters);
         Gauge.builder("roster.cluster.leaderless", this, MemberReachability::leaderless).baseUnit("seconds")
                 .description("Time for which this member has known no leader, and may be behind; 0 while there is one")
@@ -143,9 +140,9 @@ final class MemberReachability {
                     .forEach(member -> lookForStall(member, all));
             unreachable = (int) all.stream().filter(entry -> !entry.replica && isAbsent(entry)).count();
             replicas = (int) all.stream().filter(Entry::replica).count();
-            replicasDown = all.stream().filter(Entry::replica)
+            replicasDown = (int) all.stream().filter(Entry::replica)
                     .filter(entry -> isDown(entry, now) || stalled.get().contains(entry.member))
-                    .map(Entry::member).collect(Collectors.toUnmodifiableSet());
+                    .count();
             lookForLeader(now);
             measure(all);
         }
@@ -153,17 +150,12 @@ final class MemberReachability {
 
     private boolean isDown(Entry replica, long now) {
         Absence absence = absences.get(replica.member);
-        return !replica.reached && absence != null && now - absence.since >= REPLICA_DOWN_AFTER.toNanos();
+        return !replica.reached && absence != null && now - absence.since >= DeadReplicas.SILENT_AFTER.toNanos();
     }
 
     private boolean isAbsent(Entry entry) {
         Absence absence = absences.get(entry.member);
         return absence != null && absence.told;
-    }
-
-    /** Returns the read replicas that are stalled, or unreachable for {@link #REPLICA_DOWN_AFTER}. For any thread. */
-    Set<String> replicasDown() {
-        return replicasDown;
     }
 
     private void look(Entry entry, List<Entry> all, long now) {

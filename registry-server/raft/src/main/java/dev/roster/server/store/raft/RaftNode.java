@@ -70,6 +70,7 @@ final class RaftNode implements AutoCloseable {
     private final ClusterScope scope;
     private final PeerStatusRpc inquiry;
     private final Membership membership;
+    private final DeadReplicas deadReplicas;
     private final MemberList list;
     private final @Nullable ReplicaJoin replica;
     private final AutoJoin admission;
@@ -94,6 +95,7 @@ final class RaftNode implements AutoCloseable {
                 ? new ReplicaJoin(raft, list, identity, transport.getCommunicationService(), fatal)
                 : null;
         this.membership = new Membership(raft, member -> list.isReachable(member) && raft.counts(member));
+        this.deadReplicas = new DeadReplicas(raft, membership);
         this.admission = new AutoJoin(config.joinsByItself(), transport.getCommunicationService(), raft.localMemberId(),
                 System::nanoTime);
         this.outsiders = new OutsiderWatch(inquiry, list::contacts, identity::id, identity.left(),
@@ -197,7 +199,7 @@ final class RaftNode implements AutoCloseable {
                     .thenCompose(id -> begin(new Bootstrap.Outcome(id, Bootstrap.Outcome.Role.REPLICA, 0)));
         }
         inquiry.open(this::standingOf);
-        new DeadReplicas(raft, membership).start();
+        deadReplicas.start();
         if (raft.hasData() || raft.abstention().isOn() || (raft.hasVoted() && identity.cluster() != null)) {
             scope.enter(identity.id());
             return client.connect().thenCompose(connected -> server.bootstrap(members));
@@ -283,7 +285,7 @@ final class RaftNode implements AutoCloseable {
     }
 
     ReplicationState replication() {
-        return ReplicationState.of(raft, list::isReachable);
+        return ReplicationState.of(raft, list::isReachable, deadReplicas.silent());
     }
 
     /** Periodically requests promotion to voter, if this member joined automatically. */

@@ -4,6 +4,7 @@ import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param snapshotPieces how many pieces of snapshots this member has received
  * @param followers the other members if this one leads, without those that are unreachable, and those that abstain and
  *     so do not report what they have
+ * @param silentReplicas see {@link DeadReplicas#silent}
  */
 record ReplicationState(@Nullable String leader, long term, long leaderCommitIndex, long commitIndex, long lastApplied,
-        long snapshotPieces, Map<String, Follower> followers) {
+        long snapshotPieces, Map<String, Follower> followers, Set<String> silentReplicas) {
 
     /**
      * What a leader knows of another member.
@@ -28,7 +30,7 @@ record ReplicationState(@Nullable String leader, long term, long leaderCommitInd
     record Follower(long matchIndex, int snapshotOffset) {}
 
     /** Reads the state. Any thread may: the Raft thread is not waited for, since it may be what hangs. */
-    static ReplicationState of(DurableRaftContext raft, Predicate<MemberId> reachable) {
+    static ReplicationState of(DurableRaftContext raft, Predicate<MemberId> reachable, Set<String> silentReplicas) {
         Map<String, Follower> followers = new HashMap<>();
         if (raft.isLeader()) {
             for (RaftMemberContext other : raft.getCluster().getRemoteMemberStates()) {
@@ -40,6 +42,6 @@ record ReplicationState(@Nullable String leader, long term, long leaderCommitInd
         }
         MemberId leader = raft.knownLeader();
         return new ReplicationState(leader == null ? null : leader.id(), raft.getTerm(), raft.leaderCommitIndex(),
-                raft.getCommitIndex(), raft.getLastApplied(), raft.snapshotPiecesReceived(), followers);
+                raft.getCommitIndex(), raft.getLastApplied(), raft.snapshotPiecesReceived(), followers, silentReplicas);
     }
 }

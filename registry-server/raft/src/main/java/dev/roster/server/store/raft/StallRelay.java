@@ -7,7 +7,8 @@ import java.util.function.Supplier;
 
 /**
  * Asks the leader for its commit index and for the members that it finds stalled. The request is empty. The response is
- * a line with the index and a line with the members, separated by commas; lines that later versions add are ignored.
+ * a line with the index, one with those members, separated by commas, and one with the {@linkplain DeadReplicas#silent
+ * silent} read replicas. Older leaders omit the third; lines that later versions add are ignored.
  */
 final class StallRelay {
 
@@ -16,17 +17,22 @@ final class StallRelay {
     private volatile Supplier<Report> own = () -> Report.EMPTY;
 
     /** What the leader responds. */
-    record Report(long commitIndex, Set<String> stalled) {
+    record Report(long commitIndex, Set<String> stalled, Set<String> silentReplicas) {
 
-        static final Report EMPTY = new Report(0, Set.of());
+        static final Report EMPTY = new Report(0, Set.of(), Set.of());
 
         byte[] encode() {
-            return (commitIndex + "\n" + String.join(",", stalled) + "\n").getBytes(StandardCharsets.UTF_8);
+            return (commitIndex + "\n" + String.join(",", stalled) + "\n" + String.join(",", silentReplicas) + "\n")
+                    .getBytes(StandardCharsets.UTF_8);
         }
 
         static Report decode(byte[] response) {
             String[] lines = new String(response, StandardCharsets.UTF_8).split("\n", -1);
-            return new Report(Long.parseLong(lines[0]), lines[1].isEmpty() ? Set.of() : Set.of(lines[1].split(",")));
+            return new Report(Long.parseLong(lines[0]), names(lines[1]), names(lines[2]));
+        }
+
+        private static Set<String> names(String line) {
+            return line.isEmpty() ? Set.of() : Set.of(line.split(","));
         }
     }
 

@@ -91,7 +91,7 @@ final class StallWatch {
         return report.stalled();
     }
 
-    /** Returns what this member responds while it leads. */
+    /** Returns the result of the last look, which this member responds with while it leads. */
     Report report() {
         return report;
     }
@@ -129,7 +129,8 @@ final class StallWatch {
         if (selfStalled) {
             stalled.add(self);
         }
-        report = new Report(state.commitIndex(), Set.copyOf(stalled));
+        Set<String> silent = leads ? state.silentReplicas() : recent == null ? Set.of() : recent.silentReplicas();
+        report = new Report(state.commitIndex(), Set.copyOf(stalled), silent);
     }
 
     private Set<String> stalledFollowers(ReplicationState state, long now) {

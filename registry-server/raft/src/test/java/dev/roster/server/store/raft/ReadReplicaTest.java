@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -112,6 +113,71 @@ class ReadReplicaTest {
             assertThat(at(cluster, "r1").leader()).isEqualTo(cluster.currentLeader());
             assertThat(at(cluster, "m1").peers()).contains("r1");
         });
+    }
+
+    @Test
+    void isLeftOutOfDrainsOnlyOnceTheLeaderHasMissedItForLong(@TempDir Path directory) {
+        withReplica(directory, cluster -> {
+            String follower = cluster.followers().getFirst();
+            cluster.network.lose(message -> message.concerns("r1") && message.concerns(follower));
+            for (int second = 0; second < 30; second++) {
+                cluster.loop.run(Duration.ofSeconds(1));
+                assertThat(at(cluster, follower).peers()).contains("r1");
+            }
+            cluster.change(new TransferLeadership(follower));
+            cluster.loop.run(Duration.ofSeconds(15));
+            assertThat(at(cluster, follower).peers()).as("it may still have streams").contains("r1");
+            cluster.await("it to be left out", () -> !at(cluster, follower).peers().contains("r1"));
+
+            cluster.kill("r1");
+            cluster.await("all to leave it out",
+                    () -> VOTERS.stream().noneMatch(voter -> at(cluster, voter).peers().contains("r1")));
+            assertThat(cluster.invariants.listed()).contains("r1");
+        });
+    }
+
+    @Test
+    void repeatsARequestToLeaveThatIsLost(@TempDir Path directory) {
+        withReplica(directory, cluster -> {
+            cluster.loop.after(Duration.ofMillis(700),
+                    cluster.network.lose(message -> message.subject().contains(MembershipRelay.CHANGE)));
+            cluster.stop("r1");
+            assertThat(cluster.invariants.listed()).isEqualTo(VOTERS);
+        });
+    }
+
+    @Test
+    void leavesDuringAnElection(@TempDir Path directory) {
+        withReplica(directory, cluster -> {
+            cluster.kill(cluster.leader());
+            cluster.stop("r1");
+            assertThat(cluster.invariants.listed()).isEqualTo(VOTERS);
+        });
+    }
+
+    @Test
+    void delaysNoWriteWhenItJoinsVanishesOrIsDropped(@TempDir Path directory) {
+        SimulatedCluster.run(directory, 1, cluster -> {
+            cluster.allowReplicas();
+            cluster.compactLeadersLog();
+            cluster.network.delay(message -> Duration.ofMillis(message.concerns("r1") ? 150 : 0));
+            cluster.start("r1");
+            writePromptlyUntil(cluster, at(cluster, "r1")::hasCaughtUp);
+            cluster.network.partition(List.of("r1"));
+            writePromptlyUntil(cluster, () -> cluster.invariants.listed().equals(VOTERS));
+            cluster.network.heal();
+            writePromptlyUntil(cluster, () -> at(cluster, "r1").leader().isPresent());
+        });
+    }
+
+    /** Each write must take less virtual time than one message to the replica. */
+    private static void writePromptlyUntil(SimulatedCluster cluster, BooleanSupplier done) {
+        for (int i = 0; !done.getAsBoolean(); i++) {
+            assertThat(i).as("writes").isLessThan(1000);
+            CompletableFuture<?> write = cluster.propose(VOTERS.get(i % VOTERS.size()), "key", "v" + i);
+            cluster.loop.run(Duration.ofMillis(100));
+            assertThat(write).isCompleted();
+        }
     }
 
     @Test

@@ -34,10 +34,10 @@ class StallWatchTest {
     private long pieces;
 
     /** What the leader responds; null if it does not. */
-    private @Nullable Report response = new Report(40, Set.of());
+    private @Nullable Report response = new Report(40, Set.of(), Set.of());
     private long nanos = Long.MAX_VALUE - 1000;
     private final StallWatch watch = new StallWatch("a",
-            () -> new ReplicationState(leader, term, leaderCommit, commit, applied, pieces, followers),
+            () -> new ReplicationState(leader, term, leaderCommit, commit, applied, pieces, followers, Set.of()),
             () -> response == null ? new CompletableFuture<>() : CompletableFuture.completedFuture(response),
             () -> nanos);
 
@@ -78,7 +78,7 @@ class StallWatchTest {
 
     @Test
     void learnsTheCommitIndexByAskingWhenNoAppendArrives() {
-        response = new Report(45, Set.of());
+        response = new Report(45, Set.of(), Set.of());
 
         assertThat(stalledAfter(12)).containsExactly("a");
     }
@@ -101,7 +101,7 @@ class StallWatchTest {
         response = null;
         assertThat(stalledAfter(9)).isEmpty();
         assertThat(stalledAfter(1)).containsExactly("a");
-        response = new Report(40, Set.of());
+        response = new Report(40, Set.of(), Set.of());
         assertThat(stalledAfter(2)).isEmpty();
 
         assertThat(output).contains("it has heard nothing from the leader b for 10 s");
@@ -154,7 +154,7 @@ class StallWatchTest {
             followers.putAll(Map.of("slow", new Follower(i, 0), "installing", new Follower(0, i)));
             assertThat(stalledAfter(1)).isEqualTo(i <= 10 ? Set.of() : Set.of("stuck", "never-reached"));
         }
-        assertThat(watch.report()).isEqualTo(new Report(40, Set.of("stuck", "never-reached")));
+        assertThat(watch.report()).isEqualTo(new Report(40, Set.of("stuck", "never-reached"), Set.of()));
 
         term++;
 
@@ -163,13 +163,13 @@ class StallWatchTest {
 
     @Test
     void takesTheOthersFromARecentReportOfThePresentLeader() {
-        response = new Report(40, Set.of("a", "c"));
+        response = new Report(40, Set.of("a", "c"), Set.of());
         assertThat(stalledAfter(2)).containsExactly("c");
 
         response = null;
         assertThat(stalledAfter(10)).doesNotContain("c");
 
-        response = new Report(40, Set.of("c"));
+        response = new Report(40, Set.of("c"), Set.of());
         assertThat(stalledAfter(2)).containsExactly("c");
         response = null;
         term++;
@@ -177,11 +177,13 @@ class StallWatchTest {
     }
 
     @Test
-    void readsReportsOfThisAndOfLaterVersions() {
-        for (Report report : Set.of(new Report(7, Set.of()), new Report(7, Set.of("b", "c")))) {
+    void readsReportsOfEarlierAndLaterVersions() {
+        for (Report report : Set.of(new Report(7, Set.of(), Set.of()), new Report(7, Set.of("b", "c"), Set.of("r")))) {
             assertThat(Report.decode(report.encode())).isEqualTo(report);
         }
-        assertThat(Report.decode("7\nb\nmore\n".getBytes(StandardCharsets.UTF_8)))
-                .isEqualTo(new Report(7, Set.of("b")));
+        assertThat(Report.decode("7\nb\nr\nmore\n".getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(new Report(7, Set.of("b"), Set.of("r")));
+        assertThat(Report.decode("7\nb\n".getBytes(StandardCharsets.UTF_8)))
+                .isEqualTo(new Report(7, Set.of("b"), Set.of()));
     }
 }
