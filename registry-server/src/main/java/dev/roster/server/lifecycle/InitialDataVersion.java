@@ -1,7 +1,7 @@
 package dev.roster.server.lifecycle;
 
-import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.CommandResult.LeaseGranted;
 import dev.roster.server.store.CommandResult.TxnResult;
@@ -27,11 +27,12 @@ import org.slf4j.LoggerFactory;
  * Starts a new cluster at the newest data version. A cluster is new while its store has never been written. Writes are
  * rejected until the version is settled, so a crash during the first start cannot make it look like an upgraded one.
  *
- * <p>A cluster that starts from a backup, or with an older member, counts as upgraded. Thread-safe.
+ * <p>A cluster that starts from a backup, with an older member, or with one that stays down, counts as upgraded.
+ * Thread-safe.
  */
 public final class InitialDataVersion {
 
-    /** A reachable member that reports no version for this long runs the first release, which reports none. */
+    /** How long to wait for a member that is down, or for one that reports no version, as the first release does. */
     static final Duration SILENCE = Duration.ofSeconds(30);
 
     private static final Logger log = LoggerFactory.getLogger(InitialDataVersion.class);
@@ -40,6 +41,7 @@ public final class InitialDataVersion {
     private final InstantSource clock;
     private volatile boolean settled;
     private @Nullable Instant silentSince;
+    private @Nullable Instant downSince;
     private List<String> awaited = List.of();
 
     /** @param seeded whether this member has a backup to start from */
@@ -102,10 +104,16 @@ public final class InitialDataVersion {
         Instant now = clock.instant();
         boolean silent = members.stream().anyMatch(member -> member.reachable() && member.dataVersion() == null);
         silentSince = silent ? Objects.requireNonNullElse(silentSince, now) : null;
+        boolean down = members.stream().anyMatch(member -> !member.reachable());
+        downSince = down ? Objects.requireNonNullElse(downSince, now) : null;
         boolean older = members.stream().map(ClusterMember::dataVersion)
                 .anyMatch(version -> version != null && version < DataVersion.NEWEST.number());
         if (older || (silentSince != null && !now.isBefore(silentSince.plus(SILENCE)))) {
             log.info("The new cluster has older members: {}. Upgrade them, then run 'bin/roster cluster finalize'",
+                    missing);
+            settled = true;
+        } else if (downSince != null && !now.isBefore(downSince.plus(SILENCE))) {
+            log.warn("The new cluster starts without {}. When all members are up, run 'bin/roster cluster finalize'",
                     missing);
             settled = true;
         } else if (!missing.equals(awaited)) {

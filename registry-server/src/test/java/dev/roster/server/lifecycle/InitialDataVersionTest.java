@@ -3,9 +3,9 @@ package dev.roster.server.lifecycle;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.DataVersion;
@@ -103,10 +103,12 @@ class InitialDataVersionTest {
     }
 
     @Test
-    void waitsForAFounderThatIsDown() {
+    void waitsForAFounderThatRestarts() {
         InitialDataVersion initial = start(false);
         othersVersion = null;
         reachable = false;
+        assertThat(initial.settle(cluster)).isFalse();
+        local.clock.advance(InitialDataVersion.SILENCE.minusSeconds(1));
         assertThat(initial.settle(cluster)).isFalse();
         local.clock.advance(Duration.ofHours(1));
         reachable = true;
@@ -114,6 +116,16 @@ class InitialDataVersionTest {
 
         othersVersion = DataVersion.NEWEST.number();
         assertSettlesAt(DataVersion.NEWEST, initial);
+    }
+
+    @Test
+    void startsUnfinalizedIfAFounderStaysDown() {
+        InitialDataVersion initial = start(false);
+        othersVersion = null;
+        reachable = false;
+        assertThat(initial.settle(cluster)).isFalse();
+        local.clock.advance(InitialDataVersion.SILENCE);
+        assertSettlesAt(DataVersion.FIRST, initial);
     }
 
     @Test
