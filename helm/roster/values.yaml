@@ -16,6 +16,8 @@ readReplicas:
   nodeSelector: {}
   # list of tolerations: empty means those of the voters.
   tolerations: []
+  # string: empty means that of the voters. With a lower priority, a voter can preempt a replica.
+  priorityClassName: ""
   # Affinity: not inherited, since the voters' anti-affinity on a replica would keep voters off its node.
   affinity: {}
   autoscaling:

@@ -30,7 +30,7 @@ spec:
   imagePullSecrets:
     {{- toYaml . | nindent 4 }}
   {{- end }}
-  {{- with .Values.priorityClassName }}
+  {{- with $own.priorityClassName | default .Values.priorityClassName }}
   priorityClassName: {{ . }}
   {{- end }}
   {{- include "roster.podSecurity" . | nindent 2 }}

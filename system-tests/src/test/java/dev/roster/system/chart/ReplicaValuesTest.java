@@ -31,6 +31,19 @@ class ReplicaValuesTest {
     }
 
     @Test
+    void theyHaveTheVotersPriorityUnlessTheyHaveTheirOwn() {
+        try (var _ = new KubernetesApi()) {
+            Map.of("''", "high", "low", "low").forEach((value, expected) -> {
+                Chart chart = Chart.render(
+                        "{priorityClassName: high, readReplicas: {enabled: true, priorityClassName: " + value + "}}");
+                assertThat(chart.only("Deployment", "demo-roster-replica").text("spec.template.spec.priorityClassName"))
+                        .isEqualTo(expected);
+                assertThat(chart.pod("roster").text("spec.priorityClassName")).isEqualTo("high");
+            });
+        }
+    }
+
+    @Test
     void theirNumberDoesNotRestartTheVoters() {
         try (var _ = new KubernetesApi()) {
             Chart none = Chart.render("readReplicas: {enabled: true, replicaCount: 0}");
