@@ -6,9 +6,9 @@ import dev.roster.server.security.audit.AuditSealer.AuditPolicy;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
@@ -43,6 +43,9 @@ final class AuditCleaner {
     /** Approximate limits on what one transaction carries forward; a command may have 2 MB. */
     private static final int CARRIED_AT_ONCE = 200;
     private static final int MAX_CARRIED_BYTES = 512 * 1024;
+
+    /** Other writes wait while entries are deleted: about 2 ms for this many. */
+    static final int DROPPED_AT_ONCE = 10_000;
 
     private static final int READ_AT_ONCE = 500;
 
@@ -157,7 +160,8 @@ final class AuditCleaner {
     private AuditLink collect(ReadView view, long first, Cut cut, List<AuditLink> kept) {
         Instant oldest = oldest();
         int bytes = 0;
-        Iterator<AuditLink> links = links(view, first, cut.last().number()).iterator();
+        Iterator<AuditLink> links = links(view, first, Math.min(cut.last().number(), first + DROPPED_AT_ONCE - 1))
+                .iterator();
         AuditLink link = links.next();
         while (true) {
             if (isKept(link, cut) && !isOld(link, oldest)) {

@@ -11,6 +11,7 @@ import dev.roster.server.security.audit.AuditTrail.AuditVerdict;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** What is dropped when the log is full or old, and what of admins is carried on. */
@@ -32,6 +33,21 @@ class AuditRetentionTest extends AuditFixture {
         assertThat(note.action()).isEqualTo("audit.drop");
         assertThat(note.target()).containsEntry("last", "60");
         assertThat(entries().getFirst().previous()).isEqualTo(note.target().get("lastHash"));
+    }
+
+    @Test
+    void dropsALargeBacklogInSeveralCommands() {
+        AuditSealer roomy = sealer(new AuditPolicy(50_000, Duration.ofDays(30)));
+        IntStream.rangeClosed(1, AuditCleaner.DROPPED_AT_ONCE + 5).forEach(this::put);
+        roomy.round();
+        local.clock.advance(Duration.ofDays(31));
+        put(0);
+
+        roomy.round();
+
+        assertThat(entries()).map(AuditLink::entry).filteredOn(entry -> entry.action().equals("audit.drop"))
+                .map(entry -> entry.target().get("last")).containsExactly("10000", "10005");
+        assertThat(verify().flaw()).isNull();
     }
 
     @Test
