@@ -14,8 +14,8 @@ import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.Lease.LeaseStatus;
 import dev.roster.server.store.Lease;
+import dev.roster.server.store.Lease.LeaseStatus;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
@@ -23,9 +23,9 @@ import dev.roster.server.store.RevisionCause;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.RevisionAheadException;
 import dev.roster.server.store.Txn;
+import dev.roster.server.store.Watch;
 import dev.roster.server.store.Watch.WatchFilter;
 import dev.roster.server.store.Watch.WatchListener;
-import dev.roster.server.store.Watch;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -36,9 +36,13 @@ import java.util.concurrent.Executor;
 
 /** The {@link Store} of one member: proposes to a {@link Replicator} and reads from its replica. */
 public final class ReplicatedStore implements Store {
+    /** Most keys of a lease that are sorted on the engine's thread, which also completes other callers' writes. */
+    static final int FEW_LEASE_KEYS = 1000;
+
     private final Replicator replicator;
     private final StateMachine machine;
     private final WatchHub watches;
+    private final Executor watchers;
 
     /**
      * Makes the store of a member. It needs no closing: it ends with the replicator and the executor.
@@ -49,6 +53,7 @@ public final class ReplicatedStore implements Store {
     public ReplicatedStore(Replicator replicator, Executor watchers) {
         this.replicator = replicator;
         this.machine = replicator.stateMachine();
+        this.watchers = watchers;
         this.watches = new WatchHub(machine, new SharedThreads(watchers));
     }
 
@@ -130,8 +135,9 @@ public final class ReplicatedStore implements Store {
     @Override
     public CompletableFuture<Optional<LeaseStatus>> leaseStatus(LeaseId id) {
         return replicator.readBarrier().thenCompose(_ -> replicator.timeToLive(id))
-                .thenApply(remaining -> remaining.flatMap(left -> machine.findLease(id)
-                        .map(lease -> new LeaseStatus(lease, left, machine.keysOf(id)))));
+                .thenApplyAsync(remaining -> remaining.flatMap(left -> machine.findLease(id)
+                        .map(lease -> new LeaseStatus(lease, left, machine.keysOf(id)))),
+                        machine.keyCount(id) > FEW_LEASE_KEYS ? watchers : Runnable::run);
     }
 
     @Override

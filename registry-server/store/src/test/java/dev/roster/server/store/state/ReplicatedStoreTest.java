@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.store.Command;
+import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RevokeLeases;
 import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.Compare;
@@ -23,6 +24,7 @@ import dev.roster.server.store.Value;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -77,6 +79,23 @@ class ReplicatedStoreTest {
 
     private final LaggingReplicator replicator = new LaggingReplicator();
     private final Store store = new ReplicatedStore(replicator, Runnable::run);
+
+    @Test
+    void listsTheKeysOfALargeLeaseOnAnotherThread() {
+        List<Runnable> tasks = new ArrayList<>();
+        ReplicatedStore own = new ReplicatedStore(new LocalReplicator(Runnable::run, () -> Instant.EPOCH), tasks::add);
+        LeaseId lease = new LeaseId(1);
+        own.grant(new GrantLease(lease, Duration.ofSeconds(10))).join();
+        for (int i = 0; i <= ReplicatedStore.FEW_LEASE_KEYS; i++) {
+            own.commit(Txn.of(new PutKey(Key.of("k" + i), Value.EMPTY, lease))).join();
+        }
+
+        var status = own.leaseStatus(lease);
+
+        assertThat(status).isNotDone();
+        tasks.forEach(Runnable::run);
+        assertThat(status.join().orElseThrow().keys()).hasSize(ReplicatedStore.FEW_LEASE_KEYS + 1);
+    }
 
     @Test
     void readsAtOnceWhatTheReplicaHas() {
