@@ -87,7 +87,8 @@ public final class EntryEdits {
         AuditContext.note(Keys.named(Layout.granted(name)), "", "deleted");
         KeyRange values = layout.values.below(name);
         return Outcome.await(store.commit(Txn.when(tree().stored(conditions), new DeleteKeys(values, false),
-                unlessEmpty(values, layout.clearing(name, List.of())))));
+                unlessEmpty(values, List.of(new DeleteKeys(layout.attributes.below(name), false),
+                        Layout.mark(layout.cleared.key(name)))))));
     }
 
     /** A tombstone without a deletion would make applications reload. */
