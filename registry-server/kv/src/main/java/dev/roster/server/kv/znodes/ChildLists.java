@@ -14,17 +14,24 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Caches the children of znodes with many deletions, such as locks and queues. A range scan passes all deleted keys
- * still in the history, so a busy lock would get slower with each turn. Thread-safe.
+ * Caches the children of znodes that have many, which all their watchers list after a change, and of those with many
+ * deletions, such as locks and queues. A range scan passes all deleted keys still in the history, so a busy lock would
+ * get slower with each turn. Thread-safe.
  */
 final class ChildLists {
 
     /** The number of deleted children from which a list is cached. */
     static final int MIN_DELETED = 100;
 
-    /** Limits on the number of lists and the size of each: 16 MiB together. */
-    private static final int MAX_LISTS = 128;
-    private static final int MAX_LIST_BYTES = 128 * 1024;
+    /** The number of children from which a list is cached. */
+    static final int MIN_CHILDREN = 8;
+
+    private static final int MAX_BYTES = 16 * 1024 * 1024;
+    private static final int MAX_LIST_BYTES = MAX_BYTES / 4;
+    private static final int ENTRY_BYTES = 512;
+
+    /** Maximum size of a list that is updated on the calling thread. */
+    private static final int MAX_UPDATED_BYTES = 128 * 1024;
 
     /** Maximum number of revisions replayed on the calling thread to update a list. */
     private static final int MAX_REVISIONS = 500;
@@ -34,8 +41,9 @@ final class ChildLists {
 
     /** Guarded by this. In LRU order, most recent last. */
     private final SequencedMap<String, Known> known = new LinkedHashMap<>();
+    private long bytes;
 
-    private record Known(Revision revision, Znode parent, List<String> names) {}
+    private record Known(Revision revision, Znode parent, List<String> names, long bytes) {}
 
     ChildLists(Store store, Layout layout) {
         this.store = store;
@@ -44,19 +52,31 @@ final class ChildLists {
 
     /** Returns the stored children in a view, if the cache can supply them without a scan. */
     Optional<List<String>> find(ReadView view, String path, Znode parent) {
-        if (!losesMany(parent)) {
+        Known list = isWorthCaching(parent) ? get(path).orElse(null) : null;
+        if (list == null) {
             return Optional.empty();
         }
-        Optional<List<String>> names = get(path)
-                .flatMap(list -> list.parent.equals(parent) ? Optional.of(list.names) : moved(list, view, path));
+        if (list.parent.equals(parent)) {
+            put(path, new Known(view.revision(), parent, list.names, list.bytes));
+            return Optional.of(list.names);
+        }
+        Optional<List<String>> names = losesMany(parent) && list.bytes <= MAX_UPDATED_BYTES
+                ? moved(list, view, path)
+                : Optional.empty();
         names.ifPresent(found -> remember(view, path, parent, found));
         return names;
     }
 
     void remember(ReadView view, String path, Znode parent, List<String> names) {
-        if (losesMany(parent) && names.stream().mapToLong(name -> 48 + 2L * name.length()).sum() <= MAX_LIST_BYTES) {
-            put(path, new Known(view.revision(), parent, names));
+        long size = ENTRY_BYTES + 2L * (path.length() + parent.acl().weight())
+                + names.stream().mapToLong(name -> 48 + 2L * name.length()).sum();
+        if (isWorthCaching(parent) && size <= MAX_LIST_BYTES) {
+            put(path, new Known(view.revision(), parent, names, size));
         }
+    }
+
+    private static boolean isWorthCaching(Znode parent) {
+        return parent.children().count() >= MIN_CHILDREN || losesMany(parent);
     }
 
     private static boolean losesMany(Znode parent) {
@@ -91,9 +111,10 @@ final class ChildLists {
     }
 
     private synchronized void put(String path, Known list) {
-        known.putLast(path, list);
-        if (known.size() > MAX_LISTS) {
-            known.pollFirstEntry();
+        Known replaced = known.putLast(path, list);
+        bytes += list.bytes - (replaced == null ? 0 : replaced.bytes);
+        while (bytes > MAX_BYTES) {
+            bytes -= known.pollFirstEntry().getValue().bytes;
         }
     }
 }

@@ -73,11 +73,16 @@ public final class ZnodeView {
         Znode node = readable(path);
         String below = Paths.below(path);
         boolean seesAll = layout.tree.allows(access.caller(), Tree.READ, KeyRange.prefix(below));
-        Stream<String> reserved = reservedBelow(path).filter(one -> Paths.parent(one).equals(path))
-                .map(one -> one.substring(below.length()));
+        List<String> reserved = reservedBelow(path).filter(one -> Paths.parent(one).equals(path))
+                .map(one -> one.substring(below.length())).toList();
         return storedChildren(path, node).thenApply(
-                names -> new Listing(node, Stream
-                        .concat(reserved, names.stream().filter(name -> seesAll || isGranted(below + name))).toList()));
+                names -> new Listing(
+                        node, seesAll
+                                && reserved.isEmpty()
+                                        ? names
+                                        : Stream.concat(reserved.stream(),
+                                                names.stream().filter(name -> seesAll || isGranted(below + name)))
+                                                .toList()));
     }
 
     private CompletableFuture<List<String>> storedChildren(String path, Znode node) {
@@ -86,7 +91,8 @@ public final class ZnodeView {
                 : lists.find(view, path, node);
         KeyRange range = layout.children(path);
         return known.map(CompletableFuture::completedFuture).orElseGet(() -> scans.run(view, List.of(range), () -> {
-            List<String> names = list(range, _ -> true);
+            // A scan that was queued earlier may have listed them meanwhile.
+            List<String> names = lists.find(view, path, node).orElseGet(() -> list(range, _ -> true));
             lists.remember(view, path, node, names);
             return names;
         }));

@@ -247,6 +247,21 @@ class ZnodesTest {
     }
 
     @Test
+    void clientsShareOneListOfChildrenUntilItChanges() {
+        write(create("/s", Kind.PERSISTENT));
+        IntStream.range(0, ChildLists.MIN_CHILDREN).forEach(i -> write(create("/s/" + i, Kind.PERSISTENT)));
+        writeThere(create("/s/ephemeral", Kind.EPHEMERAL));
+        List<String> first = children("/s");
+        write(create("/other", Kind.PERSISTENT));
+        assertThat(children("/s")).isSameAs(first).contains("ephemeral");
+
+        writeThere(new Change.Delete("/s/0", 0), create("/s/new", Kind.PERSISTENT));
+        assertThat(children("/s")).contains("new").doesNotContain("0").isSameAs(children("/s"));
+        await(there.sessions().close(theirs));
+        assertThat(children("/s")).doesNotContain("ephemeral");
+    }
+
+    @Test
     void boundsTheWatchesOfAConnection() {
         Watcher watcher = watcher();
 
