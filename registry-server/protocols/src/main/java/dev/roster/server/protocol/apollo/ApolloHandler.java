@@ -6,7 +6,6 @@ import dev.roster.server.config.apollo.ApolloClient;
 import dev.roster.server.config.apollo.ApolloConfigs;
 import dev.roster.server.config.apollo.ApolloConfigs.Config;
 import dev.roster.server.config.gray.GrayClient;
-import dev.roster.server.config.transfer.PropertiesText;
 import dev.roster.server.cpu.FairCpuExecutor;
 import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.problem.ProblemException;
@@ -14,6 +13,8 @@ import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.apollo.ConfigResponses.Encoded;
+import dev.roster.server.protocol.apollo.ConfigResponses.Query;
 import dev.roster.server.protocol.port.HttpExchange;
 import dev.roster.server.protocol.port.HttpHandler;
 import dev.roster.server.protocol.port.Response;
@@ -46,14 +47,12 @@ public final class ApolloHandler implements HttpHandler {
     private final CallPipeline gate;
     private final Signatures signatures;
     private final ApolloConfigs configs;
+    private final ConfigResponses responses;
     private final Notifications notifications;
     private final Supplier<Map<String, String>> memberUrls;
     private final FairCpuExecutor heavy;
 
     record ServiceResponse(String appName, String instanceId, String homepageUrl) {}
-
-    record ConfigResponse(String appId, String cluster, String namespaceName, Map<String, String> configurations,
-            String releaseKey) {}
 
     private record Request(HttpExchange exchange, Map<String, List<String>> query) {
 
@@ -86,6 +85,7 @@ public final class ApolloHandler implements HttpHandler {
         this.gate = gate;
         this.signatures = signatures;
         this.configs = configs;
+        this.responses = new ConfigResponses(configs::values);
         this.notifications = notifications;
         this.memberUrls = memberUrls;
         this.heavy = heavy;
@@ -154,16 +154,19 @@ public final class ApolloHandler implements HttpHandler {
     private CompletableFuture<Response> read(Request request, ApolloClient client, String form, String namespace) {
         Config config = configs.find(client, namespace, request.gray()).orElseThrow(() -> notFound(
                 "No item in " + gate.namespace() + " stands for the namespace " + namespace + " of " + client.app()));
-        if (form.equals("configs") && config.releaseKey().equals(request.get("releaseKey"))) {
+        Query query = new Query(client.app(), config, form);
+        Optional<Encoded> known = responses.find(query);
+        if (form.equals("configs")
+                && known.map(Encoded::releaseKey).orElseGet(config::releaseKey).equals(request.get("releaseKey"))) {
             noteVersions(request, client, config, true);
             return CompletableFuture.completedFuture(Responses.NOT_MODIFIED);
         }
-        boolean light = config.releases().stream()
+        boolean light = known.isPresent() || config.releases().stream()
                 .allMatch(release -> release.content().length() <= MAX_LIGHT_CHARACTERS);
         try {
             Response response = light
-                    ? write(client, config, form)
-                    : heavy.call(CallerQuota.holder(client.caller()), () -> write(client, config, form));
+                    ? known.map(Encoded::response).orElseGet(() -> responses.get(query))
+                    : heavy.call(CallerQuota.holder(client.caller()), () -> responses.get(query));
             noteVersions(request, client, config, false);
             return CompletableFuture.completedFuture(response);
         } catch (InterruptedException e) {
@@ -179,25 +182,6 @@ public final class ApolloHandler implements HttpHandler {
         ProtocolReads.Recorder reads = gate.reads(client.caller()).declaring(client.app(), request.gray().address());
         config.releases().forEach(release -> reads.read(release.item().place(),
                 new ProtocolReads.Version(release.entry().version(), reported, "")));
-    }
-
-    private Response write(ApolloClient client, Config config, String form) {
-        Map<String, String> values = configs.values(config);
-        return switch (form) {
-            case "configs" ->
-                Responses.json(new ConfigResponse(client.app(), config.cluster(), config.namespace(), values,
-                        config.releaseKey()));
-            case "configfiles/json" -> Responses.json(values);
-            case "configfiles/raw" ->
-                Responses.text(config.isFile() ? values.getOrDefault(ApolloConfigs.CONTENT, "") : text(values));
-            default -> Responses.text(text(values));
-        };
-    }
-
-    private static String text(Map<String, String> values) {
-        PropertiesText text = new PropertiesText();
-        values.forEach(text::add);
-        return text.toString();
     }
 
     private static void requireLength(String field, String value, int least) {

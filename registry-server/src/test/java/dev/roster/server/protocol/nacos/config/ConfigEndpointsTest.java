@@ -4,9 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.server.ServerTest;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.config.nacos.NacosItems;
+import dev.roster.server.config.nacos.NacosItems.Reading;
+import dev.roster.server.config.transfer.NacosName;
+import dev.roster.server.fixture.Callers;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.ProtocolAudit;
+import dev.roster.server.security.Role;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
@@ -140,13 +146,33 @@ class ConfigEndpointsTest extends ServerTest {
         String plain = call("GET", V1, "").body();
         assertThat(plain).isEqualTo("a: \"hidden\"");
         assertThat(poll(NacosItems.md5(plain), 0)).isEmpty();
+        assertThat(at(call("GET", "/v2/cs/config", ""), "/data")).isEqualTo(plain);
         assertThat(publish(plain + "\nb: 1", "").body()).contains("{secret}").doesNotContain("hidden");
 
         useToken("\"role\": \"editor\"");
         assertThat(call("GET", V1, "").statusCode()).isEqualTo(403);
         assertThat(call("GET", V1, "&search=accurate").body()).contains("app.yaml").doesNotContain("hidden", "md5");
         assertThat(poll("guess", 0)).isEmpty();
+        assertThat(call("GET", "/v2/cs/config", "").statusCode()).isEqualTo(403);
         assertThat(publish("a: 1", "&casMd5=guess").statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void clientsShareTheEncodedContentOfAVersion(@Autowired NacosItems items) {
+        ConfigContents contents = new ConfigContents();
+        NacosName name = new NacosName("G", "app.yaml");
+        for (String content : List.of("a: 1", "a: \"订单 😀\"\n")) {
+            publish(content, "");
+            Reading first = items.read(Callers.of(Role.READER), new NamespaceName(tenant), GrayClient.UNKNOWN).join();
+            Reading second = first.again();
+
+            assertThat(contents.text(first, first.find(name).orElseThrow()))
+                    .isSameAs(contents.text(second, second.find(name).orElseThrow()));
+            assertThat(contents.json(first, first.find(name).orElseThrow()).rawValue())
+                    .isSameAs(contents.json(second, second.find(name).orElseThrow()).rawValue());
+            assertThat(call("GET", V1, "").body()).isEqualTo(content);
+            assertThat(at(call("GET", "/v3/client/cs/config", ""), "/data/content")).isEqualTo(content);
+        }
     }
 
     @Test

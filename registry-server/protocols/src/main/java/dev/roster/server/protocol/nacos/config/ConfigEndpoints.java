@@ -58,7 +58,7 @@ final class ConfigEndpoints {
                         .withOperation(fields -> fields.has("search") ? SEARCH : Configs.GET),
                 Call.http("GET", V2, Configs.GET,
                         (caller, request) -> deliver(caller, request,
-                                (reading, found) -> Responses.result(reading.content(found)))),
+                                (reading, found) -> Responses.result(configs.contents().json(reading, found)))),
                 Call.http("GET", "/v3/client/cs/config", Configs.GET,
                         (caller, request) -> deliver(caller, request,
                                 (reading, found) -> Responses.result(configs.answer(reading, found)))),
@@ -105,7 +105,7 @@ final class ConfigEndpoints {
 
     /** Always plain text, so that no browser runs what was published as HTML. */
     private Response raw(Reading reading, Document found) {
-        return Responses.text(reading.content(found)).withHeader("Content-MD5", configs.md5(reading, found))
+        return configs.contents().text(reading, found).withHeader("Content-MD5", configs.md5(reading, found))
                 .withHeader("Config-Type", found.type().word())
                 .withHeader("Last-Modified", DateTimeFormatter.RFC_1123_DATE_TIME
                         .format(found.entry().publishedAt().atOffset(ZoneOffset.UTC)));
@@ -151,7 +151,7 @@ final class ConfigEndpoints {
         int characters = 0;
         for (Document document : documents) {
             ObjectNode item = describe(request, document);
-            configs.unlessWithheld(() -> configs.answer(reading, document)).ifPresent(item::setAll);
+            configs.unlessWithheld(() -> configs.searchResult(reading, document)).ifPresent(item::setAll);
             characters += item.path("content").asString("").length() + item.path("desc").asString("").length();
             if (characters > MAX_PAGE_CHARACTERS) {
                 throw new InvalidArgumentException("pageSize", documents.size(),

@@ -1,7 +1,5 @@
 package dev.roster.server.protocol.nacos.config;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.roster.server.admission.CallerQuota;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
@@ -65,8 +63,6 @@ final class Configs {
     /** Approximate memory per listener. */
     static final long LISTENER_BYTES = 2048;
 
-    private static final int MAX_DIGESTS = 20_000;
-
     /** Lock stripes: enough that different names seldom contend. */
     private static final int TURNS = 1024;
 
@@ -79,16 +75,13 @@ final class Configs {
     private final Executor readers;
     private final Counter withheld;
     private final CallPipeline gate;
-    private final Cache<Shown, String> digests = Caffeine.newBuilder().maximumSize(MAX_DIGESTS).executor(Runnable::run)
-            .build();
+    private final ConfigContents contents = new ConfigContents();
 
     /**
      * In Nacos the last writer wins, and clients do not retry. So writers of one name are serialized here, and only
      * writers at different members can conflict.
      */
     private final List<Lock> turns = Stream.<Lock>generate(() -> new ReentrantLock(true)).limit(TURNS).toList();
-
-    private record Shown(ItemKey item, String contentHash, boolean withSecrets) {}
 
     Configs(NacosItems items, NacosPublisher publisher, FairCpuExecutor heavy, Executor readers, MeterRegistry meters,
             CallPipeline gate) {
@@ -153,8 +146,11 @@ final class Configs {
     }
 
     String md5(Reading reading, Document document) {
-        return digests.get(new Shown(document.item(), document.entry().contentHash(), reading.showsSecrets()),
-                _ -> NacosItems.md5(reading.content(document)));
+        return contents.md5(reading, document);
+    }
+
+    ConfigContents contents() {
+        return contents;
     }
 
     /** Returns the names whose md5 differs from the client's. Omits those it cannot read, or it would retry forever. */
@@ -197,9 +193,19 @@ final class Configs {
         }
     }
 
-    /** Returns a configuration as gRPC and the client API v3 give it. */
+    /** Returns a configuration as gRPC and the client API v3 give it. Its content is already encoded. */
     ObjectNode answer(Reading reading, Document document) {
-        return Json.object().put("content", reading.content(document)).put("md5", md5(reading, document))
+        return withAttributes(Json.object().putRawValue("content", contents.json(reading, document)), reading,
+                document);
+    }
+
+    /** Returns the same for a search, whose many documents must not fill the cache. */
+    ObjectNode searchResult(Reading reading, Document document) {
+        return withAttributes(Json.object().put("content", reading.content(document)), reading, document);
+    }
+
+    private ObjectNode withAttributes(ObjectNode content, Reading reading, Document document) {
+        return content.put("md5", md5(reading, document))
                 .put("contentType", document.type().word())
                 .put("lastModified", document.entry().publishedAt().toEpochMilli()).put("beta", document.gray());
     }
