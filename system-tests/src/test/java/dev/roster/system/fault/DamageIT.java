@@ -2,6 +2,7 @@ package dev.roster.system.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.roster.system.fault.Operation.Result;
 import java.io.IOException;
@@ -9,6 +10,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
@@ -39,6 +42,7 @@ class DamageIT {
 
     /** 1,200 writes are more than the 64 MiB of log after which a member takes a snapshot. */
     private static final int BALLAST = SNAPSHOTS ? 1_200 : 40;
+    private static final String STATE_FILE = ".*\\.state";
     private static final int BALLAST_WRITERS = 8;
     private static final int BALLAST_CHARACTERS = 60_000;
     private static final int BALLAST_KEYS = 40;
@@ -74,6 +78,73 @@ class DamageIT {
             verdict.print("three members, %d files damaged, %d refused".formatted(KINDS.size() * ROUNDS, refused));
             verdict.assertSpotless();
         }
+    }
+
+    /** The group has a read replica, and so the data version that writes state files. */
+    @Test
+    void neverServesADamagedStateFile() throws Exception {
+        assumeTrue(SNAPSHOTS, "needs -Droster.matrix.wide=true");
+        System.out.println("roster.fault.seed=" + SEED);
+        Random random = new Random(SEED);
+        try (StoreGroup group = StoreGroup.start(directory, 3, 1)) {
+            List<Operation> operations = new ArrayList<>(ballast(group));
+            awaitSnapshots(group);
+            Load load = new Load(group.members(), CLIENTS, random);
+            List<StoreMember> victims = new ArrayList<>(group.members());
+            Collections.shuffle(victims, random);
+            for (FileDamage.Kind kind : FileDamage.Kind.values()) {
+                StoreMember victim = victims.removeFirst();
+                refusesToStart(victim, kind, random);
+                operations.addAll(resync(victim));
+            }
+
+            // Now every copy is damaged while its member runs, so one of them has to write a new snapshot.
+            StoreMember empty = victims.getFirst();
+            empty.kill();
+            Iterator<StoreMember> sources = group.members().stream().filter(one -> !one.equals(empty)).iterator();
+            for (FileDamage.Kind kind : FileDamage.Kind.values()) {
+                damageStateFiles(sources.next(), kind, random);
+            }
+            operations.addAll(resync(empty));
+
+            load.close();
+            operations.addAll(load.operations());
+            Verdict verdict = new Verdict(operations, HistoryJudge.violations(operations, group.events()), load.hung(),
+                    group.fatalities());
+            verdict.print("three voters and a replica with damaged state files");
+            verdict.assertSpotless();
+        }
+    }
+
+    private static void refusesToStart(StoreMember victim, FileDamage.Kind kind, Random random)
+            throws IOException, InterruptedException {
+        victim.kill();
+        damageStateFiles(victim, kind, random);
+        victim.start();
+        assertThat(victim.awaitReadyOrRefusal()).contains("REFUSED", ".state", "resync", switch (kind) {
+            case CHANGED -> "does not match its checksum";
+            case TRUNCATED -> "too short";
+            case MISSING -> "is missing";
+        });
+    }
+
+    private static void damageStateFiles(StoreMember member, FileDamage.Kind kind, Random random) throws IOException {
+        List<Path> files = FileDamage.files(member.data(), STATE_FILE);
+        assertThat(files).as("state files of %s", member).isNotEmpty();
+        for (Path file : files) {
+            System.out.println(member + ", " + file.getFileName() + ": " + kind);
+            FileDamage.inflict(kind, file, random);
+        }
+    }
+
+    /** Starts a stopped member without its data, and returns what it then serves. */
+    private static List<Operation> resync(StoreMember member) throws IOException, InterruptedException {
+        member.wipe();
+        member.start();
+        member.awaitWhole();
+        List<Operation> read = readAll(member);
+        assertThat(read).allMatch(one -> one.outcome() == Result.DONE);
+        return read;
     }
 
     private static boolean damage(StoreMember victim, String kind, Random random)

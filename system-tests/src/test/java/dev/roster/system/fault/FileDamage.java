@@ -2,16 +2,34 @@ package dev.roster.system.fault;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
-/** Changes a byte of a file of a member that does not run, as a bad disk does. */
+/** Damages the files of a member, as a bad disk does. */
 final class FileDamage {
 
     private FileDamage() {}
+
+    enum Kind {
+        CHANGED, TRUNCATED, MISSING
+    }
+
+    static void inflict(Kind kind, Path file, Random random) throws IOException {
+        switch (kind) {
+            case CHANGED -> inflict(file, random);
+            case TRUNCATED -> {
+                try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+                    channel.truncate(random.nextLong(channel.size()));
+                }
+            }
+            case MISSING -> Files.delete(file);
+        }
+    }
 
     /** Returns the files of a member whose names match, in order; those that were never written to are left out. */
     static List<Path> files(Path data, String name) throws IOException {
