@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 /** The arguments that {@link ThroughGrpc} describes. */
 final class Settings {
+    private static final List<String> DELETIONS = List.of("delete", "revoke");
 
     private final Map<String, String> values = new TreeMap<>(
             Map.of("members", "1,3", "operations", "put,get,range,watch",
@@ -40,7 +41,12 @@ final class Settings {
     }
 
     List<Operation> operations() {
-        return list("operations").map(name -> Operation.valueOf(name.toUpperCase(Locale.ROOT))).toList();
+        return list("operations").filter(name -> !DELETIONS.contains(name))
+                .map(name -> Operation.valueOf(name.toUpperCase(Locale.ROOT))).toList();
+    }
+
+    List<String> deletions() {
+        return list("operations").filter(DELETIONS::contains).toList();
     }
 
     List<Integer> connections() {

@@ -20,6 +20,8 @@ import java.util.Optional;
  *
  * <ul>
  * <li>{@code members=1,3 operations=put,get,range,watch connections=1,16,64,256}: the rows
+ * <li>{@code operations=delete,revoke}: rows that only run on request. Instead of the p99 they show the longest write
+ * during a {@link LargeDeletion}
  * <li>{@code seconds=3}: for each server and row
  * <li>{@code warm-up=12}: seconds of each operation before one Roster is measured; three get twice as many
  * <li>{@code recordings=DIRECTORY}: a flight recording of each operation and member of Roster, without the warm-up
@@ -48,6 +50,13 @@ public final class ThroughGrpc {
                 Cluster etcd = Cluster.filled(theirs.clientPorts(), theirs.processes());
                 for (Operation operation : settings.operations()) {
                     compare(operation, roster, etcd, settings);
+                }
+                for (String deletion : settings.deletions()) {
+                    boolean byLease = deletion.equals("revoke");
+                    System.out.printf("| %d | longest put during %s | 1 | | | | %.0f | %.0f | | | | |%n", members,
+                            deletion,
+                            LargeDeletion.longestWriteMillis(roster, byLease),
+                            LargeDeletion.longestWriteMillis(etcd, byLease));
                 }
             }
         }
