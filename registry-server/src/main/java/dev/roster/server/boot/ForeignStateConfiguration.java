@@ -56,7 +56,8 @@ class ForeignStateConfiguration {
         this.consulInUse = inUse(enabled.contains(Protocol.CONSUL), store, consulNamespace, Tree.Kind.CONSUL);
         this.zookeeperInUse = inUse(enabled.contains(Protocol.ZOOKEEPER), store,
                 new NamespaceName(zookeeper.namespace()), Tree.Kind.ZOOKEEPER);
-        this.etcdInUse = inUse(enabled.contains(Protocol.ETCD), store, new NamespaceName(protocols.etcd().namespace()),
+        // Most clients of the etcd port never use v2.
+        this.etcdInUse = inUse(false, store, new NamespaceName(protocols.etcd().namespace()),
                 Tree.Kind.ETCD_V2);
     }
 

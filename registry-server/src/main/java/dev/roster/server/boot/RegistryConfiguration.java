@@ -140,7 +140,7 @@ class RegistryConfiguration {
 
     @Bean
     Job lapseJob(ExpiredCheckReports reports) {
-        return Job.every("expired-check-reports", Duration.ofMillis(100), reports::tick);
+        return Job.every("expired-check-reports", Duration.ofMillis(100), reports::tick).onlyIf(reports::hasReports);
     }
 
     @Bean

@@ -26,6 +26,9 @@ final class BatchingExecutor implements JobExecutor {
     static final Duration SLOT = Duration.ofMillis(104);
     static final Duration MAX_WAIT = Duration.ofMillis(10);
 
+    /** Every fifth slot is shared by the jobs with a delay of half a second or more. */
+    private static final int SHARED_EVERY = 5;
+
     private final ScheduledExecutorService timer;
     private final ExecutorService pool;
     private final LongSupplier nanoTime;
@@ -57,10 +60,16 @@ final class BatchingExecutor implements JobExecutor {
             return;
         }
         long now = nanoTime.getAsLong();
-        slots.computeIfAbsent(Math.ceilDiv(now + delay.toNanos(), SLOT.toNanos()), slot -> {
+        slots.computeIfAbsent(slotFor(now, delay), slot -> {
             var _ = timer.schedule(() -> fire(slot), slot * SLOT.toNanos() - now, TimeUnit.NANOSECONDS);
             return new ArrayList<>();
         }).add(task);
+    }
+
+    /** Moves toward the next shared slot by up to a quarter of the delay, so that slower jobs come to run together. */
+    static long slotFor(long now, Duration delay) {
+        long earliest = Math.ceilDiv(now + delay.toNanos(), SLOT.toNanos());
+        return earliest + Math.min(Math.floorMod(-earliest, SHARED_EVERY), delay.toNanos() / SLOT.toNanos() / 4);
     }
 
     private synchronized List<Runnable> take(long slot) {

@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
 final class JobRunner {
     private static final Logger log = LoggerFactory.getLogger(JobScheduler.class);
 
+    /** A job that is skipped, as most are on a follower, does not wake its member more often than this. */
+    private static final Duration MIN_DELAY_WHILE_SKIPPED = Duration.ofMillis(500);
+
     private final Job job;
     private final BooleanSupplier isLeader;
     private final JobExecutor executor;
@@ -100,8 +103,13 @@ final class JobRunner {
     private synchronized void fire(Object start) {
         if (isCurrent(start)) {
             var _ = enqueue(() -> isCurrent(start) && run())
-                    .thenAccept(more -> schedule(start, more ? Duration.ZERO : job.delay));
+                    .thenAccept(more -> schedule(start, more ? Duration.ZERO : nextDelay()));
         }
+    }
+
+    private Duration nextDelay() {
+        boolean skipped = Double.isNaN(lastSuccess);
+        return skipped && job.delay.compareTo(MIN_DELAY_WHILE_SKIPPED) < 0 ? MIN_DELAY_WHILE_SKIPPED : job.delay;
     }
 
     private boolean run() throws InterruptedException {

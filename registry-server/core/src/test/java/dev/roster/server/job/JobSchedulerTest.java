@@ -182,6 +182,18 @@ class JobSchedulerTest {
     }
 
     @Test
+    void aFrequentJobSlowsDownOnlyWhileItIsSkipped() {
+        leader.set(false);
+        start(Job.every("a", Duration.ofMillis(100), note("run")).leaderOnly().whenSkipped(note("skip")));
+        pass(SECOND);
+        assertThat(events).containsExactly("skip", "skip");
+
+        leader.set(true);
+        pass(SECOND);
+        assertThat(events).filteredOn("run"::equals).hasSize(10);
+    }
+
+    @Test
     void skipsAJobWhileItsConditionIsFalse() {
         AtomicBoolean ready = new AtomicBoolean();
         start(Job.every("a", SECOND, note("run")).onlyIf(ready::get));

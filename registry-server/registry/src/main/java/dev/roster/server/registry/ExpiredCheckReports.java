@@ -6,8 +6,8 @@ import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
+import dev.roster.server.store.StoreException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -55,6 +55,13 @@ public final class ExpiredCheckReports implements AutoCloseable {
     }
 
     private record Overdue(InstanceKey instance, Check check) {}
+
+    /** Returns whether a report exists or has expired. Until then, {@link #tick} has nothing to do. */
+    public boolean hasReports() {
+        boolean exist = !store.view().read(RegistryKeys.reports(), 1).keys().isEmpty();
+        follow();
+        return exist || !lapses.isEmpty();
+    }
 
     /** Collects expired reports, and records them if this member is the leader. */
     public void tick() {

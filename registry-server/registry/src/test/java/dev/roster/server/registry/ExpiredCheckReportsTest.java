@@ -63,6 +63,16 @@ class ExpiredCheckReportsTest {
     }
 
     @Test
+    void needsTicksUntilTheLastExpiryIsRecorded() {
+        assertThat(lapsed.hasReports()).isTrue();
+        local.pass(TTL);
+        assertThat(lapsed.hasReports()).isTrue();
+        assertThat(statusAfterTick()).isEqualTo(InstanceStatus.DOWN);
+        lapsed.tick();
+        assertThat(lapsed.hasReports()).isFalse();
+    }
+
+    @Test
     void recordsWhatTheLeaderBeforeHasLeft() {
         leads = false;
         local.pass(TTL);
