@@ -38,6 +38,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
@@ -73,8 +74,8 @@ public final class ConfigReleases {
     /** Maximum length of a document that is cheap enough to validate twice. */
     private static final int SPECULATIVE_CHARACTERS = 16 * 1024;
 
-    /** Matches YAML aliases, multiple documents, placeholders, Spring keys, and escapes that could hide any of them. */
-    private static final Pattern MAY_TAKE_LONG = Pattern.compile("\\*|---|\\$\\{|(?i:spring)|\\\\");
+    /** Signs of YAML aliases, multiple documents, placeholders, Spring keys, and escapes that could hide any of them. */
+    private static final List<String> MAY_TAKE_LONG = List.of("*", "---", "${", "spring", "\\");
 
     /** Maximum items listed in one log line. */
     private static final int MAX_NAMED = 10;
@@ -136,7 +137,8 @@ public final class ConfigReleases {
      * subject to no schema or quota, and is not pushed to Git.
      */
     public boolean isLight(ItemKey item, String content) {
-        if (content.length() > LIGHT_CHARACTERS || MAY_TAKE_LONG.matcher(content).find()
+        if (content.length() > LIGHT_CHARACTERS
+                || MAY_TAKE_LONG.stream().anyMatch(content.toLowerCase(Locale.ROOT)::contains)
                 || SecretText.concerns(content)) {
             return false;
         }

@@ -7,7 +7,6 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /**
  * The secret of a token: {@code rst_} and 256 random bits in base64url. The prefix helps secret scanners find leaks.
@@ -19,7 +18,7 @@ record TokenSecret(String text) {
     private static final String PREFIX = "rst_";
     private static final int SECRET_BYTES = 32;
     private static final int ID_DIGITS = 16;
-    private static final Pattern FORM = Pattern.compile("rst_[A-Za-z0-9_-]{43}");
+    private static final int CHARACTERS = 47;
 
     static TokenSecret random(SecureRandom random) {
         byte[] bytes = new byte[SECRET_BYTES];
@@ -29,7 +28,12 @@ record TokenSecret(String text) {
 
     /** Parses a presented secret, empty if it is malformed. */
     static Optional<TokenSecret> parse(String text) {
-        return FORM.matcher(text).matches() ? Optional.of(new TokenSecret(text)) : Optional.empty();
+        boolean valid = text.length() == CHARACTERS && text.startsWith(PREFIX);
+        for (int i = PREFIX.length(); valid && i < CHARACTERS; i++) {
+            char c = text.charAt(i);
+            valid = c < 0x80 && (Character.isLetterOrDigit(c) || c == '_' || c == '-');
+        }
+        return valid ? Optional.of(new TokenSecret(text)) : Optional.empty();
     }
 
     /** Returns the key of the token. */

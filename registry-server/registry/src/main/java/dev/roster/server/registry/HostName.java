@@ -21,18 +21,40 @@ final class HostName {
     /** A name whose last label is a number would be taken for an IPv4 address by URL parsers. */
     private static final Pattern ENDS_IN_NUMBER = Pattern.compile("(.*\\.)?[0-9]+");
 
-    private static final Pattern IPV4 = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
-
     private HostName() {}
 
     static boolean isValid(String text) {
         if (text.isEmpty() || text.length() > MAX_CHARACTERS) {
             return false;
         }
-        if (text.indexOf(':') >= 0 || IPV4.matcher(text).matches()) {
+        if (isIpv4(text)) {
+            return true;
+        }
+        if (text.indexOf(':') >= 0) {
             return isAddress(text);
         }
         return DNS_NAME.matcher(text).matches() && !ENDS_IN_NUMBER.matcher(text).matches();
+    }
+
+    /** A plain loop, since hosts are validated on every read from the store. */
+    private static boolean isIpv4(String text) {
+        int dots = 0;
+        int digits = 0;
+        int octet = 0;
+        for (int i = 0; i < text.length(); i++) {
+            char c = text.charAt(i);
+            if (c == '.' && digits > 0) {
+                dots++;
+                digits = 0;
+                octet = 0;
+            } else {
+                octet = octet * 10 + c - '0';
+                if (c < '0' || c > '9' || ++digits > 3 || octet > 255) {
+                    return false;
+                }
+            }
+        }
+        return dots == 3 && digits > 0;
     }
 
     private static boolean isAddress(String text) {

@@ -41,6 +41,9 @@ final class YamlCheck {
     private static final Pattern ODD_COLON = Pattern
             .compile("(?m)^ *(?:- +)*[\\w.-]+(:[\\u00a0\\u2007\\u202f\\u3000]|\\uff1a)");
 
+    /** Searching for these is much faster than for the pattern, which needs one of them. */
+    private static final String ODD_CHARACTERS = "\u00a0\u2007\u202f\u3000\uff1a";
+
     private static final String EXPECTED = "YAML 1.1 with a mapping at the top, each key once, standard tags, nested at "
             + "most " + DocumentFormat.MAX_DEPTH + " deep";
 
@@ -51,6 +54,9 @@ final class YamlCheck {
 
     /** Returns the colons that look like the end of a key but are not. */
     static List<DocumentError> oddColons(String content) {
+        if (ODD_CHARACTERS.chars().allMatch(odd -> content.indexOf(odd) < 0)) {
+            return List.of();
+        }
         return ODD_COLON.matcher(content).results().limit(DocumentFormat.MAX_HINTS)
                 .map(colon -> DocumentError.at(content, colon.start(1),
                         "this colon does not end a key: it is full-width, or a non-ASCII space follows",
