@@ -1,5 +1,6 @@
 package dev.roster.benchmarks.registry;
 
+import dev.roster.benchmarks.server.LaunchedServer;
 import dev.roster.test.RosterCluster;
 import dev.roster.test.RosterProcess;
 import dev.roster.test.RosterProcessBuilder;
@@ -17,8 +18,10 @@ final class RosterCatalog implements Catalog {
     private final Runnable end;
 
     RosterCatalog(int size) {
-        Consumer<RosterProcessBuilder> settings = member -> member.untunedJvm().property("roster.security.enabled",
-                "false");
+        Consumer<RosterProcessBuilder> settings = member -> member.untunedJvm()
+                .jvmOptions(LaunchedServer.jvmOptions().toArray(String[]::new))
+                .property("roster.security.enabled",
+                        "false");
         if (size == 1) {
             RosterProcessBuilder builder = RosterProcess.builder();
             settings.accept(builder);
