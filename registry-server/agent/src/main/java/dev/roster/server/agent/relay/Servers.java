@@ -20,11 +20,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +50,12 @@ public final class Servers implements FailureSource, AutoCloseable {
     /** Attempts to find the member of a move. */
     private static final int MOVE_ATTEMPTS = 4;
 
+    /** For all attempts together, if the request has no timeout. Otherwise they get half of that. */
+    private static final Duration MOVE_TIMEOUT = Duration.ofSeconds(2);
+
+    /** A client that has not reopened its stream by then is gone. */
+    private static final Duration MOVE_EXPIRY = Duration.ofSeconds(5);
+
     private static final Logger log = LoggerFactory.getLogger(Servers.class);
 
     private final InstantSource clock;
@@ -56,8 +63,8 @@ public final class Servers implements FailureSource, AutoCloseable {
     private final ThreadFactory threads;
     private final Map<Upstream, Thread> probers = new ConcurrentHashMap<>();
 
-    /** The member at which the next stream should be opened. */
-    private final AtomicReference<@Nullable String> moveTo = new AtomicReference<>();
+    /** Where to open the next streams: one entry for each that a move has ended. */
+    private final Queue<Move> moves = new ConcurrentLinkedQueue<>();
 
     // Guarded by this. Servers are tried in this order.
     private final List<Upstream> order = new ArrayList<>();
@@ -68,6 +75,8 @@ public final class Servers implements FailureSource, AutoCloseable {
 
     /** A server that another one has named. It is forgotten when it fails, because replicas come and go. */
     private @Nullable Upstream learned;
+
+    private record Move(String member, Instant expiry) {}
 
     /** Starts probing. A server counts as reachable until a probe fails. */
     public Servers(List<URI> addresses, HttpClient http, InstantSource clock, RandomGenerator random,
@@ -99,17 +108,28 @@ public final class Servers implements FailureSource, AutoCloseable {
      * @throws RelayError if none has answered
      */
     UpstreamResponse send(UpstreamRequest request) throws RelayError {
-        String member = request.opensStream() ? moveTo.getAndSet(null) : null;
-        UpstreamResponse moved = member == null ? null : openAt(member, request);
-        if (moved != null) {
-            return moved;
+        Move move = request.isMovable() ? nextMove() : null;
+        if (move == null) {
+            return sendToAny(request);
         }
+        Duration half = request.patience() == null ? null : request.patience().dividedBy(2);
+        UpstreamResponse moved = openAt(move.member, request, half == null ? MOVE_TIMEOUT : half);
+        return moved == null ? sendToAny(request.within(half)) : moved;
+    }
+
+    private @Nullable Move nextMove() {
+        Instant now = clock.instant();
+        moves.removeIf(move -> move.expiry.isBefore(now));
+        return moves.poll();
+    }
+
+    private UpstreamResponse sendToAny(UpstreamRequest request) throws RelayError {
         UpstreamResponse unavailable = null;
         String failure = "";
         for (Upstream server : reachable()) {
             try {
                 UpstreamResponse reply = server.send(request);
-                if (reply.status() == 200 && request.opensStream()) {
+                if (reply.status() == 200 && request.isMovable()) {
                     return movable(server, reply);
                 }
                 if (!reply.isUnavailable()) {
@@ -168,12 +188,17 @@ public final class Servers implements FailureSource, AutoCloseable {
     }
 
     /** Looks for a member among the servers, which may be load balancers. Returns null if it is not found. */
-    private @Nullable UpstreamResponse openAt(String member, UpstreamRequest request) {
+    private @Nullable UpstreamResponse openAt(String member, UpstreamRequest request, Duration timeout) {
         List<Upstream> servers = reachable();
-        try {
-            for (int i = 0; i < MOVE_ATTEMPTS && !servers.isEmpty(); i++) {
-                Upstream server = servers.get(i % servers.size());
-                UpstreamResponse reply = server.send(request.withHeader(WatchMove.TARGET_HEADER, member));
+        Instant start = clock.instant();
+        for (int i = 0; i < MOVE_ATTEMPTS && !servers.isEmpty(); i++) {
+            Upstream server = servers.get(i % servers.size());
+            Duration left = timeout.minus(Duration.between(start, clock.instant()).abs());
+            if (!left.isPositive()) {
+                break;
+            }
+            try {
+                UpstreamResponse reply = server.send(request.withHeader(WatchMove.TARGET_HEADER, member).within(left));
                 if (reply.status() == 200) {
                     askFirst(new Upstream(server.address(), http));
                     return movable(server, reply);
@@ -182,9 +207,11 @@ public final class Servers implements FailureSource, AutoCloseable {
                 if (reply.status() != 409) {
                     break;
                 }
+            } catch (IOException e) {
+                log.debug("A stream cannot move to {}", member, e);
+                askLast(server);
+                break;
             }
-        } catch (IOException e) {
-            log.debug("A stream cannot move to {}", member, e);
         }
         return null;
     }
@@ -194,7 +221,9 @@ public final class Servers implements FailureSource, AutoCloseable {
         askLast(from);
         try {
             WatchMove move = Wire.JSON.readValue(event, WatchMove.class);
-            moveTo.set(move.member());
+            if (move.member() != null) {
+                moves.add(new Move(move.member(), clock.instant().plus(MOVE_EXPIRY)));
+            }
             Optional<URI> address = move.target(from.address());
             if (address.isPresent()) {
                 Upstream named = new Upstream(address.get(), http);

@@ -163,7 +163,7 @@ final class Streams {
         // The name selects gray versions. In the body it would make this stream replace the real one in drains.
         String subscriber = wanted.subscriber();
         UpstreamRequest named = subscriber == null ? request : request.withHeader("Roster-Snapshot-For", subscriber);
-        try (UpstreamResponse reply = servers.send(named.withBody(body));
+        try (UpstreamResponse reply = servers.send(named.withBody(body).unmovable());
                 EventReader events = new EventReader(room, followed::keep, _ -> {})) {
             byte[] piece = new byte[Buffer.PIECE_BYTES];
             while (reply.status() == 200 && events.awaitsSnapshot()) {

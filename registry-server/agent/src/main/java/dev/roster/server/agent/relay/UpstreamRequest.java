@@ -2,9 +2,9 @@ package dev.roster.server.agent.relay;
 
 import dev.roster.api.watch.WatchMove;
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +27,8 @@ record UpstreamRequest(String method, String target, List<Map.Entry<String, Stri
     /** The {@code Via} header of every request that an agent sends. */
     static final String VIA = "1.1 roster-agent";
 
+    private static final Map.Entry<String, String> UNMOVABLE = Map.entry(WatchMove.HEADER, "false");
+
     static UpstreamRequest get(String target, String authorization, Duration patience) {
         return new UpstreamRequest("GET", target, List.of(), authorization, BodyPublishers.noBody(), true, patience);
     }
@@ -46,7 +48,16 @@ record UpstreamRequest(String method, String target, List<Map.Entry<String, Stri
                 patience);
     }
 
-    boolean opensStream() {
+    /** Marks a stream that is closed after its snapshot, so that no move is spent on it. */
+    UpstreamRequest unmovable() {
+        return withHeader(UNMOVABLE.getKey(), UNMOVABLE.getValue());
+    }
+
+    boolean isMovable() {
+        return opensStream() && !headers.contains(UNMOVABLE);
+    }
+
+    private boolean opensStream() {
         return method.equals("POST") && (target.equals(Streams.PATH) || target.startsWith(Streams.PATH + "?"));
     }
 
@@ -55,7 +66,7 @@ record UpstreamRequest(String method, String target, List<Map.Entry<String, Stri
                 .header("Via", VIA);
         headers.forEach(header -> request.header(header.getKey(), header.getValue()));
         if (opensStream()) {
-            request.setHeader(WatchMove.HEADER, "agent");
+            request.setHeader(WatchMove.HEADER, isMovable() ? "agent" : UNMOVABLE.getValue());
         }
         if (!authorization.isEmpty()) {
             request.header("Authorization", authorization);

@@ -16,23 +16,31 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** What the agent does when a server asks it to move. The stubs send one change and then a move event. */
 class ServerMoveTest {
 
     private static final String CHANGE = "id: 7\nevent: change\ndata: {\"text\":\"event: move\"}\n\n";
 
+    private static final UpstreamRequest WATCH = new UpstreamRequest("POST", Streams.PATH,
+            List.of(Map.entry("Roster-Movable", "true")), "", BodyPublishers.noBody(), true, Duration.ofMinutes(1));
+
     private final List<HttpServer> stubs = new ArrayList<>();
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private volatile String move = "{}";
     private volatile String unavailable = "";
+    private volatile boolean movesHang;
+    private final List<String> targets = new CopyOnWriteArrayList<>();
 
     @AfterEach
     void stop() {
@@ -43,9 +51,15 @@ class ServerMoveTest {
     private URI stub(String name) throws IOException {
         HttpServer stub = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0, "/",
                 exchange -> {
+                    String target = exchange.getRequestHeaders().getFirst("Roster-Move-To");
+                    if (target != null) {
+                        targets.add(target);
+                        if (movesHang) {
+                            return;
+                        }
+                    }
                     try (exchange) {
                         exchange.getResponseHeaders().set("Name", name);
-                        String target = exchange.getRequestHeaders().getFirst("Roster-Move-To");
                         exchange.sendResponseHeaders(
                                 name.equals(unavailable) ? 503 : target == null || target.equals(name) ? 200 : 409, 0);
                         if (List.of("agent").equals(exchange.getRequestHeaders().get("Roster-Movable"))) {
@@ -60,14 +74,13 @@ class ServerMoveTest {
     }
 
     private Servers servers(URI... addresses) {
-        return new Servers(List.of(addresses), http, InstantSource.system(), new Random(1),
+        return new Servers(List.of(addresses), http, InstantSource.fixed(Instant.EPOCH), new Random(1),
                 Thread.ofVirtual().factory(), new SimpleMeterRegistry());
     }
 
     /** Reads a stream to its end, and returns the name of its server. */
     private static String watch(Servers servers) throws IOException, RelayError {
-        try (UpstreamResponse response = servers.send(new UpstreamRequest("POST", Streams.PATH,
-                List.of(Map.entry("Roster-Movable", "true")), "", BodyPublishers.noBody(), true, null))) {
+        try (UpstreamResponse response = servers.send(WATCH)) {
             assertThat(response.body().readAllBytes()).asString(UTF_8).isEqualTo(CHANGE + "event: move\ndata:");
             return response.header("Name");
         }
@@ -90,6 +103,36 @@ class ServerMoveTest {
             move = "{\"member\":\"unlisted\"}";
             assertThat(watch(servers)).isEqualTo("b");
             assertThat(watch(servers)).isIn("a", "c");
+        }
+    }
+
+    @Test
+    void followsEachOfSeveralMovesAndSpendsNoneOnASnapshot() throws Exception {
+        move = "{\"member\":\"a\"}";
+        try (Servers servers = servers(stub("a"));
+                UpstreamResponse first = servers.send(WATCH);
+                UpstreamResponse second = servers.send(WATCH)) {
+            first.body().readAllBytes();
+            second.body().readAllBytes();
+            servers.send(WATCH.unmovable()).close();
+            assertThat(targets).isEmpty();
+            for (int i = 0; i < 3; i++) {
+                servers.send(WATCH).close();
+            }
+            assertThat(targets).containsExactly("a", "a");
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void givesUpAMoveToAMemberThatHangs() throws Exception {
+        move = "{\"member\":\"b\"}";
+        movesHang = true;
+        try (Servers servers = servers(stub("a"))) {
+            watch(servers);
+            try (UpstreamResponse response = servers.send(WATCH.within(null))) {
+                assertThat(response.status()).isEqualTo(200);
+            }
         }
     }
 
