@@ -50,8 +50,12 @@ final class ReleasedData {
     }
 
     static Path unpack(ReleasedServer release, Path directory) throws IOException {
+        return unpack("data-" + release + ".zip", directory);
+    }
+
+    static Path unpack(String sample, Path directory) throws IOException {
         Path data = directory.resolve("data");
-        try (ZipInputStream zip = new ZipInputStream(resource("data-" + release + ".zip"))) {
+        try (ZipInputStream zip = new ZipInputStream(resource(sample))) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 Path file = data.resolve(entry.getName());
                 Files.createDirectories(file.getParent());
