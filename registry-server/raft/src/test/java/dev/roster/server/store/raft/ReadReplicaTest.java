@@ -120,10 +120,15 @@ class ReadReplicaTest {
         withReplica(directory, cluster -> {
             String follower = cluster.followers().getFirst();
             cluster.network.lose(message -> message.concerns("r1") && message.concerns(follower));
-            for (int second = 0; second < 30; second++) {
+            // The others' membership heartbeats would keep reporting it to the follower as reachable.
+            Runnable restoreGossip = cluster.network.lose(message -> message.concerns(follower)
+                    && message.subject().contains("atomix-cluster-membership"));
+            for (int second = 0; second < 40; second++) {
                 cluster.loop.run(Duration.ofSeconds(1));
                 assertThat(at(cluster, follower).peers()).contains("r1");
             }
+            restoreGossip.run();
+            cluster.loop.run(Duration.ofSeconds(3));
             cluster.change(new TransferLeadership(follower));
             cluster.loop.run(Duration.ofSeconds(15));
             assertThat(at(cluster, follower).peers()).as("it may still have streams").contains("r1");
