@@ -39,6 +39,7 @@ class ReplicaScalingIT {
 
                 scale(cluster, witness, 2);
                 Pod lost = cluster.bed().readyReplicas().getFirst();
+                System.out.println("The replica at " + lost.address() + " vanishes");
                 lost.vanish();
                 cluster.kubernetes().require("DELETE", ControlPlane.NAMESPACE + "/pods/" + lost.name(), "");
                 await().atMost(TestBed.PATIENCE).until(() -> !witness.listedReplicas().contains(lost.name()));

@@ -61,12 +61,24 @@ final class Witness implements AutoCloseable {
 
     private void publish() {
         String item = "item-" + sent++;
-        if (bed.endpoints().stream().anyMatch(address -> call(address, "PUT", CONFIGS + item, """
-                {"format": "properties", "content": "name=%s"}""".formatted(item), TIMEOUT).isSuccess())) {
+        if (bed.endpoints().stream().anyMatch(address -> publish(address, item))) {
             acknowledged.add(item);
             long now = System.nanoTime();
             longestGap.accumulateAndGet(now - last.getAndSet(now), Math::max);
         }
+    }
+
+    /** Prints slow attempts, since a gap may only be the wait for a dead pod that is still an endpoint. */
+    private boolean publish(String address, String item) {
+        long began = System.nanoTime();
+        boolean success = call(address, "PUT", CONFIGS + item, """
+                {"format": "properties", "content": "name=%s"}""".formatted(item), TIMEOUT).isSuccess();
+        Duration time = Duration.ofNanos(System.nanoTime() - began);
+        if (time.toSeconds() >= 2) {
+            System.out.printf("A publication at %s %s after %d ms%n", address, success ? "succeeded" : "failed",
+                    time.toMillis());
+        }
+        return success;
     }
 
     /** Asserts that exactly these members have a vote, and that each has all; returns what there is to say about the time since the last call. */
