@@ -6,6 +6,7 @@ import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.admission.RevisionSource;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.cluster.ReplicaGate;
 import dev.roster.server.inventory.ProtocolClients;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.ProtectedMode;
@@ -73,8 +74,11 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    OpenStreams lastingCalls(MemberCapacity capacity, Reauthorization reauthorization, MeterRegistry meters) {
-        return new OpenStreams(capacity.streams(), reauthorization, meters);
+    OpenStreams lastingCalls(MemberCapacity capacity, Reauthorization reauthorization, MeterRegistry meters,
+            ReplicaGate gate) {
+        OpenStreams streams = new OpenStreams(capacity.streams(), reauthorization, meters);
+        streams.guardWith(gate);
+        return streams;
     }
 
     @Bean
@@ -106,9 +110,12 @@ class ProtocolConfiguration {
     }
 
     @Bean
-    Connections protocolConnections(ProtocolProperties properties, MeterRegistry meters, MemberCapacity capacity) {
-        return new Connections(capacity.protocolConnections(), properties.memoryBytes(Runtime.getRuntime().maxMemory()),
-                meters);
+    Connections protocolConnections(ProtocolProperties properties, MeterRegistry meters, MemberCapacity capacity,
+            ReplicaGate gate) {
+        Connections connections = new Connections(capacity.protocolConnections(),
+                properties.memoryBytes(Runtime.getRuntime().maxMemory()), meters);
+        connections.guardWith(gate);
+        return connections;
     }
 
     @Bean

@@ -84,7 +84,7 @@ class ApolloIT {
         }
     }
 
-    private static String compile(Path directory, String program) throws IOException {
+    static String compile(Path directory, String program) throws IOException {
         String classPath = directory + File.pathSeparator + Files.readString(Path.of("apollo/target/class-path"));
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp", classPath, "-d",
                 directory.toString(), "apollo/" + program + ".java")).isZero();
@@ -102,7 +102,7 @@ class ApolloIT {
     }
 
     /** Gives up before the client would read everything again by itself, after five minutes. */
-    private static void awaitOutput(JavaProcess client, String... lines) {
+    static void awaitOutput(JavaProcess client, String... lines) {
         Awaitility.await("the client prints it").atMost(Duration.ofSeconds(90))
                 .untilAsserted(() -> assertThat(client.output()).contains(lines));
     }

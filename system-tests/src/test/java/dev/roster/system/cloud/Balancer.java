@@ -14,11 +14,19 @@ final class Balancer implements AutoCloseable {
 
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-    private final ServerSocket server = new ServerSocket(FreePorts.next(), 50, LOOPBACK);
+    private final ServerSocket server;
+    private final InetAddress host;
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
     private final List<Integer> targets;
 
     Balancer(List<Integer> targets) throws IOException {
+        this(FreePorts.next(), LOOPBACK, targets);
+    }
+
+    /** @param host the address of the targets */
+    Balancer(int port, InetAddress host, List<Integer> targets) throws IOException {
+        this.server = new ServerSocket(port, 50, LOOPBACK);
+        this.host = host;
         this.targets = List.copyOf(targets);
         threads.execute(this::accept);
     }
@@ -40,7 +48,7 @@ final class Balancer implements AutoCloseable {
     private void connect(Socket near, int turn) throws IOException {
         for (int i = 0; i < targets.size(); i++) {
             try {
-                Socket far = new Socket(LOOPBACK, targets.get((turn + i) % targets.size()));
+                Socket far = new Socket(host, targets.get((turn + i) % targets.size()));
                 threads.execute(() -> carry(near, far));
                 threads.execute(() -> carry(far, near));
                 return;

@@ -9,6 +9,7 @@ import dev.roster.api.security.Role;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.client.RosterException;
 import dev.roster.test.RosterCluster;
+import dev.roster.test.RosterProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,7 +26,7 @@ import java.util.stream.IntStream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Three members that speak all protocols, and requests to them with an application's token. Any thread may send. */
+/** Members that speak all protocols, and requests to them with an application's token. Any thread may send. */
 final class Members implements AutoCloseable {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -34,6 +35,7 @@ final class Members implements AutoCloseable {
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final AtomicInteger turn = new AtomicInteger();
     private final RosterCluster cluster;
+    private final List<RosterProcess> serving;
     private final String token;
 
     enum Edge {
@@ -59,11 +61,25 @@ final class Members implements AutoCloseable {
         }
     }
 
+    /** Starts three voters. */
     Members() {
         cluster = RosterCluster.start(3,
                 member -> ports.add(ProtocolPorts.enable(member.startTimeout(AllClientsIT.PATIENCE)
                         .property("roster.check.allowed-addresses", "127.0.0.1/32"))));
-        token = cluster.client().security().issueToken(new TokenRequest("applications", Role.APPLICATION, null))
+        serving = cluster.members();
+        token = issueToken();
+    }
+
+    /** Gives clients only the ports of a read replica. */
+    Members(RosterCluster voters, RosterProcess replica, ProtocolPorts replicaPorts) {
+        cluster = voters;
+        serving = List.of(replica);
+        ports.add(replicaPorts);
+        token = issueToken();
+    }
+
+    private String issueToken() {
+        return cluster.client().security().issueToken(new TokenRequest("applications", Role.APPLICATION, null))
                 .secret();
     }
 
@@ -78,7 +94,7 @@ final class Members implements AutoCloseable {
     /** Returns the port of each member. */
     List<Integer> ports(Edge edge) {
         return IntStream.range(0, ports.size()).mapToObj(i -> switch (edge) {
-            case API -> cluster.addresses().get(i).getPort();
+            case API -> serving.get(i).address().getPort();
             case EUREKA -> ports.get(i).eureka();
             case CONFIG -> ports.get(i).config();
             case CONSUL -> ports.get(i).consul();

@@ -7,6 +7,7 @@ import dev.roster.server.store.StoreException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -30,7 +31,7 @@ public final class ReplicaGate {
 
     private final ClusterView cluster;
     private final Supplier<CompletableFuture<?>> barrier;
-    private volatile Runnable onClose = () -> {};
+    private final List<Runnable> onClose = new CopyOnWriteArrayList<>();
     private volatile State state;
     private final LongSupplier nanoTime;
     /** When the last barrier that succeeded began. */
@@ -58,9 +59,9 @@ public final class ReplicaGate {
         return state == State.CLOSED;
     }
 
-    /** Sets the action that ends all streams. */
+    /** Adds an action that ends streams. */
     public void onClose(Runnable action) {
-        onClose = action;
+        onClose.add(action);
     }
 
     /** Opens or closes the gate of a replica. May block. */
@@ -72,7 +73,7 @@ public final class ReplicaGate {
         } else if (isOpen() && (age >= MAX_STALENESS.toNanos() || (!now.isReady() && !mayBeAnElection(now)))) {
             state = State.CLOSED;
             log.warn("This read replica is cut off or behind. It ends its watch streams, so that their clients move");
-            onClose.run();
+            onClose.forEach(Runnable::run);
         } else if (now.isReady() && age >= CONFIRM_AFTER.toNanos() && confirmation.isDone()) {
             confirmation = confirm();
         }

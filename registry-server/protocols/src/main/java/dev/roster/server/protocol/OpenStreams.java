@@ -1,5 +1,6 @@
 package dev.roster.server.protocol;
 
+import dev.roster.server.cluster.ReplicaGate;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -13,9 +14,11 @@ import java.util.IdentityHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 /**
- * Limits the streams and long polls of all protocols, and ends them when rights end or the member stops. Thread-safe.
+ * Limits the streams and long polls of all protocols, and ends them when rights end, the member stops or a read replica
+ * is no longer current. Thread-safe.
  */
 public final class OpenStreams {
 
@@ -23,6 +26,7 @@ public final class OpenStreams {
     private final Reauthorization reauthorization;
     private final Map<CallContext<?>, Caller> calls = new ConcurrentHashMap<>();
     private volatile boolean stopping;
+    private volatile BooleanSupplier current = () -> true;
 
     public OpenStreams(int max, Reauthorization reauthorization, MeterRegistry meters) {
         this.max = max;
@@ -34,6 +38,16 @@ public final class OpenStreams {
     /** Ends all streams and rejects new ones, so that clients move to another member. */
     public void stop() {
         stopping = true;
+        endAll();
+    }
+
+    /** Acts as if stopped while the gate is closed: the clients of every protocol know how to leave a stopping server. */
+    public void guardWith(ReplicaGate gate) {
+        current = gate::isOpen;
+        gate.onClose(this::endAll);
+    }
+
+    private void endAll() {
         ProblemException reason = stopped();
         calls.keySet().forEach(call -> call.end(reason));
     }
@@ -43,14 +57,14 @@ public final class OpenStreams {
     }
 
     boolean isStopping() {
-        return stopping;
+        return stopping || !current.getAsBoolean();
     }
 
     /** The call must be removed again, also if this throws. */
     void add(CallContext<?> call, Caller caller) {
         // Added first: then either this sees the stop, or the stop sees the call.
         calls.put(call, caller);
-        if (stopping) {
+        if (isStopping()) {
             throw stopped();
         }
         if (calls.size() > max) {
@@ -77,7 +91,8 @@ public final class OpenStreams {
         });
     }
 
-    private static ProblemException stopped() {
-        return new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER, "This member is stopping"));
+    private ProblemException stopped() {
+        return new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER,
+                stopping ? "This member is stopping" : "This read replica is cut off or behind; use another member"));
     }
 }

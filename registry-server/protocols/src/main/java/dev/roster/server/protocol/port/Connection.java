@@ -121,6 +121,19 @@ public final class Connection implements Peer {
 
     void speaksGrpc(ChannelHandlerContext handlerContext) {
         http2 = handlerContext;
+        // Set first: then either this sees that the gate has closed, or the gate sees this connection.
+        if (!mayStayOpen()) {
+            cut();
+        }
+    }
+
+    boolean isGrpc() {
+        return http2 != null;
+    }
+
+    /** See {@link Connections#guardWith}. */
+    boolean mayStayOpen() {
+        return all.keepsAlive();
     }
 
     /** Returns the context of gRPC's handler. */

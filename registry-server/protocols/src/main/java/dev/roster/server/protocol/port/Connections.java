@@ -1,5 +1,6 @@
 package dev.roster.server.protocol.port;
 
+import dev.roster.server.cluster.ReplicaGate;
 import dev.roster.server.protocol.Limit;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +44,7 @@ public final class Connections {
 
     /** Whether half of the memory has been taken all the time since the last {@link #relieve}. */
     private volatile boolean scarce;
+    private volatile BooleanSupplier current = () -> true;
 
     /**
      * Creates the limits.
@@ -76,6 +79,19 @@ public final class Connections {
                     + " connections, half of them from one address (roster.protocol.max-connections)");
         }
         return fits;
+    }
+
+    /**
+     * Keeps no gRPC or HTTP connection alive while the gate is closed. Ending its streams is not enough: a client would
+     * retry on the same connection, which a load balancer does not move.
+     */
+    public void guardWith(ReplicaGate gate) {
+        current = gate::isOpen;
+        gate.onClose(() -> all.stream().filter(Connection::isGrpc).forEach(Connection::cut));
+    }
+
+    boolean keepsAlive() {
+        return current.getAsBoolean();
     }
 
     Rejections rejections() {

@@ -314,6 +314,7 @@ public final class HttpExchange implements Peer {
 
     private HttpResponse with(Map<String, String> headers, HttpResponse response) {
         headers.forEach(response.headers()::set);
+        keepAlive = keepAlive && connection.mayStayOpen();
         HttpUtil.setKeepAlive(response.headers(), request.protocolVersion(), keepAlive);
         return response;
     }

@@ -132,6 +132,11 @@ final class Negotiator implements InternalProtocolNegotiator.ProtocolNegotiator 
             if (isHttp2 && length < preface.readableBytes()) {
                 return;
             }
+            if (isHttp2 && !connection.mayStayOpen()) {
+                // Before the handshake, so that the client tries its next address.
+                connection.cut();
+                return;
+            }
             ChannelPipeline pipeline = context.pipeline();
             SslHandler secure = pipeline.get(SslHandler.class);
             if (secure != null) {
