@@ -114,7 +114,8 @@ class ProtocolConfiguration {
             ReplicaGate gate) {
         Connections connections = new Connections(capacity.protocolConnections(),
                 properties.memoryBytes(Runtime.getRuntime().maxMemory()), meters);
-        connections.guardWith(gate);
+        connections.guardWith(gate::isOpen);
+        gate.onClose(connections::cutGrpc);
         return connections;
     }
 

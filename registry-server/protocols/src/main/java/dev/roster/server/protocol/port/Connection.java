@@ -121,7 +121,7 @@ public final class Connection implements Peer {
 
     void speaksGrpc(ChannelHandlerContext handlerContext) {
         http2 = handlerContext;
-        // Set first: then either this sees that the gate has closed, or the gate sees this connection.
+        // Set first: then either this sees that the replica is not current, or cutGrpc sees this connection.
         if (!mayStayOpen()) {
             cut();
         }

@@ -1,6 +1,5 @@
 package dev.roster.server.protocol.port;
 
-import dev.roster.server.cluster.ReplicaGate;
 import dev.roster.server.protocol.Limit;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
@@ -82,12 +81,16 @@ public final class Connections {
     }
 
     /**
-     * Keeps no gRPC or HTTP connection alive while the gate is closed. Ending its streams is not enough: a client would
-     * retry on the same connection, which a load balancer does not move.
+     * Keeps no gRPC or HTTP connection alive while a read replica is not current. Ending its streams is not enough: a
+     * client would retry on the same connection, which a load balancer does not move.
      */
-    public void guardWith(ReplicaGate gate) {
-        current = gate::isOpen;
-        gate.onClose(() -> all.stream().filter(Connection::isGrpc).forEach(Connection::cut));
+    public void guardWith(BooleanSupplier isCurrent) {
+        current = isCurrent;
+    }
+
+    /** Closes all gRPC connections. Call it when the replica has ceased to be current. */
+    public void cutGrpc() {
+        all.stream().filter(Connection::isGrpc).forEach(Connection::cut);
     }
 
     boolean keepsAlive() {
