@@ -21,6 +21,9 @@ final class MovePlanner {
     /** A deviation from the share by this many streams, or by a tenth, is accepted. */
     static final int TOLERATED_STREAMS = 5;
 
+    /** A client that has not moved this long after the request is taken to stay. */
+    static final Duration MOVE_TIME = Duration.ofSeconds(20);
+
     private static final int MIN_MOVES = 4;
     private static final int MAX_MOVES = 100;
     private static final int MAX_MOVES_PERCENT = 2;
@@ -47,9 +50,10 @@ final class MovePlanner {
      * Returns one target for each stream that should move now.
      *
      * @param movable how many of this member's streams can be asked
+     * @param leaving how many were asked recently and are still here. A busy client reads the request late
      * @param others the other members that accept streams
      */
-    List<MemberLoad> plan(MemberLoad own, int movable, List<MemberLoad> others) {
+    List<MemberLoad> plan(MemberLoad own, int movable, int leaving, List<MemberLoad> others) {
         Instant now = clock.instant();
         progress.values().removeIf(one -> one.lastSeen.plus(RETENTION).isBefore(now));
         others.forEach(other -> progressOf(other).judge(other, others.size() + 1, now));
@@ -64,7 +68,8 @@ final class MovePlanner {
             return List.of();
         }
         int most = Math.min(movable, Math.clamp(own.streams() * MAX_MOVES_PERCENT / 100, MIN_MOVES, MAX_MOVES));
-        List<MemberLoad> moves = Stream.generate(() -> draw(targets, fill)).limit(Math.min(most, (excess + 1) / 2))
+        List<MemberLoad> moves = Stream.generate(() -> draw(targets, fill))
+                .limit(Math.clamp((excess - leaving + 1) / 2, 0, most))
                 .toList();
         moves.forEach(target -> progressOf(target).asked++);
         return moves;

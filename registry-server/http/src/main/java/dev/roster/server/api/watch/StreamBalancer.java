@@ -74,7 +74,7 @@ public final class StreamBalancer {
             skipped--;
         } else if (streams.size() > MovePlanner.TOLERATED_STREAMS && streams.movable() > 0) {
             List<MemberLoad> others = askOthers();
-            List<MemberLoad> targets = planner.plan(own(""), streams.movable(), others);
+            List<MemberLoad> targets = planner.plan(own(""), streams.movable(), streams.leaving(), others);
             skipped = targets.isEmpty() ? IDLE_ROUNDS : 0;
             for (int i = 0; i < targets.size(); i++) {
                 MemberLoad target = targets.get(i);

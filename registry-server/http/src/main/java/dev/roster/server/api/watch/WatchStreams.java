@@ -13,7 +13,9 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -53,6 +55,9 @@ final class WatchStreams implements SmartLifecycle {
 
     /** Streams whose clients can move, the one that was asked last at the end. Guarded by itself. */
     private final SequencedSet<WatchStream> movable = new LinkedHashSet<>();
+
+    /** Until when each stream that was asked to move is expected to leave. Guarded by {@link #movable}. */
+    private final Map<WatchStream, Instant> leaving = new HashMap<>();
     private final Counter dropped;
     private final Counter coalesced;
     private final Jitter jitter;
@@ -155,6 +160,7 @@ final class WatchStreams implements SmartLifecycle {
             }
             synchronized (movable) {
                 movable.remove(stream);
+                leaving.remove(stream);
             }
             callerStreams.give(stream.reader());
         }
@@ -179,11 +185,20 @@ final class WatchStreams implements SmartLifecycle {
         }
     }
 
-    /** Returns the movable streams in turn. */
+    /** Returns how many open streams were asked to move within {@link MovePlanner#MOVE_TIME}. */
+    int leaving() {
+        synchronized (movable) {
+            leaving.values().removeIf(clock.instant()::isAfter);
+            return leaving.size();
+        }
+    }
+
+    /** Returns the movable streams in turn, to be asked to move. */
     Optional<WatchStream> nextMovable() {
         synchronized (movable) {
             Optional<WatchStream> next = movable.stream().findFirst();
             next.ifPresent(movable::addLast);
+            next.ifPresent(stream -> leaving.put(stream, clock.instant().plus(MovePlanner.MOVE_TIME)));
             return next;
         }
     }

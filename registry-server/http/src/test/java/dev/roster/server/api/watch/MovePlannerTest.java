@@ -36,7 +36,7 @@ class MovePlannerTest {
                 List<MemberLoad> others = new ArrayList<>(loads);
                 MemberLoad own = others.remove(i);
                 List<MemberLoad> targets = planners.computeIfAbsent(i, _ -> new MovePlanner(() -> now, random))
-                        .plan(own, (int) own.streams(), others);
+                        .plan(own, (int) own.streams(), 0, others);
                 assertThat((long) targets.size()).isLessThanOrEqualTo(Math.clamp(own.streams() / 50, 4, 100));
                 for (MemberLoad target : targets) {
                     streams[i]--;
@@ -53,12 +53,23 @@ class MovePlannerTest {
         MovePlanner planner = new MovePlanner(() -> now, random);
         MemberLoad own = new MemberLoad("a", 1000, 2000, "");
         List<MemberLoad> others = List.of(new MemberLoad("b", 0, 2000, ""));
-        assertThat(planner.plan(own, 1000, others)).isNotEmpty();
-        assertThat(planner.plan(own, 1000, others)).isEmpty();
+        assertThat(planner.plan(own, 1000, 0, others)).isNotEmpty();
+        assertThat(planner.plan(own, 1000, 0, others)).isEmpty();
 
-        assertThat(planner.plan(own, 1000, List.of())).isEmpty();
+        assertThat(planner.plan(own, 1000, 0, List.of())).isEmpty();
 
-        assertThat(planner.plan(own, 1000, others)).isEmpty();
+        assertThat(planner.plan(own, 1000, 0, others)).isEmpty();
+    }
+
+    @Test
+    void asksNoMoreThanItsExcessWhileClientsAreSlowToLeave() {
+        MovePlanner planner = new MovePlanner(() -> now, random);
+        int asked = 0;
+        for (int moved = 0; moved < 15; moved++) {
+            asked += planner.plan(new MemberLoad("a", 40 - moved, 1024, ""), 40 - moved, asked - moved,
+                    List.of(new MemberLoad("b", moved, 1024, ""))).size();
+        }
+        assertThat(asked).isEqualTo(20);
     }
 
     @Test

@@ -76,6 +76,20 @@ class WatchStreamTest {
     }
 
     @Test
+    void countsAsLeavingUntilItEndsOrHasStayedForLong() {
+        WatchStream stream = streams.open("ann", ACCESS, LIMITS.maxLifetime());
+        streams.allowMove(stream);
+        assertThat(streams.nextMovable()).contains(stream);
+        assertThat(streams.leaving()).isOne();
+        clock.advance(MovePlanner.MOVE_TIME.plusSeconds(1));
+        assertThat(streams.leaving()).isZero();
+
+        assertThat(streams.nextMovable()).contains(stream);
+        stream.end();
+        assertThat(streams.leaving()).isZero();
+    }
+
+    @Test
     void sendsWhatWasAddedBeforeItWasConnected() throws IOException {
         WatchStream stream = streams.open("ann", ACCESS, LIMITS.maxLifetime());
         stream.add(bytes("a"));
