@@ -112,8 +112,12 @@ final class Load implements AutoCloseable {
                 operations.add(new Operation(Kind.WRITE, pending.key(), pending.value(), pending.began(),
                         System.nanoTime(), Result.UNKNOWN, 0, pending.expected()));
             }
-            if (cause instanceof SocketTimeoutException && member.isAlive() && !member.isPaused()) {
+            if (pending != null && cause instanceof SocketTimeoutException && member.isAlive() && !member.isPaused()) {
                 hung.incrementAndGet();
+                // A wait far beyond the timeout means that this process was paused too.
+                System.out.printf("%tT %s has not answered a %s for %d ms; the timeout is %d ms%n",
+                        System.currentTimeMillis(), member,
+                        pending.kind(), (System.nanoTime() - pending.began()) / 1_000_000, StoreConnection.HUNG_MILLIS);
             }
             try {
                 connection.close();

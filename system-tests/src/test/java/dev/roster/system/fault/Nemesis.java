@@ -72,6 +72,7 @@ final class Nemesis {
     void strike() throws IOException, InterruptedException {
         Fault fault = faults.get(random.nextInt(faults.size()));
         done.merge(fault, 1, Integer::sum);
+        System.out.printf("%tT %s%n", System.currentTimeMillis(), fault);
         switch (fault) {
             case KILL_ONE, KILL_LEADER, KILL_TWO, KILL_ALL -> kill(victims(fault));
             case STOP_ONE, STOP_LEADER, STOP_TWO -> stop(victims(fault));
