@@ -5,8 +5,8 @@ import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.StoreException.StoreFullException;
-import dev.roster.server.store.codec.BatchMachine;
 import dev.roster.server.store.codec.BatchMachine.Batch;
+import dev.roster.server.store.codec.BatchMachine;
 import dev.roster.server.store.raft.MemberTransport.MemberNetwork;
 import dev.roster.server.store.raft.SnapshotTaker.CapturedImage;
 import dev.roster.server.store.state.Replicator;
@@ -108,7 +108,7 @@ public final class AtomixReplicator implements Replicator {
         this.node = RaftNode.open(config, directory, types, images, files, network, metrics, unlessClosing);
         this.proposer = new Proposer(new SecureRandom().nextLong(),
                 node.openLink(types, this::understandsOneWayMessages),
-                config.isStandalone() ? 1 : Proposer.MAX_IN_FLIGHT,
+                config.isStandalone(),
                 config.commandTimeout(), System::nanoTime, completions, metrics);
         this.readIndex = node.newReadIndex();
         this.reads = new ReadBarrier(readIndex::find, proposer::barrier, completions);

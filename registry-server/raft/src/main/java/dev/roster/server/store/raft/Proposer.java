@@ -72,6 +72,8 @@ final class Proposer implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<PendingCommand> queue = new ArrayDeque<>();
     private final TreeMap<Long, Flight> flights = new TreeMap<>();
+    private final BatchLinger linger;
+    private boolean lingerTimerSet;
     private long queuedBytes;
     private long nextSequence = 1;
     private LogLink.@Nullable Session session;
@@ -93,16 +95,17 @@ final class Proposer implements AutoCloseable {
      * Creates a proposer that sends nothing until {@link #connect}.
      *
      * @param clientId random, different for each start of each member
-     * @param maxInFlight {@link #MAX_IN_FLIGHT}, or 1 on a standalone member: no network time to overlap with syncs
+     * @param standalone such a member has no network time to overlap with syncs, and no messages to save by lingering
      * @param nanoTime a monotonic clock
      * @param completions runs the callers' continuations; must not be the apply thread
      */
-    Proposer(long clientId, LogLink link, int maxInFlight, Duration commandTimeout, LongSupplier nanoTime,
+    Proposer(long clientId, LogLink link, boolean standalone, Duration commandTimeout, LongSupplier nanoTime,
             Executor completions,
             LogMetrics metrics) {
         this.clientId = clientId;
         this.link = link;
-        this.maxInFlight = maxInFlight;
+        this.maxInFlight = standalone ? 1 : MAX_IN_FLIGHT;
+        this.linger = new BatchLinger(standalone ? Duration.ZERO : BatchLinger.MAX);
         this.commandTimeoutNanos = commandTimeout.toNanos();
         this.nanoTime = nanoTime;
         this.completions = completions;
@@ -157,6 +160,7 @@ final class Proposer implements AutoCloseable {
                 pending.fail(new StoreOverloadedException(RETRY_AFTER));
             } else {
                 queue.add(pending);
+                linger.arrived();
                 queuedBytes += pending.weight;
                 if (sendNow) {
                     sendQueued();
@@ -202,6 +206,9 @@ final class Proposer implements AutoCloseable {
         lock.lock();
         try {
             flight = flights.remove(batch.sequence());
+            if (flight != null) {
+                linger.applied(flight.commands.size(), flight.sentAt, nanoTime.getAsLong());
+            }
             abandonedSentAt = null;
             // Counted from the first send: a resent batch may have been applied by its first copy.
             if (flight != null && nanoTime.getAsLong() - flight.firstSentAt <= ATTEMPT_TIMEOUT.toNanos()) {
@@ -266,7 +273,7 @@ final class Proposer implements AutoCloseable {
     }
 
     private void sendQueued() {
-        while (session != null && flights.size() < maxInFlight && !queue.isEmpty() && link.hasLeader()) {
+        while (session != null && flights.size() < maxInFlight && !queue.isEmpty() && link.hasLeader() && !lingers()) {
             List<PendingCommand> commands = new ArrayList<>();
             long bytes = 0;
             while (!queue.isEmpty() && commands.size() < MAX_BATCH_COMMANDS
@@ -281,6 +288,26 @@ final class Proposer implements AutoCloseable {
             send(flight, session);
         }
         metrics.recordQueued(queue.size());
+    }
+
+    /** Returns whether the queued commands wait for more, and ensures that they are sent afterwards. */
+    private boolean lingers() {
+        long nanos = queuedBytes < MAX_BATCH_BYTES ? linger.remaining(queue.size(), nanoTime.getAsLong()) : 0;
+        if (nanos > 0 && !lingerTimerSet) {
+            lingerTimerSet = true;
+            link.schedule(Duration.ofMillis(Math.ceilDiv(nanos, 1_000_000)), this::endLinger);
+        }
+        return nanos > 0;
+    }
+
+    private void endLinger() {
+        lock.lock();
+        try {
+            lingerTimerSet = false;
+            sendQueued();
+        } finally {
+            lock.unlock();
+        }
     }
 
     private Flight newFlight(List<PendingCommand> commands) {
@@ -411,6 +438,9 @@ final class Proposer implements AutoCloseable {
 
         /** Opens a session with the leader; fails or never completes when there is none. */
         CompletableFuture<Session> open();
+
+        /** Runs a short task after a whole number of milliseconds. */
+        void schedule(Duration delay, Runnable task);
 
         /** Without a leader commands stay queued, so that they fail as not applied instead of with an unknown outcome. */
         default boolean hasLeader() {

@@ -121,6 +121,11 @@ final class SessionLink implements LogLink {
     }
 
     @Override
+    public void schedule(Duration delay, Runnable task) {
+        raft.getThreadContext().schedule(delay, task);
+    }
+
+    @Override
     public boolean hasLeader() {
         return raft.knownLeader() != null;
     }

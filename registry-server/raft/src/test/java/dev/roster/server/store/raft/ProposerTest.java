@@ -20,11 +20,10 @@ import dev.roster.server.store.Value;
 import dev.roster.server.store.codec.BatchMachine.Batch;
 import dev.roster.server.store.codec.CommandCodec;
 import dev.roster.server.store.codec.CommandOutcome;
-import dev.roster.server.store.raft.Proposer.LogLink;
+import dev.roster.server.store.raft.FakeLink.FakeSession;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.util.concurrent.DefaultEventExecutor;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +39,7 @@ class ProposerTest {
 
     private final AtomicLong nanos = new AtomicLong();
     private final FakeLink link = new FakeLink();
-    private final Proposer proposer = new Proposer(CLIENT, link, Proposer.MAX_IN_FLIGHT, TIMEOUT, nanos::get,
+    private final Proposer proposer = new Proposer(CLIENT, link, false, TIMEOUT, nanos::get,
             Runnable::run,
             new LogMetrics(new SimpleMeterRegistry()));
 
@@ -442,61 +441,6 @@ class ProposerTest {
     private record PutLarge(int bytes) {
         Txn command() {
             return Txn.of(new PutKey(Key.of("large"), Value.of(new byte[bytes])));
-        }
-    }
-
-    private static final class FakeLink implements LogLink {
-
-        final List<FakeSession> sessions = new ArrayList<>();
-        boolean available = true;
-
-        /** Whether sessions open only when the test runs their entry of {@link #opens}. */
-        boolean slow;
-        final List<Runnable> opens = new ArrayList<>();
-
-        @Override
-        public CompletableFuture<Session> open() {
-            if (!available) {
-                return CompletableFuture.failedFuture(new IllegalStateException("no leader"));
-            }
-            FakeSession session = new FakeSession();
-            sessions.add(session);
-            if (slow) {
-                CompletableFuture<Session> opened = new CompletableFuture<>();
-                opens.add(() -> opened.complete(session));
-                return opened;
-            }
-            return CompletableFuture.completedFuture(session);
-        }
-
-        FakeSession onlySession() {
-            assertThat(sessions).hasSize(1);
-            return sessions.getFirst();
-        }
-    }
-
-    private static final class FakeSession implements LogLink.Session {
-
-        final List<Batch> batches = new ArrayList<>();
-        final List<CompletableFuture<Void>> failures = new ArrayList<>();
-        boolean closed;
-
-        @Override
-        public CompletableFuture<Void> send(byte[] batch) {
-            batches.add(CommandCodec.decodeBatch(batch));
-            CompletableFuture<Void> future = new CompletableFuture<>();
-            failures.add(future);
-            return future;
-        }
-
-        @Override
-        public void close() {
-            closed = true;
-        }
-
-        Batch onlyBatch() {
-            assertThat(batches).hasSize(1);
-            return batches.getFirst();
         }
     }
 }
