@@ -7,7 +7,8 @@ import java.time.Duration;
  * once. Without a wait the first of them would take a log entry, its messages and its syncs for itself.
  *
  * <p>After a batch is applied, the next waits until as many new commands have arrived, but no longer than that batch
- * took, and {@link #MAX} at most. So a single writer never waits, nor does a write to an idle member. Not thread-safe.
+ * took, and {@link #MAX} at most. So commands that come one at a time never wait, nor does one on an idle member.
+ * Read barriers in the log count as commands. Not thread-safe.
  */
 final class BatchLinger {
 

@@ -32,7 +32,7 @@ class BatchLingerTest {
     }
 
     @Test
-    void aSingleWriterNeverWaits() {
+    void commandsThatComeOneAtATimeNeverWait() {
         completeFirstBatch(1, ROUND);
         write(1);
 
