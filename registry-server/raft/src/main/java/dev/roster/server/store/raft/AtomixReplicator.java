@@ -200,7 +200,7 @@ public final class AtomixReplicator implements Replicator {
             }
         });
         proposer.connect();
-        var _ = pulse.scheduleAtFixedRate(silence::beat, 0, TICK.toMillis(), TimeUnit.MILLISECONDS);
+        var _ = pulse.scheduleAtFixedRate(this::beat, 0, TICK.toMillis(), TimeUnit.MILLISECONDS);
         var _ = ticker.scheduleAtFixedRate(this::tick, TICK.toMillis(), TICK.toMillis(), TimeUnit.MILLISECONDS);
     }
 
@@ -221,6 +221,17 @@ public final class AtomixReplicator implements Replicator {
         }
     }
 
+    /** Never touches the disk, unlike {@link #tick}: callers must get their timeouts while that hangs. */
+    private void beat() {
+        try {
+            silence.beat();
+            proposer.tick();
+            reads.tick();
+        } catch (RuntimeException e) {
+            LOG.error("Checking deadlines failed", e);
+        }
+    }
+
     private void tick() {
         try {
             disk.look();
@@ -238,9 +249,7 @@ public final class AtomixReplicator implements Replicator {
             if (leader().filter(leader -> !leader.equals(member())).isPresent()) {
                 silence.followsAnother();
             }
-            proposer.tick();
             warden.tick();
-            reads.tick();
             node.askForVote(members::change);
             if (node.abstains() && !proposing) {
                 regainVote();

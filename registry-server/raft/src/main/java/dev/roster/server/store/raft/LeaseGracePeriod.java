@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * proves nothing, so leases are extended when the silence ends: see {@link Gap}.
  *
  * <p>{@link #serve}, {@link #cease}, {@link #followsAnother}, {@link #otherServes} and {@link #forgetQuestion} may be
- * called by any thread, {@link #beat} by a dedicated thread, the rest by the thread that checks leases.
+ * called by any thread, {@link #beat} by a thread that never blocks, the rest by the thread that checks leases.
  */
 final class LeaseGracePeriod {
 

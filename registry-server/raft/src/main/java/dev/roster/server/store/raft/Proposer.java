@@ -260,14 +260,17 @@ final class Proposer implements AutoCloseable {
         }
         for (Iterator<Flight> iterator = flights.values().iterator(); iterator.hasNext();) {
             Flight flight = iterator.next();
-            // A batch's commands are in arrival order: when the last is overdue, all are.
-            if (now - flight.commands.getLast().since > commandTimeoutNanos) {
+            while (flight.overdue < flight.commands.size()
+                    && now - flight.commands.get(flight.overdue).since > commandTimeoutNanos) {
+                PendingCommand pending = flight.commands.get(flight.overdue++);
+                failures.add(() -> pending.fail(new OutcomeUnknownException(
+                        "no outcome within " + Duration.ofNanos(commandTimeoutNanos))));
+            }
+            if (flight.overdue == flight.commands.size()) {
                 iterator.remove();
                 if (abandonedSentAt == null) {
                     abandonedSentAt = flight.sentAt;
                 }
-                failures.add(() -> flight.commands.forEach(pending -> pending.fail(new OutcomeUnknownException(
-                        "no outcome within " + Duration.ofNanos(commandTimeoutNanos)))));
             }
         }
     }
@@ -424,6 +427,8 @@ final class Proposer implements AutoCloseable {
         final List<PendingCommand> commands;
         final long firstSentAt;
         long sentAt;
+        /** How many commands have timed out. They are the first, since commands are in arrival order. */
+        int overdue;
 
         Flight(long sequence, byte[] bytes, List<PendingCommand> commands, long firstSentAt) {
             this.firstSentAt = firstSentAt;
