@@ -25,6 +25,7 @@ final class ActiveConfiguration {
     private final DurableRaftContext raft;
     private final ConfigurationLedger ledger;
     private long termOfLastListReceived;
+    private boolean listAppended;
 
     ActiveConfiguration(DurableRaftContext raft, ConfigurationLedger ledger) {
         this.raft = raft;
@@ -81,11 +82,23 @@ final class ActiveConfiguration {
         if (entry.entry() instanceof ConfigurationEntry list) {
             keepInitialList();
             ledger.record(entry.index(), list.term(), list.timestamp(), list.members());
-            // Not within the append, since the role may change. A leader sets its list in the next task, even if it has
-            // been deposed and the entry cut off by then: this comes after that.
-            Runnable use = this::useLatest;
-            raft.getThreadContext().execute(
-                    raft.getRole() == RaftServer.Role.LEADER ? () -> raft.getThreadContext().execute(use) : use);
+            if (raft.getRole() == RaftServer.Role.LEADER) {
+                // A leader sets its list in the next task, even if it has been deposed and the entry cut off by then:
+                // this comes after that.
+                raft.getThreadContext().execute(() -> raft.getThreadContext().execute(this::useLatest));
+            } else {
+                // Not within the append, since the role may change. The task covers an append by a deposed leader.
+                listAppended = true;
+                raft.getThreadContext().execute(this::useAppendedList);
+            }
+        }
+    }
+
+    /** Call in the task that has appended a leader's entries. A later one could queue behind an election timeout. */
+    void useAppendedList() {
+        if (listAppended) {
+            listAppended = false;
+            useLatest();
         }
     }
 

@@ -71,7 +71,13 @@ final class FollowerGuard {
 
     /** Syncs in a task of its own, so that appends that are waiting share the sync. */
     private CompletableFuture<AppendResponse> append(AppendRequest request) {
-        return appendAll(request).thenApplyAsync(response -> {
+        CompletableFuture<AppendResponse> appended;
+        try {
+            appended = appendAll(request);
+        } finally {
+            raft.configuration().useAppendedList();
+        }
+        return appended.thenApplyAsync(response -> {
             if (!response.succeeded()) {
                 return response;
             }

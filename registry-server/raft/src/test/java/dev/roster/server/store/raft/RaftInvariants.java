@@ -152,6 +152,7 @@ final class RaftInvariants {
             if (raft.getLogWriter().getLastEntry() != last) {
                 last = raft.getLogWriter().getLastEntry();
                 checkNewEntries();
+                checkListOfLastEntry();
             }
             if (raft.getCommitIndex() > commitIndex) {
                 log.subMap(commitIndex, false, raft.getCommitIndex(), true).forEach(this::checkCommitted);
@@ -165,6 +166,15 @@ final class RaftInvariants {
                 throw new AssertionError(name + " is in term " + raft.getTerm() + ", before that of its last entry");
             }
             checkList(raft.getCluster().getConfiguration());
+        }
+
+        /** A follower uses a list from the task that appends it: the next one may start an election. */
+        private void checkListOfLastEntry() {
+            Configuration list = raft.getCluster().getConfiguration();
+            if (raft.getRole() == RaftServer.Role.FOLLOWER && !log.isEmpty()
+                    && !log.lastEntry().getValue().members().isEmpty() && list.index() < log.lastKey()) {
+                throw new AssertionError(name + " does not use the list of its last entry, " + log.lastKey());
+            }
         }
 
         /** The list is not older than the member's state, and is committed or in its log. Only a learner may know more. */
