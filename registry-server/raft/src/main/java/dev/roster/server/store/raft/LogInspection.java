@@ -49,6 +49,7 @@ final class LogInspection {
         } else if (mark.index() > covered) {
             throw endMissing(directory, 0, mark);
         }
+        segments.forEach(segment -> SegmentFile.pad(segment.path(), segment.end()));
     }
 
     /** Atomix recreates an unwritten segment when it needs one. */

@@ -19,6 +19,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The log as Atomix sees it. Atomix must not compact it: {@link SnapshotTaker} does that. The log always reports that
@@ -30,6 +31,7 @@ final class MemberLog extends RaftLog {
     private static final PrivateField SEGMENT = new PrivateField(SegmentedJournalWriter.class, "currentSegment");
     private static final PrivateField WRITER = new PrivateField(JournalSegment.class, "writer");
     private static final PrivateField CHANNEL = new PrivateField(WRITER.type(), "channel");
+    private static final PrivateField READER = new PrivateField(SegmentedJournalReader.class, "currentReader");
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 * 1024).asReadOnlyBuffer();
 
     private final SegmentedJournal<RaftLogEntry> journal;
@@ -44,6 +46,7 @@ final class MemberLog extends RaftLog {
     /** The end of the log at the last call of {@link #end}, which follows every append. */
     private End written = new End(0, 0);
     private End allocated = written;
+    private @Nullable JournalSegment<?> padded;
 
     private MemberLog(SegmentedJournal<RaftLogEntry> journal) {
         super(journal, false);
@@ -67,8 +70,12 @@ final class MemberLog extends RaftLog {
 
     /** Opens a file reader at an index; the caller must close it through this log. */
     SegmentedJournalReader<RaftLogEntry> openFiles(long index) {
-        SegmentedJournalReader<RaftLogEntry> opened = journal.openReader(index);
+        // Atomix would decode every entry before the index. The reader of one file can seek.
+        SegmentedJournalReader<RaftLogEntry> opened = journal.openReader(fileOf(index).index());
         files.add(opened);
+        if (opened.getNextIndex() != index) {
+            ((JournalReader<?>) READER.get(opened)).reset(index);
+        }
         return opened;
     }
 
@@ -119,11 +126,16 @@ final class MemberLog extends RaftLog {
         return journal.writer().getLastIndex();
     }
 
-    /** Returns where the next entry goes. */
+    /** Returns where the next entry goes, and {@linkplain SegmentFile#pad pads} a file that is nearly full. */
     End end() {
         JournalSegment<?> last = lastSegment();
         try {
             written = new End(last.index(), channelOf(last).position());
+            int size = last.descriptor().maxSegmentSize();
+            if (written.position() > size - size / 4 && !last.equals(padded)) {
+                padded = last;
+                SegmentFile.pad(last.file().file().toPath(), size);
+            }
             return written;
         } catch (IOException e) {
             throw new UncheckedIOException("cannot look at " + last, e);

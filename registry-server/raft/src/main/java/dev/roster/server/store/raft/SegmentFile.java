@@ -4,6 +4,7 @@ import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.protocols.raft.storage.log.entry.TimestampedEntry;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -73,6 +74,22 @@ final class SegmentFile {
     /** Returns the file that an entry would be in. */
     static Optional<Path> holding(Path directory, String log, long index) {
         return list(directory, log).stream().filter(file -> orderOf(file) <= index).reduce((before, last) -> last);
+    }
+
+    /**
+     * Extends a file with a hole, to a quarter more than its entries take. Within the maximum entry size of a file's end,
+     * Atomix 3.1.12 reads the whole rest again for each entry: some 20 GB if they are small. Every release reads such
+     * a file, since Atomix also extends it with zeros when it truncates the log.
+     */
+    static void pad(Path path, long endOfEntries) {
+        long length = endOfEntries + endOfEntries / 4;
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+            if (file.length() < length) {
+                file.setLength(length);
+            }
+        } catch (IOException _) {
+            // No entry is affected; they are only read more slowly.
+        }
     }
 
     private static long orderOf(Path file) {

@@ -86,6 +86,8 @@
  * <li>reads 5 MB for each entry and follower to see that there is no other; followers learn of a commit with the next
  *     heartbeat †. Guard: {@code LogTail}, {@code MemberLogReader}, {@code CommitNotices}. Tests:
  *     {@code MemberLogReaderTest}, {@code CommitNoticesTest}.
+ * <li>reads the rest of a file again for each entry near its end, and seeks by decoding from its start. That stalls a
+ *     leader or a restart for many seconds. Guard: {@code SegmentFile}, {@code MemberLog}. Tests: {@code LogReadCostTest}.
  * <li>an interrupt closes files that others use, and Atomix interrupts its threads when it stops. Guard:
  *     {@code RaftNode.close} waits for what is under way. Tests: {@code MemberLogReaderTest},
  *     {@code AtomixReplicatorTest}.
