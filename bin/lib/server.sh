@@ -12,8 +12,11 @@ exec_server() {
 
 # exec_server_jvm ARGUMENT…: an AOT cache fits only JVMs with the object headers that it was trained with.
 exec_server_jvm() {
-  [ "$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN 2>/dev/null || echo 1)" -gt 2 ] ||
-    set -- "-XX:Flags=$root/registry-server/few-cores.flags" "$@"
+  if [ "$(uname -s)" = Linux ]; then
+    jvm_flags=linux
+    [ "$(nproc 2>/dev/null || echo 1)" -gt 2 ] || jvm_flags=few-cores
+    set -- "-XX:Flags=$root/registry-server/$jvm_flags.flags" "$@"
+  fi
   exec "$jdk/bin/java" @registry-server/jvm.options -XX:+UseCompactObjectHeaders "$@"
 }
 

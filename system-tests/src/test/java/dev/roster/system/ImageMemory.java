@@ -20,7 +20,8 @@ public final class ImageMemory {
     public static RosterProcessBuilder member() {
         return RosterProcess.builder().untunedJvm().startTimeout(Duration.ofMinutes(5)).jvmOptions(
                 "-XX:MaxRAM=" + LIMIT_MIB + "m", "-XX:MaxRAMPercentage=60",
-                "-XX:MaxGCPauseMillis=50", "-XX:+ExitOnOutOfMemoryError");
+                "-XX:MaxGCPauseMillis=50", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseCompactObjectHeaders",
+                "-XX:Flags=" + Path.of("../registry-server/few-cores.flags").toAbsolutePath());
     }
 
     /** Returns the largest resident size that the running process has had. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 public record LaunchedServer(Path jar, List<String> options, Path cache) {
 
     /** Takes about two minutes. This JVM must have the options of {@code jvm.options}. */
-    static LaunchedServer prepare(Path directory) throws IOException, InterruptedException {
+    public static LaunchedServer prepare(Path directory) throws IOException, InterruptedException {
         Path packed = ExecutableJar.of("registry-server").toAbsolutePath();
         Path home = Files.createTempDirectory(directory, "program").toAbsolutePath();
 
@@ -30,14 +30,15 @@ public record LaunchedServer(Path jar, List<String> options, Path cache) {
     public static List<String> jvmOptions() {
         List<String> options = new ArrayList<>(ManagementFactory.getRuntimeMXBean().getInputArguments());
         options.add("-XX:+UseCompactObjectHeaders");
-        if (Runtime.getRuntime().availableProcessors() <= 2) {
-            options.add("-XX:Flags="
-                    + ExecutableJar.of("registry-server").toAbsolutePath().resolveSibling("../few-cores.flags"));
+        if (System.getProperty("os.name").equals("Linux")) {
+            String flags = Runtime.getRuntime().availableProcessors() <= 2 ? "../few-cores.flags" : "../linux.flags";
+            options.add("-XX:Flags=" + ExecutableJar.of("registry-server").toAbsolutePath().resolveSibling(flags));
         }
         return options;
     }
 
-    RosterProcessBuilder configure(RosterProcessBuilder member) {
+    /** Makes a member run this server. */
+    public RosterProcessBuilder configure(RosterProcessBuilder member) {
         return member.untunedJvm().serverJar(jar).jvmOptions(optionsWithCache().toArray(String[]::new));
     }
 

@@ -50,7 +50,7 @@ record GuideShell(Path launcherHome, Path folder, RosterProcess server) {
             Files.createDirectories(home.resolve(directory));
         }
         for (String file : List.of("bin/roster", "pom.xml", ".mvn/maven.config", "registry-server/jvm.options",
-                "registry-server/few-cores.flags", "docs/reference/commands.md")) {
+                "registry-server/few-cores.flags", "registry-server/linux.flags", "docs/reference/commands.md")) {
             Files.copy(PROJECT.resolve(file), home.resolve(file));
         }
         for (Path file : Workspace.list(PROJECT.resolve("bin/lib"))) {
