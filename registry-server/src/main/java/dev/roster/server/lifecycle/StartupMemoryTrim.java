@@ -1,10 +1,14 @@
 package dev.roster.server.lifecycle;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.ThreadMXBean;
 import com.sun.management.VMOption;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.slf4j.Logger;
@@ -16,10 +20,14 @@ import org.slf4j.LoggerFactory;
  */
 public final class StartupMemoryTrim {
     /** By then the JIT compilers have finished with the start and freed their memory. */
-    private static final Duration AFTER_START = Duration.ofSeconds(5);
+    private static final Duration AFTER_START = Duration.ofSeconds(4);
 
     /** With more in the heap, the full collection would pause the member for over 100 to 200 ms. */
     private static final long MAX_USED_BYTES = 200L * 1024 * 1024;
+
+    /** A member that allocates more in a second is under load, and would pay dearly for growing its heap again. */
+    private static final long QUIET_BYTES_PER_SECOND = 2L * 1024 * 1024;
+    private static final int MAX_BUSY_SECONDS = 60;
 
     /** Free heap in percent. The minimum comes first, because it must never exceed the maximum. */
     private static final List<String> FREE_RATIOS = List.of("MinHeapFreeRatio", "MaxHeapFreeRatio");
@@ -35,7 +43,7 @@ public final class StartupMemoryTrim {
             try {
                 keepHeadroom();
                 Thread.sleep(AFTER_START);
-                if (isWorthIt()) {
+                if (awaitQuiet(StartupMemoryTrim::allocatedInASecond) && isWorthIt()) {
                     drop();
                 }
             } catch (InterruptedException e) {
@@ -57,6 +65,19 @@ public final class StartupMemoryTrim {
                         .allMatch(ratio -> jvm.getVMOption(ratio).getOrigin() == VMOption.Origin.DEFAULT)) {
             jvm.setVMOption(FREE_RATIOS.getFirst(), "60");
         }
+    }
+
+    /** Returns false if the member stays busy. */
+    static boolean awaitQuiet(LongSupplier allocatedInASecond) {
+        return LongStream.generate(allocatedInASecond).limit(MAX_BUSY_SECONDS)
+                .anyMatch(bytes -> bytes < QUIET_BYTES_PER_SECOND);
+    }
+
+    private static long allocatedInASecond() {
+        ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        long before = threads.getTotalThreadAllocatedBytes();
+        LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+        return threads.getTotalThreadAllocatedBytes() - before;
     }
 
     /** The serial collector of small containers starts with a small heap and shrinks it slowly. */

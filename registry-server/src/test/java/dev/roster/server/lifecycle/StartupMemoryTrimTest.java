@@ -23,6 +23,15 @@ class StartupMemoryTrimTest {
         assertThat(freeRatios()).isEqualTo(before);
     }
 
+    @Test
+    void waitsForAQuietSecondAndLeavesABusyMemberAlone() {
+        var allocated = List.of(50_000_000L, 9_000_000L, 100_000L).iterator();
+
+        assertThat(StartupMemoryTrim.awaitQuiet(allocated::next)).isTrue();
+        assertThat(allocated).isExhausted();
+        assertThat(StartupMemoryTrim.awaitQuiet(() -> 50_000_000)).isFalse();
+    }
+
     private static List<String> freeRatios() {
         HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
         return Stream.of("MinHeapFreeRatio", "MaxHeapFreeRatio").map(name -> jvm.getVMOption(name).getValue()).toList();
