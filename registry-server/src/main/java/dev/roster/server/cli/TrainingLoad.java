@@ -27,6 +27,7 @@ final class TrainingLoad implements AutoCloseable {
     private static final Duration PER_ROLE = Duration.ofSeconds(10);
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int PUTS_PER_ROUND = 6;
+    private static final int STREAMS = 30;
     private static final int ATTEMPTS = 20;
     private static final String LEADER = "/api/v1/cluster/leader";
 
@@ -61,6 +62,9 @@ final class TrainingLoad implements AutoCloseable {
             return;
         }
         call("GET", recorded.port(), "/console/sign-in", "", "");
+        for (int i = 0; i < STREAMS; i++) {
+            watch(recorded, token);
+        }
         for (TrainingMember leader : List.of(members.getLast(), recorded)) {
             call("PUT", recorded.port(), LEADER, admin, "{\"id\":\"" + leader.name() + "\"}");
             long end = System.nanoTime() + PER_ROLE.toNanos();
@@ -78,6 +82,18 @@ final class TrainingLoad implements AutoCloseable {
                 }
             }
         }
+    }
+
+    /** Opens a stream and reads its events until the member stops. */
+    private static void watch(TrainingMember member, String token) {
+        Thread.ofPlatform().daemon().name("training-stream").start(() -> {
+            try {
+                call("POST", member.port(), "/api/v1/watch", token, """
+                        {"services":[{"name":"service-1"},{"name":"service-2"},{"name":"service-3"}]}""");
+            } catch (IOException | InterruptedException _) {
+                // The cache works without the stream's profile.
+            }
+        });
     }
 
     private void round(String token) throws IOException, InterruptedException {
