@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * whose requests time out, and Linux retransmits to a vanished node for 15 minutes.
  *
  * <p>Silence is counted in probes, on the connection's event loop, so a pause of this process counts as one. The peer
- * answers on its event loop too, however busy its Raft thread is. A connection that receives responses anyway leaves
- * the probing to another one to the same peer.
+ * answers on its event loop too, however busy its Raft thread is. While responses arrive from a peer anyway, most
+ * probes to it are skipped.
  */
 final class PeerConnections {
 
@@ -41,6 +41,9 @@ final class PeerConnections {
 
     /** The limit for one connection whose peer answers on others: its probes may be queued behind a large message. */
     static final int SILENT_CONNECTION_PROBES = 30;
+
+    /** An unused connection still needs probes: it can break alone, and the peer closes idle ones. */
+    static final int MAX_SKIPPED_PROBES = 4;
 
     /** Atomix numbers its requests from 1. */
     private static final long PROBE_ID = 0;
@@ -87,7 +90,7 @@ final class PeerConnections {
         Set<Connection> open = new HashSet<>();
         for (Connection connection : verified) {
             if (connection.dialed.equals(to)) {
-                if (connection.silentProbes > 1) {
+                if (connection.missedProbe && connection.silentProbes > 1) {
                     return Set.of();
                 }
                 open.add(connection);
@@ -122,9 +125,12 @@ final class PeerConnections {
         private final InetSocketAddress endpoint;
         private final CompletableFuture<Channel> usable;
         private volatile int silentProbes;
+        private volatile boolean missedProbe;
         private volatile boolean contested;
-        private volatile boolean skippedProbe;
-        private boolean gotResponse;
+        /** Whether a response has arrived since the last tick, on any connection to the peer. */
+        private volatile boolean peerResponded;
+        private boolean awaitsProbe;
+        private int skippedProbes;
         private @Nullable MemberIdentity identity;
 
         Connection(Address dialed, InetSocketAddress endpoint, CompletableFuture<Channel> usable) {
@@ -146,24 +152,38 @@ final class PeerConnections {
         }
 
         private void tick(ChannelHandlerContext context) {
+            missedProbe = awaitsProbe;
+            boolean skip = maySkipProbe();
+            peerResponded = false;
+            if (skip) {
+                // This tick counts if the peer stays silent from now on.
+                silentProbes = 1;
+                skippedProbes++;
+                return;
+            }
             int silent = silentProbes + 1;
             silentProbes = silent;
             if (silent >= SILENT_CONNECTION_PROBES || (silent >= SILENT_PEER_PROBES && isPeerSilent())) {
                 close(context, "no response from " + endpoint.getAddress().getHostAddress());
             } else {
-                // A peer's identity is final once it has a cluster, but whom this member expects may change.
-                skippedProbe = gotResponse && identity != null && identity.cluster() != null && isProbedByAnother()
-                        && verifier.mismatch(dialed, identity).isEmpty();
-                gotResponse = false;
-                if (!skippedProbe) {
-                    probe(context);
-                }
+                probe(context);
             }
         }
 
-        private boolean isProbedByAnother() {
-            return verified.stream().anyMatch(other -> !other.equals(this) && other.endpoint.equals(endpoint)
-                    && !other.skippedProbe && other.silentProbes <= 1);
+        /** A peer's identity is final once it has a cluster, but whom this member expects may change. */
+        private boolean maySkipProbe() {
+            return peerResponded && !awaitsProbe && skippedProbes < MAX_SKIPPED_PROBES && identity != null
+                    && identity.cluster() != null && verifier.mismatch(dialed, identity).isEmpty();
+        }
+
+        private void noteResponse() {
+            if (!peerResponded) {
+                for (Connection other : verified) {
+                    if (other.endpoint.equals(endpoint)) {
+                        other.peerResponded = true;
+                    }
+                }
+            }
         }
 
         private boolean isPeerSilent() {
@@ -172,6 +192,8 @@ final class PeerConnections {
         }
 
         private void probe(ChannelHandlerContext context) {
+            awaitsProbe = true;
+            skippedProbes = 0;
             MemberIdentity own = verifier.identity();
             Address sender = Address.from(own.member().host(), own.member().port());
             var _ = context.writeAndFlush(new ProtocolRequest(PROBE_ID, sender, MemberIdentity.SUBJECT, own.encode()));
@@ -190,10 +212,11 @@ final class PeerConnections {
                 return;
             }
             if (!(message instanceof ProtocolReply reply) || reply.id() != PROBE_ID) {
-                gotResponse = true;
+                noteResponse();
                 context.fireChannelRead(message);
                 return;
             }
+            awaitsProbe = false;
             switch (reply.status()) {
                 case OK -> identified(context, MemberIdentity.decode(reply.payload()));
                 case ERROR_NO_HANDLER -> unidentified(context);

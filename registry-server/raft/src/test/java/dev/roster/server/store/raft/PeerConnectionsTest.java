@@ -154,20 +154,33 @@ class PeerConnectionsTest {
     }
 
     @Test
-    void oneOfTwoBusyConnectionsProbesAndBothCloseWhenThePeerFallsSilent() {
+    void aRespondingPeerGetsFewProbesAndIsClosedAsSoonWhenItFallsSilent() {
         cluster = new UUID(1, 1);
-        Peer first = new Peer(B, OLD_IP).answerAs(B);
-        Peer second = new Peer(B, OLD_IP).answerAs(B);
-        Runnable traffic = () -> peers
-                .forEach(peer -> peer.channel.writeInbound(new ProtocolReply(1, new byte[0], ProtocolReply.Status.OK)));
-        traffic.run();
+        Peer busy = new Peer(B, OLD_IP).answerAs(B);
+        Peer unused = new Peer(B, OLD_IP).answerAs(B);
+        busy.respond();
 
-        pass(10, traffic);
-        assertThat(first.channel.outboundMessages()).isEmpty();
-        assertThat(second.channel.outboundMessages()).hasSize(10);
+        pass(PeerConnections.MAX_SKIPPED_PROBES + 1, busy::respond);
+        assertThat(peers).allSatisfy(peer -> assertThat(peer.channel.outboundMessages()).hasSize(1));
+        assertThat(connections.responsive(addressOf(B))).hasSize(2);
+        peers.forEach(peer -> peer.answerAs(B));
 
-        pass(SILENT_PEER_PROBES + 1, () -> {});
+        pass(SILENT_PEER_PROBES - 1, () -> {});
+        assertThat(open()).containsExactly(busy, unused);
+        pass(2, () -> {});
         assertThat(open()).isEmpty();
+    }
+
+    @Test
+    void aConnectionThatBreaksAloneIsClosedWhileThePeerRespondsOnAnother() {
+        cluster = new UUID(1, 1);
+        Peer busy = new Peer(B, OLD_IP).answerAs(B);
+        new Peer(B, OLD_IP).answerAs(B);
+        busy.respond();
+
+        pass(PeerConnections.MAX_SKIPPED_PROBES + SILENT_CONNECTION_PROBES, busy::respond);
+
+        assertThat(open()).containsExactly(busy);
     }
 
     @Test
@@ -229,6 +242,10 @@ class PeerConnectionsTest {
             channel.pipeline()
                     .addLast(connections.watch(addressOf(dialed), new InetSocketAddress(ip, dialed.port()), usable));
             peers.add(this);
+        }
+
+        void respond() {
+            channel.writeInbound(new ProtocolReply(1, new byte[0], ProtocolReply.Status.OK));
         }
 
         /** Answers the next probe; with null, as a member of an earlier release. */
