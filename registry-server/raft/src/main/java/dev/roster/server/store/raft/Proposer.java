@@ -249,7 +249,8 @@ final class Proposer implements AutoCloseable {
         }
         // Commands may be overdue before the attempt is, and a dead session must be replaced all the same.
         return (abandonedSentAt != null && now - abandonedSentAt > attemptTimeoutNanos)
-                || flights.values().stream().anyMatch(flight -> now - flight.sentAt > attemptTimeoutNanos);
+                || (!flights.isEmpty()
+                        && flights.values().stream().anyMatch(flight -> now - flight.sentAt > attemptTimeoutNanos));
     }
 
     private void failOverdue(long now, List<Runnable> failures) {
