@@ -7,7 +7,6 @@ import io.atomix.cluster.MemberId;
 import io.atomix.primitive.PrimitiveTypeRegistry;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
-import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
@@ -44,10 +43,10 @@ import org.jspecify.annotations.Nullable;
  * {@link GuardedLogWriter} (truncation), {@link HighWaterMark} (end of the log), {@link SyncedSnapshotStore}
  * (snapshots) and {@link SequencedSessions} (order of commands).
  *
- * <p>Used by the Raft thread only, except for the constructor and the calls of a {@link ReadIndex}. The log and its
+ * <p>Used by the Raft thread only, except for the constructor and the calls of a {@link ReadIndexState}. The log and its
  * writer are created lazily, because Atomix's constructor already needs them.
  */
-final class DurableRaftContext extends RaftContext implements ReadIndex.State {
+final class DurableRaftContext extends RaftContext {
 
     private static final PrivateField EXECUTOR = new PrivateField(SingleThreadContext.class, "executor");
 
@@ -320,40 +319,16 @@ final class DurableRaftContext extends RaftContext implements ReadIndex.State {
     }
 
     /** The position of a batch that this member appended as the leader. */
-    private record Appended(long term, long index) {}
+    record Appended(long term, long index) {}
 
-    @Override
-    public @Nullable MemberId knownLeader() {
+    Appended lastBatch() {
+        return lastBatch;
+    }
+
+    @Nullable
+    MemberId knownLeader() {
         RaftMember leader = getLeader();
         return leader == null ? null : leader.memberId();
-    }
-
-    @Override
-    public void readWaitsFor(MemberId member, long index) {
-        notices.readWaitsFor(member, index);
-    }
-
-    @Override
-    public long vouchedTerm() {
-        return abstention.isOn() ? ReadIndex.UNKNOWN : getTerm();
-    }
-
-    @Override
-    public boolean isWorthAsking(MemberId member) {
-        RaftMemberContext known = getCluster().getMemberState(member);
-        return known != null && known.getFailureCount() == 0;
-    }
-
-    @Override
-    public ReadIndex.@Nullable Leadership leadership() {
-        Appended last = lastBatch;
-        Configuration list = getCluster().getConfiguration();
-        if (getRole() != RaftServer.Role.LEADER || list == null
-                || list.index() > Math.min(getCommitIndex(), last.index()) || last.term() != getTerm()) {
-            return null;
-        }
-        return new ReadIndex.Leadership(last.term(), last.index(), list.members().stream()
-                .filter(member -> member.getType() == RaftMember.Type.ACTIVE).map(RaftMember::memberId).toList());
     }
 
     /** Steps down as leader or candidate if another member has a later term. Call on the Raft thread. */

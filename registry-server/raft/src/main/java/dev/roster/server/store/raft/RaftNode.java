@@ -358,7 +358,7 @@ final class RaftNode implements AutoCloseable {
     }
 
     ReadIndex newReadIndex() {
-        return new ReadIndex(raft.localMemberId(), raft, scope);
+        return new ReadIndex(raft.localMemberId(), new ReadIndexState(raft), scope);
     }
 
     long lastApplied() {
