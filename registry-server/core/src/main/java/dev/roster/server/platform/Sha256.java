@@ -8,9 +8,20 @@ import java.util.HexFormat;
 /** SHA-256 without the checked exception. Text is hashed as UTF-8. */
 public final class Sha256 {
 
+    /** Never updated. Cloning it is much cheaper than looking up the provider. */
+    private static final MessageDigest EMPTY = lookUp();
+
     private Sha256() {}
 
     public static MessageDigest newDigest() {
+        try {
+            return (MessageDigest) EMPTY.clone();
+        } catch (CloneNotSupportedException _) {
+            return lookUp();
+        }
+    }
+
+    private static MessageDigest lookUp() {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {

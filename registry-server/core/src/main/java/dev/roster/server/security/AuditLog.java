@@ -118,7 +118,7 @@ public final class AuditLog {
         if (allowedBy != null) {
             pair(line, "allowedBy", allowedBy);
         }
-        log.info("{}", line);
+        log.info(line.toString());
     }
 
     /** Masks the tokens in a text, such as one that was sent as the user name or in place of its id. */

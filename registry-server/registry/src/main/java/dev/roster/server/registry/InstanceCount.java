@@ -21,7 +21,7 @@ final class InstanceCount {
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
     /** Smaller services are counted each time. */
-    private static final int LARGE = 32;
+    private static final int LARGE = 4;
     /** One caller counts a range of this size again, while the others go by the last count. */
     private static final int SLOW_TO_COUNT = 10_000;
 

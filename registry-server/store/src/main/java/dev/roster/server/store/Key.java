@@ -17,6 +17,9 @@ public final class Key implements Comparable<Key> {
 
     private final byte[] bytes;
 
+    /** 0 until computed, as in a string. With compact object headers it takes no space. */
+    private int hash;
+
     private Key(byte[] bytes) {
         this.bytes = bytes;
     }
@@ -154,7 +157,12 @@ public final class Key implements Comparable<Key> {
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(bytes);
+        int known = hash;
+        if (known == 0) {
+            known = Arrays.hashCode(bytes);
+            hash = known;
+        }
+        return known;
     }
 
     @Override
