@@ -106,6 +106,49 @@ class OlderMemberIT {
         }
     }
 
+    /** Today's server pads a nearly full log file beyond the 16 MiB that the releases write. */
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("dev.roster.system.released.ReleasedServer#selected")
+    void readsAndContinuesAPaddedLogFile(ReleasedServer release) throws Exception {
+        Path data = ReleasedData.unpack(ReleasedServer.D517DB3, directory);
+        RosterProcessBuilder settings = settings("member-1", data);
+        try (RosterProcess server = settings.build().start().awaitReady();
+                RosterClient client = ReleasedData.client(server.address(),
+                        Credentials.token(ReleasedData.token(server, data)))) {
+            int written = 0;
+            while (written < MOST_DOCUMENTS && paddedFiles(data) < 2) {
+                client.configs().create("padded-" + written, document(written++));
+            }
+            assertThat(paddedFiles(data)).isEqualTo(2);
+
+            server.kill();
+            settings.serverJar(release.jar());
+            server.restart();
+            assertHasDocuments(client, written);
+            for (int end = written + 8; written < end; written++) {
+                client.configs().create("padded-" + written, document(written));
+            }
+
+            server.kill();
+            settings.ownServerJar();
+            server.restart();
+            assertHasDocuments(client, written);
+        }
+    }
+
+    private static long paddedFiles(Path data) throws IOException {
+        try (Stream<Path> files = Files.list(data.resolve("raft"))) {
+            return files.filter(file -> file.toString().endsWith(".log") && file.toFile().length() >= (20 << 20))
+                    .count();
+        }
+    }
+
+    private static void assertHasDocuments(RosterClient client, int count) {
+        for (int i = 0; i < count; i++) {
+            assertThat(client.configs().get("padded-" + i).content()).isEqualTo(document(i).content());
+        }
+    }
+
     private static RosterProcessBuilder settings(String member, Path data) {
         return RosterProcess.builder().dataDirectory(data).jvmOptions("-Xmx1g")
                 .property("roster.cluster.member", member)
