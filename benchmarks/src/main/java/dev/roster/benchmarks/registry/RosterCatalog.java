@@ -6,6 +6,7 @@ import dev.roster.test.RosterProcess;
 import dev.roster.test.RosterProcessBuilder;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -18,10 +19,12 @@ final class RosterCatalog implements Catalog {
     private final Runnable end;
 
     RosterCatalog(int size) {
-        Consumer<RosterProcessBuilder> settings = member -> member.untunedJvm()
-                .jvmOptions(LaunchedServer.jvmOptions().toArray(String[]::new))
-                .property("roster.security.enabled",
-                        "false");
+        this(size, member -> member.untunedJvm().jvmOptions(LaunchedServer.jvmOptions().toArray(String[]::new)));
+    }
+
+    RosterCatalog(int size, UnaryOperator<RosterProcessBuilder> jvm) {
+        Consumer<RosterProcessBuilder> settings = member -> jvm.apply(member).property("roster.security.enabled",
+                "false");
         if (size == 1) {
             RosterProcessBuilder builder = RosterProcess.builder();
             settings.accept(builder);

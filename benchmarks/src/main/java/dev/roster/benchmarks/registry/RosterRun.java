@@ -2,6 +2,7 @@ package dev.roster.benchmarks.registry;
 
 import dev.roster.benchmarks.measure.ProcessorUse;
 import dev.roster.benchmarks.registry.Comparison.Measured;
+import dev.roster.benchmarks.server.LaunchedServer;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -31,7 +32,8 @@ final class RosterRun {
     }
 
     static void measure(Settings settings, Comparison figures) throws Exception {
-        try (RosterCatalog catalog = new RosterCatalog(MEMBERS)) {
+        LaunchedServer server = LaunchedServer.prepare(settings.directory());
+        try (RosterCatalog catalog = new RosterCatalog(MEMBERS, server::configure)) {
             RosterRun run = new RosterRun(settings, figures, catalog);
             run.run.fill();
             if (settings.lookups()) {
