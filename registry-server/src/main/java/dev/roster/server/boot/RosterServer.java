@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cli.OperatorCommand;
+import dev.roster.server.lifecycle.CarrierWatchdog;
 import dev.roster.server.lifecycle.DnsCache;
 import dev.roster.server.lifecycle.JsonLogs;
 import dev.roster.server.lifecycle.ProtectedMode;
@@ -35,6 +36,7 @@ public class RosterServer {
             LoggingSystem.get(RosterServer.class.getClassLoader()).beforeInitialize();
             System.exit(new OperatorCommand(System.out, System.err, ProtectedMode::check).run(args));
         }
+        CarrierWatchdog.start();
         if (AgentProgram.isNamedBy(args)) {
             AgentProgram.launch(args);
             return;
