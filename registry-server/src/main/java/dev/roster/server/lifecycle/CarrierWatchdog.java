@@ -58,7 +58,7 @@ public final class CarrierWatchdog {
                     carriers, usual));
         } else if (carriers > usual && scheduler.getMountedVirtualThreadCount() < usual) {
             scheduler.setParallelism(usual);
-        } else if (scheduler.getMountedVirtualThreadCount() >= carriers) {
+        } else if (scheduler.getQueuedVirtualThreadCount() > 0) {
             probe = Thread.startVirtualThread(() -> {});
         }
     }
