@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft;
 
+import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.CommitParts;
 import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.Command.ExpireLeases;
@@ -7,7 +8,6 @@ import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.Command.RaiseDataVersion;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.Command.RevokeLeases;
-import dev.roster.server.store.Command;
 import dev.roster.server.store.Txn;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -68,9 +68,7 @@ public final class DiskWatch {
 
     private static long usable(Path directory) {
         try {
-            // Finding the file store reads the mount table. It is needed only to tell an error from a full disk.
-            long usable = directory.toFile().getUsableSpace();
-            return usable > 0 ? usable : Files.getFileStore(directory).getUsableSpace();
+            return Files.getFileStore(directory).getUsableSpace();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot look at the disk of " + directory, e);
         }
