@@ -25,7 +25,7 @@ public final class StartupMemoryTrim {
     /** With more in the heap, the full collection would pause the member for over 100 to 200 ms. */
     private static final long MAX_USED_BYTES = 200L * 1024 * 1024;
 
-    /** A member that allocates more in a second is under load, and would pay dearly for growing its heap again. */
+    /** A member that allocates more in a second is under load, and growing its heap again would slow it down. */
     private static final long QUIET_BYTES_PER_SECOND = 2L * 1024 * 1024;
     private static final int MAX_BUSY_SECONDS = 60;
 
@@ -37,7 +37,7 @@ public final class StartupMemoryTrim {
 
     private StartupMemoryTrim() {}
 
-    /** Trims shortly, on another thread. Only for a server that has the JVM to itself. */
+    /** Trims on another thread, once the member is idle. Only for a server that has the JVM to itself. */
     public static void dropSoon() {
         Thread.ofPlatform().daemon().name("start-garbage").start(() -> {
             try {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Watches the connections that this member has opened. Each one asks for its peer's {@link MemberIdentity} before it is
- * used and then once a second, and is closed when the wrong peer answers, or none. Atomix 3.1.12 keeps a connection
+ * used and then every 1 to 5 s, and is closed when the wrong peer answers, or none. Atomix 3.1.12 keeps a connection
  * whose requests time out, and Linux retransmits to a vanished node for 15 minutes.
  *
  * <p>Silence is counted in probes, on the connection's event loop, so a pause of this process counts as one. The peer
