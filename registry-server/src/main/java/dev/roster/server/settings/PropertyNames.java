@@ -1,5 +1,7 @@
 package dev.roster.server.settings;
 
+import dev.roster.console.ConsoleProperties;
+import dev.roster.console.provider.ProviderProperties;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -14,8 +16,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.context.annotation.ClassPathScanningCandidateComponentProvider;
-import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -26,6 +26,12 @@ final class PropertyNames {
     /** Most typing errors by which a name still counts as a misspelling of another. */
     private static final int MAX_TYPOS = 3;
 
+    /** Listed, because a class path scan would slow every start. A test compares the names with the reference. */
+    private static final List<Class<?>> RECORDS = List.of(AgentProperties.class, BackupProperties.class,
+            CertificateProperties.class, ConsoleProperties.class, DeploymentProperties.class, DiscoveryProperties.class,
+            FederationProperties.class, GitProperties.class, HttpProperties.class, KubernetesProperties.class,
+            LdapProperties.class, NotificationProperties.class, OidcProperties.class, ProtocolProperties.class,
+            ProviderProperties.class, RosterProperties.class, TracingProperties.class);
     private static final SortedMap<String, Class<?>> TYPES = scan();
 
     private PropertyNames() {}
@@ -36,17 +42,11 @@ final class PropertyNames {
     }
 
     private static SortedMap<String, Class<?>> scan() {
-        var records = new ClassPathScanningCandidateComponentProvider(false);
-        records.setResourcePattern("**/*Properties.class");
-        records.addIncludeFilter(new AnnotationTypeFilter(ConfigurationProperties.class));
         SortedMap<String, Class<?>> types = new TreeMap<>();
-        Stream.of(PropertyNames.class.getPackageName(), "dev.roster.console")
-                .flatMap(base -> records.findCandidateComponents(base).stream()).forEach(found -> {
-                    Class<?> type = ClassUtils.resolveClassName(String.valueOf(found.getBeanClassName()),
-                            PropertyNames.class.getClassLoader());
-                    ConfigurationProperties annotation = type.getAnnotation(ConfigurationProperties.class);
-                    add(types, annotation.value() + annotation.prefix(), type);
-                });
+        for (Class<?> type : RECORDS) {
+            ConfigurationProperties annotation = type.getAnnotation(ConfigurationProperties.class);
+            add(types, annotation.value() + annotation.prefix(), type);
+        }
         return types;
     }
 
