@@ -10,9 +10,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.ByteBuffer;
 import java.security.NoSuchAlgorithmException;
@@ -25,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Flow;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -66,21 +67,37 @@ public final class InnerHttpClient extends HttpClient {
 
     private static final String FORWARDED_FOR = "X-Forwarded-For";
 
-    private final org.eclipse.jetty.client.HttpClient client = new org.eclipse.jetty.client.HttpClient();
+    private final Executor executor = Executors.newVirtualThreadPerTaskExecutor();
+    private @Nullable Server owner;
+    private org.eclipse.jetty.client.@Nullable HttpClient started;
     private volatile @Nullable MemoryTransport transport;
 
-    /** The client works only after {@link #enter}. */
-    public InnerHttpClient() {
+    /** Starts Jetty's client on first use: that is slow, and most members never serve a page. */
+    private synchronized org.eclipse.jetty.client.HttpClient client() throws ConnectException {
+        if (started == null && owner != null && owner.isRunning()) {
+            var client = newClient();
+            owner.addManaged(client);
+            started = client;
+        }
+        if (started == null || !started.isRunning()) {
+            throw new ConnectException("the server of this process does not run");
+        }
+        return started;
+    }
+
+    private static org.eclipse.jetty.client.HttpClient newClient() {
+        var client = new org.eclipse.jetty.client.HttpClient();
         client.setExecutor(new VirtualThreadPool());
         client.setFollowRedirects(false);
         // The server rejects a long URI as bad input. A failure here would look like an outage.
         client.setMaxRequestHeadersSize(InnerConnector.MAX_PENDING_BYTES / 16);
         client.setHttpCookieStore(new HttpCookieStore.Empty());
         client.setMaxConnectionsPerDestination(MAX_CONNECTIONS);
+        return client;
     }
 
     /** Adds the connector to a server that has not started yet. */
-    public void enter(Server server) {
+    public synchronized void enter(Server server) {
         HttpConfiguration configuration = new HttpConfiguration();
         configuration.setSendServerVersion(false);
         configuration.addCustomizer(new ForwardedRequestCustomizer());
@@ -88,7 +105,7 @@ public final class InnerHttpClient extends HttpClient {
         // The name is a tag of the connector's metrics.
         connector.setName("console");
         server.addConnector(connector);
-        server.addBean(client);
+        owner = server;
         transport = new MemoryTransport(connector);
     }
 
@@ -133,12 +150,12 @@ public final class InnerHttpClient extends HttpClient {
                 TimeUnit.MILLISECONDS);
         InputStreamResponseListener listener = new InputStreamResponseListener();
         // Sending may block on a file, and the caller's timeout must still hold.
-        client.getExecutor().execute(() -> translated.send(listener));
+        executor.execute(() -> translated.send(listener));
         try {
             Response response = listener.get(patienceMillis, TimeUnit.MILLISECONDS);
             Head head = new Head(response.getStatus(), headers(response.getHeaders()));
             BodySubscriber<T> body = handler.apply(head);
-            client.getExecutor().execute(() -> new Delivery().run(listener.getInputStream(), body));
+            executor.execute(() -> new Delivery().run(listener.getInputStream(), body));
             return new Answer<>(request, head.statusCode(), head.headers(), body.getBody().toCompletableFuture().get());
         } catch (TimeoutException e) {
             var _ = translated.abort(e);
@@ -152,11 +169,7 @@ public final class InnerHttpClient extends HttpClient {
     }
 
     private Request translate(HttpRequest request) throws IOException {
-        MemoryTransport way = transport;
-        if (way == null || !client.isRunning()) {
-            throw new ConnectException("the server of this process does not run");
-        }
-        Request translated = client.newRequest(request.uri()).method(request.method()).transport(way)
+        Request translated = client().newRequest(request.uri()).method(request.method()).transport(transport)
                 .headers(headers -> {
                     headers.clear();
                     request.headers().map().forEach(headers::put);
@@ -260,7 +273,7 @@ public final class InnerHttpClient extends HttpClient {
                 Thread.currentThread().interrupt();
                 throw new CompletionException(e);
             }
-        }, client.getExecutor());
+        }, executor);
     }
 
     @Override
@@ -315,6 +328,6 @@ public final class InnerHttpClient extends HttpClient {
 
     @Override
     public Optional<Executor> executor() {
-        return Optional.of(client.getExecutor());
+        return Optional.of(executor);
     }
 }
