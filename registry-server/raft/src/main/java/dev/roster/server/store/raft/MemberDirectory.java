@@ -9,7 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,8 @@ final class MemberDirectory {
     private static final String RAFT = "raft";
     private static final String OWNER = "member";
     private static final String MEMBER = "member=";
+    private static final Pattern FORMAT_LINE = Pattern.compile("format=([1-9][0-9]{0,8})\n");
+    private static final Pattern MEMBER_LINE = Pattern.compile("\n" + MEMBER + "(\\p{Graph}+)\n");
 
     private final Path root;
     private final String member;
@@ -36,7 +39,7 @@ final class MemberDirectory {
      * Opens the directory, making it when it does not exist.
      *
      * @param known the newest data version that this program can read
-     * @throws MemberStartException if it belongs to another member, is of a newer version, or can't be written
+     * @throws MemberStartException if it belongs to another member, is of a newer version, damaged or read-only
      */
     static MemberDirectory open(Path root, String member, DataVersion known) {
         try {
@@ -65,14 +68,31 @@ final class MemberDirectory {
         try {
             Path owner = root.resolve(OWNER);
             if (Files.exists(owner) && Files.exists(root.resolve(RAFT))) {
-                return Files.readAllLines(owner).stream().filter(line -> line.startsWith(MEMBER)).findFirst()
-                        .orElseThrow(() -> new IOException(owner + " names no member")).substring(MEMBER.length());
+                return memberIn(owner, read(owner));
             }
         } catch (IOException e) {
             throw unusable(root, e);
         }
         throw new MemberStartException("The directory " + root + " has no data of a member.",
                 "Give the data directory of a member that has run with --roster.data-dir.");
+    }
+
+    /** Decodes leniently, since invalid UTF-8 is damage and no I/O error. */
+    private static String read(Path owner) throws IOException {
+        return new String(Files.readAllBytes(owner), StandardCharsets.UTF_8);
+    }
+
+    private static String memberIn(Path owner, String content) {
+        Matcher name = MEMBER_LINE.matcher(content);
+        if (!FORMAT_LINE.matcher(content).lookingAt() || !name.find()) {
+            throw damaged(owner);
+        }
+        return name.group(1);
+    }
+
+    private static MemberStartException damaged(Path owner) {
+        return new MemberStartException("The file " + owner + ", which holds the member's name, is damaged.",
+                MemberStartException.TAKE_STATE_ANEW);
     }
 
     static MemberStartException unusable(Path directory, IOException cause) {
@@ -111,16 +131,20 @@ final class MemberDirectory {
             note(DataVersion.FIRST);
             return;
         }
-        String found = Files.readString(owner());
+        String found = read(owner());
         if (IntStream.rangeClosed(1, known.number()).mapToObj(DataVersion::new).map(this::contentOf)
                 .anyMatch(found::equals)) {
             return;
         }
-        if (IntStream.rangeClosed(1, known.number()).noneMatch(format -> found.startsWith("format=" + format + "\n"))) {
+        Matcher format = FORMAT_LINE.matcher(found);
+        if (format.lookingAt() && Integer.parseInt(format.group(1)) > known.number()) {
             throw new MemberStartException(
                     "The data directory " + root + " was written by another version: "
                             + found.strip().lines().toList() + ".",
                     "Start the version that wrote it, or give another directory with roster.data-dir.");
+        }
+        if (memberIn(owner(), found).equals(member)) {
+            throw damaged(owner());
         }
         throw new MemberStartException(
                 "The data directory " + root + " belongs to another member: " + found.strip().lines().toList()

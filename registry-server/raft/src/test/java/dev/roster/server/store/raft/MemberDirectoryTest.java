@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import dev.roster.server.store.DataVersion;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MemberDirectoryTest {
 
@@ -44,6 +47,31 @@ class MemberDirectoryTest {
     @Test
     void refusesANewerFormat() throws IOException {
         Files.writeString(temporary.resolve("member"), "format=2\nmember=m1\n");
+
+        assertThatExceptionOfType(MemberStartException.class)
+                .isThrownBy(() -> MemberDirectory.open(temporary, "m1", DataVersion.FIRST))
+                .withMessageContaining("another version");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\0\0\0", "format=1\n", "format=1\nmember=m", "formax=1\nmember=m1\n",
+            "format=1\nmember=m\377\n"})
+    void reportsADamagedFileAndLeavesItAlone(String content) throws IOException {
+        MemberDirectory.open(temporary, "m1", DataVersion.FIRST);
+        Path file = Files.writeString(temporary.resolve("member"), content, StandardCharsets.ISO_8859_1);
+
+        assertThatExceptionOfType(MemberStartException.class)
+                .isThrownBy(() -> MemberDirectory.open(temporary, "m1", DataVersion.FIRST))
+                .withMessageContainingAll(file.toString(), "is damaged")
+                .extracting(MemberStartException::action).isEqualTo(MemberStartException.TAKE_STATE_ANEW);
+        assertThatExceptionOfType(MemberStartException.class).isThrownBy(() -> MemberDirectory.memberOf(temporary))
+                .withMessageContaining("is damaged");
+        assertThat(file).content(StandardCharsets.ISO_8859_1).isEqualTo(content);
+    }
+
+    @Test
+    void doesNotTakeAnUnknownLayoutOfANewerVersionForDamage() throws IOException {
+        Files.writeString(temporary.resolve("member"), "format=99\nname: m1");
 
         assertThatExceptionOfType(MemberStartException.class)
                 .isThrownBy(() -> MemberDirectory.open(temporary, "m1", DataVersion.FIRST))
