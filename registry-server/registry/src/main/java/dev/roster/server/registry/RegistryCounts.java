@@ -1,15 +1,19 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.store.ChangeCursor;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Computes registry metrics from the local replica and logs which services are protected. Reads only the services that
+ * Computes registry metrics from the local replica and logs which services are protected. Reads only the records that
  * changed since the last count. Call {@link #count} periodically from one thread.
  */
 public final class RegistryCounts {
@@ -26,7 +30,7 @@ public final class RegistryCounts {
 
     private final Store store;
     private volatile Counts counts = new Counts(0, 0, 0, Map.of(), Set.of());
-    private final Map<ServiceKey, OfService> services = new HashMap<>();
+    private final Map<ServiceKey, ServiceCounts> services = new HashMap<>();
     private @Nullable Revision counted;
     private volatile long unhealthy;
 
@@ -56,21 +60,20 @@ public final class RegistryCounts {
     private record Counts(int services, int flapping, int duplicates, Map<InstanceStatus, Integer> instances,
             Set<ServiceKey> protectedServices) {}
 
-    private record OfService(int flapping, int duplicates, Map<InstanceStatus, Integer> instances,
-            boolean isProtected) {}
-
     /** Brings the numbers up to date. */
     public void count() {
         ReadView view = store.view();
-        RegistryView registry = new RegistryView(view);
-        Set<ServiceKey> changed = changedSinceTheLastCount(view);
+        Collection<KeyEvent> changed = changedSinceTheLastCount(view);
         counted = null;
         unhealthy = view.count(RegistryKeys.unhealthy());
         if (changed == null) {
             services.clear();
-            registry.forEachService(this::note);
+            view.scan(RegistryKeys.all(), stored -> {
+                apply(new KeyEvent(stored.key(), stored, null));
+                return true;
+            });
         } else {
-            changed.forEach(service -> note(registry.service(service)));
+            changed.forEach(this::apply);
         }
         counted = view.revision();
         if (changed == null || !changed.isEmpty()) {
@@ -78,58 +81,56 @@ public final class RegistryCounts {
         }
     }
 
-    /** Returns null if the changes are unknown. */
-    private @Nullable Set<ServiceKey> changedSinceTheLastCount(ReadView view) {
+    /** Returns the net change of each key, or null if the changes are unknown. */
+    private @Nullable Collection<KeyEvent> changedSinceTheLastCount(ReadView view) {
         Revision last = counted;
         if (last == null) {
             return null;
         }
-        Set<ServiceKey> changed = new HashSet<>();
+        Map<Key, KeyEvent> changed = new LinkedHashMap<>();
         try (ChangeCursor cursor = store.cursor(List.of(RegistryKeys.all()), last, () -> {})) {
             while (view.revision().isAfter(cursor.position())) {
                 cursor.read(view.revision().value(), (_, events) -> {
-                    events.forEach(event -> changed.add(RegistryKeys.service(event.key())));
+                    events.forEach(event -> changed.merge(event.key(), event,
+                            (first, next) -> new KeyEvent(first.key(), next.current(), first.previous())));
                     return true;
                 });
             }
-            return changed;
+            return changed.values();
         } catch (RevisionCompactedException e) {
             return null;
         }
     }
 
-    private void note(RegisteredService service) {
-        if (!service.exists()) {
-            services.remove(service.key());
-            return;
+    private void apply(KeyEvent change) {
+        ServiceCounts service = services.computeIfAbsent(RegistryKeys.service(change.key()), _ -> new ServiceCounts());
+        if (change.previous() != null) {
+            service.remove(change.previous());
         }
-        Map<InstanceStatus, Integer> instances = new EnumMap<>(InstanceStatus.class);
-        service.instances().forEach(instance -> instances.merge(instance.status(), 1, Integer::sum));
-        int flapping = (int) service.instances().stream().filter(RegisteredInstance::isFlapping).count();
-        int addresses = (int) service.instances().stream().map(instance -> instance.registration().endpoint())
-                .map(endpoint -> endpoint.host() + ' ' + endpoint.port()).distinct().count();
-        Protection protection = service.protection();
-        if (protection.isActive() && !counts.protectedServices().contains(service.key())) {
-            log.warn("Service {} is protected: {} of {} instances are healthy, less than {} of them;"
-                    + " callers are given all", service.key(), protection.healthy(), protection.serving(),
-                    protection.threshold());
+        if (change.current() != null) {
+            service.add(change.current());
         }
-        services.put(service.key(),
-                new OfService(flapping, service.instances().size() - addresses, instances, protection.isActive()));
     }
 
     private void sumUp() {
         Map<InstanceStatus, Integer> instances = new EnumMap<>(InstanceStatus.class);
         Set<ServiceKey> protectedServices = new HashSet<>();
+        services.values().removeIf(service -> !service.exists());
         services.forEach((key, service) -> {
-            service.instances().forEach((status, count) -> instances.merge(status, count, Integer::sum));
-            if (service.isProtected()) {
+            service.byStatus().forEach((status, count) -> instances.merge(status, count, Integer::sum));
+            Protection protection = service.protection();
+            if (protection.isActive()) {
                 protectedServices.add(key);
+                if (!counts.protectedServices().contains(key)) {
+                    log.warn("Service {} is protected: {} of {} instances are healthy, less than {} of them;"
+                            + " callers are given all", key, protection.healthy(), protection.serving(),
+                            protection.threshold());
+                }
             }
         });
         counts.protectedServices().stream().filter(service -> !protectedServices.contains(service))
                 .forEach(service -> log.info("Service {} is no longer protected", service));
-        counts = new Counts(services.size(), services.values().stream().mapToInt(OfService::flapping).sum(),
-                services.values().stream().mapToInt(OfService::duplicates).sum(), instances, protectedServices);
+        counts = new Counts(services.size(), services.values().stream().mapToInt(ServiceCounts::flapping).sum(),
+                services.values().stream().mapToInt(ServiceCounts::duplicates).sum(), instances, protectedServices);
     }
 }

@@ -8,8 +8,12 @@ import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Command.Compact;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Outcome;
+import dev.roster.server.store.Txn;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -89,6 +93,55 @@ class RegistryCountsTest {
         census.count();
 
         assertThat(gauge("roster.registry.instances.flapping")).isEqualTo(1);
+    }
+
+    @Test
+    void matchesTheRegistryAfterRandomChanges() {
+        long seed = Long.getLong("roster.seed", new Random().nextLong());
+        System.out.println("RegistryCountsTest seed " + seed);
+        Random random = new Random(seed);
+        for (int round = 0; round < 300; round++) {
+            for (int left = random.nextInt(8); left > 0; left--) {
+                changeSomething(random);
+            }
+            census.count();
+
+            List<RegisteredService> services = new ArrayList<>();
+            new RegistryView(local.store.view()).forEachService(services::add);
+            var all = services.stream().flatMap(service -> service.instances().stream()).toList();
+            long addresses = all.stream().map(one -> List.of(one.key().service(), one.registration().endpoint()))
+                    .distinct().count();
+            assertThat(gauge("roster.registry.services")).isEqualTo(services.size());
+            assertThat(services).filteredOn(service -> service.protection().isActive())
+                    .hasSize((int) gauge("roster.registry.services.protected"));
+            assertThat((long) gauge("roster.registry.instances.duplicate")).isEqualTo(all.size() - addresses);
+            assertThat(all).filteredOn(RegisteredInstance::isFlapping)
+                    .hasSize((int) gauge("roster.registry.instances.flapping"));
+            for (InstanceStatus status : InstanceStatus.values()) {
+                assertThat(all).filteredOn(one -> one.status() == status).hasSize((int) instances(status.label()));
+            }
+        }
+    }
+
+    private void changeSomething(Random random) {
+        ServiceKey service = key("a", "s" + random.nextInt(3));
+        InstanceKey instance = new InstanceKey(service, new InstanceId("i" + random.nextInt(6)));
+        switch (random.nextInt(30)) {
+            case 0 -> delete(RegistryKeys.all(service));
+            case 1 -> delete(KeyRange.of(RegistryKeys.of(service)));
+            case 2, 3, 4 -> delete(KeyRange.of(RegistryKeys.of(instance)));
+            case 5, 6 -> new ServiceDefinitions(local.store, local.clock).define(EDITOR, service,
+                    new ServiceDefinition(random.nextDouble(), null, false, Map.of(), Map.of()));
+            default -> catalog.register(EDITOR, instance,
+                    new Registration(
+                            new Endpoint("127.0.0." + random.nextInt(1, 3), random.nextInt(1, 4), false, Map.of()),
+                            null, random.nextBoolean() ? InstanceStatus.UP : InstanceStatus.DOWN, Traits.NONE,
+                            List.of()));
+        }
+    }
+
+    private void delete(KeyRange range) {
+        Outcome.await(local.store.commit(Txn.when(List.of(), new DeleteKeys(range).withoutPrevious())));
     }
 
     private double instances(String status) {
