@@ -10,9 +10,9 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscriber;
 import java.net.http.HttpResponse.BodySubscribers;
-import java.net.http.HttpResponse;
 import java.net.http.HttpTimeoutException;
 import java.nio.ByteBuffer;
 import java.security.NoSuchAlgorithmException;
@@ -46,7 +46,6 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.MemoryConnector;
 import org.eclipse.jetty.server.MemoryTransport;
 import org.eclipse.jetty.server.Server;
-import org.eclipse.jetty.util.thread.VirtualThreadPool;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,9 +84,9 @@ public final class InnerHttpClient extends HttpClient {
         return started;
     }
 
-    private static org.eclipse.jetty.client.HttpClient newClient() {
+    private org.eclipse.jetty.client.HttpClient newClient() {
         var client = new org.eclipse.jetty.client.HttpClient();
-        client.setExecutor(new VirtualThreadPool());
+        client.setExecutor(executor);
         client.setFollowRedirects(false);
         // The server rejects a long URI as bad input. A failure here would look like an outage.
         client.setMaxRequestHeadersSize(InnerConnector.MAX_PENDING_BYTES / 16);
