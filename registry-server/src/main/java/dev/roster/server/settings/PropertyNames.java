@@ -32,7 +32,7 @@ final class PropertyNames {
             FederationProperties.class, GitProperties.class, HttpProperties.class, KubernetesProperties.class,
             LdapProperties.class, NotificationProperties.class, OidcProperties.class, ProtocolProperties.class,
             ProviderProperties.class, RosterProperties.class, TracingProperties.class);
-    private static final SortedMap<String, Class<?>> TYPES = scan();
+    private static final SortedMap<String, Class<?>> TYPES = collectTypes();
 
     private PropertyNames() {}
 
@@ -41,7 +41,7 @@ final class PropertyNames {
         return Map.copyOf(TYPES);
     }
 
-    private static SortedMap<String, Class<?>> scan() {
+    private static SortedMap<String, Class<?>> collectTypes() {
         SortedMap<String, Class<?>> types = new TreeMap<>();
         for (Class<?> type : RECORDS) {
             ConfigurationProperties annotation = type.getAnnotation(ConfigurationProperties.class);
