@@ -42,6 +42,8 @@ public class RosterServer {
             return;
         }
         DnsCache.shorten();
+        // Only the padding of a queue. To find it out, Jetty would start the MBean server: 3% of the start.
+        System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
         builder().listeners(new JsonLogs(), new SpringAot()).run(args);
         StartupMemoryTrim.dropSoon();
     }
