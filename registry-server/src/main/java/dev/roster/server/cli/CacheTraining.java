@@ -83,6 +83,8 @@ public final class CacheTraining {
                 // Without load, C2 would learn to compile code that runs only at the start. Never record at level 1:
                 // the JVM replays that level, and does not optimize such methods again.
                 arguments.add("-XX:TieredStopAtLevel=" + (count == 1 ? 2 : 4));
+                // The JVM's defaults. Those of few-cores.flags would delay profiling in so short a run.
+                arguments.addAll(List.of("-XX:Tier2InvokeNotifyFreqLog=11", "-XX:Tier2BackedgeNotifyFreqLog=14"));
             } else {
                 arguments.add("-XX:TieredStopAtLevel=1");
             }
