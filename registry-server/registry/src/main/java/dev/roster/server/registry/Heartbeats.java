@@ -31,6 +31,15 @@ final class Heartbeats {
         this.keys = keys;
     }
 
+    /** Renews one instance, and returns whether it is registered. The usual case avoids the cost of a batch. */
+    boolean renew(InstanceKey instance) {
+        ReadView view = store.view();
+        LeaseId lease = view.find(keys.apply(instance)).map(KeyValue::lease).orElse(LeaseId.NONE);
+        boolean renewed = !lease.isNone() && !SharedLease.isShared(view, lease)
+                && Outcome.await(store.keepAlive(List.of(lease))).isEmpty();
+        return renewed || renew(List.of(instance)).isEmpty();
+    }
+
     /**
      * Renews instances; those without a lease need nothing. One in a shared lease gets its own: renewing
      * the shared one would keep dead instances alive, possibly those of another caller.

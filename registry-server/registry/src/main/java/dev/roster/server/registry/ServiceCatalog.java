@@ -256,7 +256,8 @@ public final class ServiceCatalog {
      * @throws InstanceNotFoundException if it is not registered; it has to register again
      */
     public void renew(Caller caller, InstanceKey instance) {
-        if (!renew(caller, List.of(instance)).isEmpty()) {
+        caller.require(Role.APPLICATION, instance.service().place());
+        if (!heartbeats.renew(instance)) {
             throw new InstanceNotFoundException(instance);
         }
     }

@@ -9,9 +9,9 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
@@ -87,7 +87,7 @@ public final class UnhealthyInstances {
      */
     public void renew(Caller caller, InstanceKey instance) {
         caller.require(Role.APPLICATION, instance.service().place());
-        if (!heartbeats.renew(List.of(instance)).isEmpty()) {
+        if (!heartbeats.renew(instance)) {
             throw new InstanceNotFoundException(instance);
         }
     }

@@ -127,6 +127,17 @@ class SharedLeasesTest {
     }
 
     @Test
+    void aSingleHeartbeatDoesNotRenewTheSharedLease() {
+        join("a", "b");
+        local.pass(MOST_OF_TTL);
+
+        catalog.renew(OTHER, key("a"));
+
+        local.pass(MOST_OF_TTL);
+        assertThat(registered()).containsExactly("a");
+    }
+
+    @Test
     void itsOwnHeartbeatRevivesNoInstanceAndLeavesNoEmptyLease() {
         join("a", "b");
         beforeCommit.add(() -> catalog.deregister(OWNER, key("a")));
