@@ -1,6 +1,7 @@
 package dev.roster.server.jetty;
 
 import dev.roster.server.web.Shortcut.QuickAnswer;
+import dev.roster.server.web.Shortcut.QuickAnswer.Header;
 import dev.roster.server.web.Shortcut.QuickChange;
 import dev.roster.server.web.Shortcut.QuickRequest;
 import dev.roster.server.web.Shortcuts;
@@ -11,14 +12,18 @@ import io.micrometer.core.instrument.binder.http.Outcome;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.http.HttpHeader;
 import org.eclipse.jetty.http.HttpMethod;
 import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.http.PreEncodedHttpField;
 import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.Request;
@@ -32,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShortcutHandler extends Handler.Wrapper {
     private static final String METER = "http.server.requests";
+    private static final Map<Header, HttpField> PRE_ENCODED = Shortcuts.constantHeaders().stream().collect(
+            Collectors.toUnmodifiableMap(header -> header, ShortcutHandler::preEncode));
 
     private final Supplier<Shortcuts> shortcuts;
     private final Supplier<MeterRegistry> meters;
@@ -64,7 +71,10 @@ public final class ShortcutHandler extends Handler.Wrapper {
         }
         response.setStatus(answer.status());
         HttpFields.Mutable headers = response.getHeaders();
-        answer.headers().forEach(header -> headers.add(header.name(), header.value()));
+        for (Header header : answer.headers()) {
+            HttpField encoded = PRE_ENCODED.get(header);
+            headers.add(encoded == null ? new HttpField(header.name(), header.value()) : encoded);
+        }
         Timer timer = timer(model, new Kind(request.getMethod(), answer.pattern(), answer.status()));
         response.write(true, ByteBuffer.wrap(answer.body()), Callback.from(callback.getInvocationType(), () -> {
             timer.record(System.nanoTime() - request.getBeginNanoTime(), TimeUnit.NANOSECONDS);
@@ -72,6 +82,11 @@ public final class ShortcutHandler extends Handler.Wrapper {
             Content.Source.consumeAll(request, callback);
         }, callback::failed));
         return true;
+    }
+
+    private static HttpField preEncode(Header header) {
+        // Without its constant, Jetty would not find a well-known header among the fields of a response.
+        return new PreEncodedHttpField(HttpHeader.CACHE.get(header.name()), header.name(), header.value());
     }
 
     private @Nullable QuickAnswer answer(Asked asked) {

@@ -66,6 +66,11 @@ public final class Shortcuts {
     /** The client's IP address, whether it uses TLS, and the method and raw path of its request. */
     public record Arrival(String address, boolean secure, String method, String path) {}
 
+    /** Returns the headers whose values are the same in most responses. */
+    public static List<Header> constantHeaders() {
+        return SECURE;
+    }
+
     /** Returns the response to a read, or null to leave the request to the servlets. */
     public @Nullable QuickAnswer read(QuickRequest request, Arrival arrival) {
         for (Shortcut shortcut : shortcuts) {
