@@ -40,13 +40,22 @@ final class DirectHandler {
 
     private final String httpMethod;
     private final String pattern;
-    private final List<String> segments;
+    private final List<Segment> segments;
     private final Object controller;
     private final Method method;
     private final Policy policy;
     private final JsonMapper json;
     private final List<Argument> arguments;
     private final @Nullable ObjectReader bodyReader;
+
+    /** A part of the path pattern: literal text, or the name of a variable. */
+    private record Segment(String text, boolean isVariable) {
+
+        static Segment of(String part) {
+            boolean isVariable = part.startsWith("{");
+            return new Segment(isVariable ? part.substring(1, part.length() - 1) : part, isVariable);
+        }
+    }
 
     private sealed interface Argument {
         record OfCaller() implements Argument {}
@@ -69,7 +78,7 @@ final class DirectHandler {
         }
         this.httpMethod = methods.iterator().next().name();
         this.pattern = mapping.getPatternValues().iterator().next();
-        this.segments = List.of(pattern.split("/", -1));
+        this.segments = Arrays.stream(pattern.split("/", -1)).map(Segment::of).toList();
         this.controller = handler.createWithResolvedBean().getBean();
         this.method = handler.getMethod();
         this.method.setAccessible(true);
@@ -124,10 +133,10 @@ final class DirectHandler {
         }
         Map<String, String> variables = new TreeMap<>();
         for (int i = 0; i < path.length; i++) {
-            String segment = segments.get(i);
-            if (segment.startsWith("{") && isPlainName(path[i])) {
-                variables.put(segment.substring(1, segment.length() - 1), path[i]);
-            } else if (segment.startsWith("{") || !segment.equals(path[i])) {
+            Segment segment = segments.get(i);
+            if (segment.isVariable && isPlainName(path[i])) {
+                variables.put(segment.text, path[i]);
+            } else if (segment.isVariable || !segment.text.equals(path[i])) {
                 return null;
             }
         }
