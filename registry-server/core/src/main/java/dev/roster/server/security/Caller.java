@@ -96,7 +96,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         if (!may(needed, place)) {
             throw ForbiddenException.of(needed, place, rights);
         }
-        AuditContext.allowed(needed, () -> rights.reason(needed, place).stream().toList());
+        AuditContext.allowed(needed, () -> rights.reasons(needed, place));
     }
 
     /** Requires a role in a scope, where a denial must suggest that narrow grant and not the role as a whole. */

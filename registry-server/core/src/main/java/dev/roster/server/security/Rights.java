@@ -9,7 +9,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -72,21 +71,24 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
      * Returns the role or grant that allows access to a scope, with the group that it comes from, if any; empty if
      * access is denied.
      */
-    Optional<String> reason(Role needed, AccessScope place) {
-        Optional<String> reason = everywhere.includes(needed)
-                ? Optional.of(reason(everywhere))
-                : Optional.ofNullable(place.namespace())
-                        .flatMap(namespace -> Optional.ofNullable(granted.get(namespace))
-                                .flatMap(grants -> grants.giving(needed, place.kind(), place.name()))
-                                .map(grant -> reason(grant, namespace)));
-        return reason.map(this::withGroup);
+    List<String> reasons(Role needed, AccessScope place) {
+        if (everywhere.includes(needed)) {
+            return List.of(withGroup(reason(everywhere)));
+        }
+        NamespaceName namespace = place.namespace();
+        GrantSet grants = namespace == null ? null : granted.get(namespace);
+        if (namespace == null || grants == null) {
+            return List.of();
+        }
+        return grants.giving(needed, place.kind(), place.name())
+                .map(grant -> List.of(withGroup(reason(grant, namespace)))).orElse(List.of());
     }
 
     /** Returns the roles or grants that allow access to resources of a kind. */
     List<String> reasonsSomewhere(Role needed, NamespaceName namespace, @Nullable Kind kind) {
         GrantSet grants = granted.get(namespace);
         if (everywhere.includes(needed) || grants == null) {
-            return reason(needed, AccessScope.EVERYWHERE).stream().toList();
+            return reasons(needed, AccessScope.EVERYWHERE);
         }
         return grants.grants().stream()
                 .filter(grant -> grant.role().includes(needed)
@@ -98,7 +100,7 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
     List<String> reasonsForKeys(Role needed, NamespaceName namespace, KeyRange range) {
         GrantSet grants = granted.get(namespace);
         return everywhere.includes(needed) || grants == null
-                ? reason(needed, AccessScope.EVERYWHERE).stream().toList()
+                ? reasons(needed, AccessScope.EVERYWHERE)
                 : grants.givingKeys(needed, range).map(grant -> withGroup(reason(grant, namespace))).toList();
     }
 
