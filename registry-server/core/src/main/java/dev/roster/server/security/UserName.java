@@ -1,7 +1,6 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import java.util.regex.Pattern;
 
 /**
  * Name of a user.
@@ -9,7 +8,7 @@ import java.util.regex.Pattern;
  * @param value 1 to 63 characters of {@code [a-z0-9._-]}, beginning with a letter or a digit
  */
 public record UserName(String value) implements Comparable<UserName> {
-    private static final Pattern FORM = Pattern.compile("[a-z0-9][a-z0-9._-]{0,62}");
+    private static final int MAX_LENGTH = 63;
 
     /** Rejects any other form with {@link InvalidArgumentException}, field {@code name}. */
     public UserName {
@@ -21,7 +20,12 @@ public record UserName(String value) implements Comparable<UserName> {
 
     /** Returns whether a text could be the name of a user. */
     public static boolean isValid(String text) {
-        return FORM.matcher(text).matches();
+        boolean valid = !text.isEmpty() && text.length() <= MAX_LENGTH;
+        for (int i = 0; valid && i < text.length(); i++) {
+            char c = text.charAt(i);
+            valid = (c >= 'a' && c <= 'z') || (c >= '0' && c <= '9') || (i > 0 && "._-".indexOf(c) >= 0);
+        }
+        return valid;
     }
 
     @Override
