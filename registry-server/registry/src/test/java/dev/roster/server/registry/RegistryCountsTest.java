@@ -7,18 +7,32 @@ import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.BackupReader.BackupHeader;
+import dev.roster.server.store.BackupWriter;
 import dev.roster.server.store.Command.Compact;
+import dev.roster.server.store.Command.Restore;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RegistryCountsTest {
     private static final Caller EDITOR = Callers.of(Role.EDITOR);
@@ -79,6 +93,52 @@ class RegistryCountsTest {
             assertThat(instances("up")).isEqualTo(2);
             assertThat(instances("down")).isZero();
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recountsAfterASnapshotOrBackupReplacesTheState(boolean byBackup) throws IOException {
+        register("a", "before", "i1", InstanceStatus.DOWN);
+        census.count();
+        try (LocalStore other = new LocalStore()) {
+            ServiceCatalog otherCatalog = new ServiceCatalog(other.store, other.clock, new Random(2));
+            for (String id : List.of("i1", "i2", "i3")) {
+                otherCatalog.register(EDITOR, new InstanceKey(key("a", "after"), new InstanceId(id)), new Registration(
+                        new Endpoint("127.0.0.1", 1, false, Map.of()), null, InstanceStatus.UP, Traits.NONE,
+                        List.of()));
+            }
+            if (byBackup) {
+                restoreBackupOf(other);
+            } else {
+                installSnapshotOf(other);
+            }
+        }
+        catalog.deregister(EDITOR, new InstanceKey(key("a", "after"), new InstanceId("i3")));
+
+        census.count();
+
+        assertThat(gauge("roster.registry.services")).isEqualTo(1);
+        assertThat(gauge("roster.registry.instances.duplicate")).isEqualTo(1);
+        assertThat(instances("up")).isEqualTo(2);
+        assertThat(instances("down")).isZero();
+    }
+
+    private void restoreBackupOf(LocalStore other) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        ReadView view = other.store.view();
+        Key parts = Key.of("restore/part/");
+        BackupWriter.write(new DataOutputStream(bytes), new BackupHeader("m1", view.revision(), other.clock.instant()),
+                other.store.dataVersion(), view, List.of(), parts);
+        Outcome.await(local.store.commit(Txn.of(new PutKey(Key.of("restore/part/0"), Value.of(bytes.toByteArray())))));
+        Outcome.await(local.store.restore(new Restore(parts, false, new PutKey(Key.of("restore/done"), Value.EMPTY))));
+    }
+
+    private void installSnapshotOf(LocalStore other) throws IOException {
+        // Unlike a real leader, the other store has an unrelated history, so the snapshot must not include it.
+        Outcome.await(other.store.compact(new Compact(other.store.view().revision())));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        other.replicator.stateMachine().image().writeTo(new DataOutputStream(bytes));
+        local.replicator.stateMachine().restore(new DataInputStream(new ByteArrayInputStream(bytes.toByteArray())));
     }
 
     @Test
