@@ -42,7 +42,8 @@ public class RosterServer {
             return;
         }
         DnsCache.shorten();
-        // Only the padding of a queue. To find it out, Jetty would start the MBean server: 3% of the start.
+        // Jetty pads its queues by this number. Unless it is set, Jetty asks the MBean server for the size of a reference,
+        // which adds 3% to the startup time. 16 fits compressed references; with larger ones it only pads more.
         System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
         builder().listeners(new JsonLogs(), new SpringAot()).run(args);
         StartupMemoryTrim.dropSoon();
