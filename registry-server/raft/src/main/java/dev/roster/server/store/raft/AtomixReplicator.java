@@ -67,6 +67,7 @@ public final class AtomixReplicator implements Replicator {
     private final LeaseGracePeriod silence;
     private final LeaseExpirer warden;
     private final KeepAliveRelay keepAlives;
+    private final KeepAliveBatcher forwardedKeepAlives;
     private final ExpiryRelay expiry;
     private final MembershipRelay members;
     private final PeerCalls peerCalls;
@@ -118,6 +119,7 @@ public final class AtomixReplicator implements Replicator {
         LeaderCall.Peers peers = new LeaderCall.Peers(node.messages(),
                 MemberId.from(config.member()), node::leader, warden::isLeading);
         this.keepAlives = new KeepAliveRelay(peers, warden, () -> showsEverything() ? readBarrier() : reads.next());
+        this.forwardedKeepAlives = new KeepAliveBatcher(keepAlives::keepAlive);
         this.expiry = new ExpiryRelay(peers, warden, silence);
         this.members = new MembershipRelay(peers, node.membership(), node.raftThread(), node::takeOver,
                 disk::hasRoom, replica::dataVersion);
@@ -227,6 +229,7 @@ public final class AtomixReplicator implements Replicator {
             silence.beat();
             proposer.tick();
             reads.tick();
+            forwardedKeepAlives.tick();
         } catch (RuntimeException e) {
             LOG.error("Checking deadlines failed", e);
         }
@@ -327,7 +330,7 @@ public final class AtomixReplicator implements Replicator {
 
     @Override
     public CompletableFuture<Set<LeaseId>> keepAlive(Collection<LeaseId> ids) {
-        return keepAlives.keepAlive(ids);
+        return warden.isLeading() ? keepAlives.keepAlive(ids) : forwardedKeepAlives.keepAlive(ids);
     }
 
     @Override
@@ -486,6 +489,7 @@ public final class AtomixReplicator implements Replicator {
         closing = true;
         ticker.shutdownNow();
         pulse.shutdownNow();
+        forwardedKeepAlives.close();
         reads.close();
         proposer.close();
         node.close();
