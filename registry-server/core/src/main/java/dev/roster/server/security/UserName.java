@@ -18,7 +18,7 @@ public record UserName(String value) implements Comparable<UserName> {
         }
     }
 
-    /** Returns whether a text could be the name of a user. */
+    /** Returns whether a text could be a user name. Unlike in a {@code NameForm}, it may end with punctuation. */
     public static boolean isValid(String text) {
         boolean valid = !text.isEmpty() && text.length() <= MAX_LENGTH;
         for (int i = 0; valid && i < text.length(); i++) {

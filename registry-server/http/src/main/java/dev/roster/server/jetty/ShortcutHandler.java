@@ -85,7 +85,7 @@ public final class ShortcutHandler extends Handler.Wrapper {
     }
 
     private static HttpField preEncode(Header header) {
-        // Without its constant, Jetty would not find a well-known header among the fields of a response.
+        // Jetty looks up well-known headers by their HttpHeader, which is null for all others.
         return new PreEncodedHttpField(HttpHeader.CACHE.get(header.name()), header.name(), header.value());
     }
 

@@ -54,7 +54,7 @@ final class KeepAliveBatcher {
                 : ids.stream().filter(unknown::contains).collect(Collectors.toSet()));
     }
 
-    /** Stops waiting for the requests in flight, so that an unreachable leader cannot delay those to its successor. */
+    /** Sends the waiting batch, so that requests to an unreachable leader do not block requests to a new one. */
     void tick() {
         synchronized (this) {
             inFlight.clear();
@@ -62,7 +62,7 @@ final class KeepAliveBatcher {
         sendWaiting();
     }
 
-    /** Sends what waits. Later calls are not batched, since there are no more ticks. */
+    /** Sends the waiting batch. Later calls are not batched, since there are no more ticks. */
     void close() {
         synchronized (this) {
             closed = true;
