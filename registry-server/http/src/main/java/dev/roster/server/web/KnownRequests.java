@@ -23,7 +23,8 @@ public final class KnownRequests<M> {
     /** Like {@code If-Match}, a condition that only the handler evaluates. */
     private static final String MIN_REVISION = "Roster-Min-Revision";
 
-    private final Cache<String, Known<M>> known = Caffeine.newBuilder().maximumSize(MAX_KNOWN).build();
+    private final Cache<String, Known<M>> known = Caffeine.newBuilder().executor(Runnable::run).maximumSize(MAX_KNOWN)
+            .build();
 
     /** A request that a handler has served, with the handler's path pattern and the namespace in its path. */
     public record Known<M>(M meaning, String pattern, @Nullable String namespace, boolean linearizable) {}

@@ -56,7 +56,8 @@ public final class TokenProvider implements Provider {
     private final SigningKeys keys;
     private final InstantSource clock;
     private final DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
-    private final Cache<ByteBuffer, ExternalIdentity> known = Caffeine.newBuilder().maximumSize(MAX_KNOWN)
+    private final Cache<ByteBuffer, ExternalIdentity> known = Caffeine.newBuilder().executor(Runnable::run)
+            .maximumSize(MAX_KNOWN)
             .expireAfterWrite(SigningKeys.FRESH).build();
     private final Counter refused;
 

@@ -46,7 +46,7 @@ final class UserInfo {
     UserInfo(String provider, Source source, InstantSource clock) {
         this.provider = provider;
         this.source = source;
-        this.outcomes = Caffeine.newBuilder().maximumSize(MAX_OUTCOMES).expireAfterWrite(PAUSE)
+        this.outcomes = Caffeine.newBuilder().executor(Runnable::run).maximumSize(MAX_OUTCOMES).expireAfterWrite(PAUSE)
                 .ticker(() -> TimeUnit.MILLISECONDS.toNanos(clock.millis())).build();
     }
 

@@ -50,7 +50,8 @@ final class DocumentShortcut implements Shortcut {
     private final ReadFence fence;
     private final JsonMapper json;
     private final KnownRequests<ItemKey> known = new KnownRequests<>();
-    private final Cache<ItemKey, Prepared> answers = Caffeine.newBuilder().maximumWeight(MAX_BYTES)
+    private final Cache<ItemKey, Prepared> answers = Caffeine.newBuilder().executor(Runnable::run)
+            .maximumWeight(MAX_BYTES)
             .weigher((ItemKey _, Prepared answer) -> OVERHEAD_BYTES + answer.body().length).build();
     private final Counter encoded;
     private final Counter shared;

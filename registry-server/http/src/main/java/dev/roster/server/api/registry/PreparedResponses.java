@@ -40,7 +40,8 @@ final class PreparedResponses {
     private final Discovery discovery;
     private final JsonMapper json;
     private final InstantSource clock;
-    private final Cache<LookupQuery, PreparedResponse> answers = Caffeine.newBuilder().maximumWeight(MAX_BYTES)
+    private final Cache<LookupQuery, PreparedResponse> answers = Caffeine.newBuilder().executor(Runnable::run)
+            .maximumWeight(MAX_BYTES)
             .weigher((LookupQuery _, PreparedResponse answer) -> answer.weight()).softValues().build();
     private final Counter encoded;
     private final Counter shared;

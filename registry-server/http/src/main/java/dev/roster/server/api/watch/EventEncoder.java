@@ -56,7 +56,8 @@ final class EventEncoder {
     private static final Logger log = LoggerFactory.getLogger(EventEncoder.class);
 
     private final JsonMapper json;
-    private final Cache<Content, byte[]> changes = Caffeine.newBuilder().maximumWeight(MAX_KEPT_BYTES)
+    private final Cache<Content, byte[]> changes = Caffeine.newBuilder().executor(Runnable::run)
+            .maximumWeight(MAX_KEPT_BYTES)
             .weigher((Content content, byte[] event) -> content.weight(event)).build();
 
     private volatile @Nullable Written last;
