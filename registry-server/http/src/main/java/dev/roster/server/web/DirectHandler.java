@@ -19,7 +19,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -35,7 +34,6 @@ import tools.jackson.databind.json.JsonMapper;
 final class DirectHandler {
     private static final Set<String> JSON_TYPES = Set.of("application/json", "application/json;charset=utf-8",
             "application/json; charset=utf-8");
-    private static final Header JSON = new Header(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE);
     private static final byte[] NOTHING = new byte[0];
 
     private final String httpMethod;
@@ -224,7 +222,7 @@ final class DirectHandler {
         entity.getHeaders().forEach((name, values) -> values.forEach(value -> headers.add(new Header(name, value))));
         Object body = entity.getBody();
         if (body != null) {
-            headers.add(JSON);
+            headers.add(Header.JSON);
         }
         return new QuickAnswer(pattern, entity.getStatusCode().value(), headers,
                 body == null ? NOTHING : json.writeValueAsBytes(body));

@@ -3,6 +3,8 @@ package dev.roster.server.web;
 import dev.roster.server.security.Caller;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 
 /**
  * Serves reads from cached bytes, without the servlet filters, which cost several times as much. Its response must
@@ -82,6 +84,10 @@ public interface Shortcut {
             return false;
         }
 
-        public record Header(String name, String value) {}
+        public record Header(String name, String value) {
+
+            public static final Header JSON = new Header(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE);
+            public static final Header VARY = new Header(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING);
+        }
     }
 }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
 import org.springframework.http.HttpHeaders;
@@ -68,7 +69,7 @@ public final class Shortcuts {
 
     /** Returns the headers whose values are the same in most responses. */
     public static List<Header> constantHeaders() {
-        return SECURE;
+        return Stream.concat(SECURE.stream(), Stream.of(Header.JSON, Header.VARY)).toList();
     }
 
     /** Returns the response to a read, or null to leave the request to the servlets. */

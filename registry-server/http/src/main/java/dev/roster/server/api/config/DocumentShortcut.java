@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -43,7 +42,6 @@ final class DocumentShortcut implements Shortcut {
     /** Approximate memory overhead of a cached response. */
     private static final int OVERHEAD_BYTES = 200;
 
-    private static final Header JSON = new Header(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE);
     private static final byte[] NOTHING = new byte[0];
 
     private final GrayReleases releases;
@@ -112,7 +110,7 @@ final class DocumentShortcut implements Shortcut {
         Header revision = new Header(RevisionHeader.NAME, Long.toString(release.revision()));
         Header version = new Header(HttpHeaders.ETAG, tag);
         return seen == null
-                ? new QuickAnswer(meant.pattern(), HttpServletResponse.SC_OK, List.of(revision, version, JSON),
+                ? new QuickAnswer(meant.pattern(), HttpServletResponse.SC_OK, List.of(revision, version, Header.JSON),
                         prepared.body())
                 : new QuickAnswer(meant.pattern(), HttpServletResponse.SC_NOT_MODIFIED, List.of(revision, version),
                         NOTHING);

@@ -15,7 +15,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 
 /**
@@ -25,8 +24,6 @@ import org.springframework.stereotype.Component;
 @Component
 final class LookupShortcut implements Shortcut {
 
-    private static final Header VARY = new Header(HttpHeaders.VARY, HttpHeaders.ACCEPT_ENCODING);
-    private static final Header JSON = new Header(HttpHeaders.CONTENT_TYPE, MediaType.APPLICATION_JSON_VALUE);
     private static final Header GZIP = new Header(HttpHeaders.CONTENT_ENCODING, "gzip");
 
     private static final byte[] NOTHING = new byte[0];
@@ -70,13 +67,15 @@ final class LookupShortcut implements Shortcut {
         Header revision = new Header(RevisionHeader.NAME, Long.toString(answer.trueAt()));
         Header tag = new Header(HttpHeaders.ETAG, answer.tag());
         if (isKnown) {
-            return new QuickAnswer(pattern, HttpServletResponse.SC_NOT_MODIFIED, List.of(revision, VARY, tag, JSON),
+            return new QuickAnswer(pattern, HttpServletResponse.SC_NOT_MODIFIED,
+                    List.of(revision, Header.VARY, tag, Header.JSON),
                     NOTHING);
         }
         return ResponseFormat.isCompressed(answer, acceptEncoding)
-                ? new QuickAnswer(pattern, HttpServletResponse.SC_OK, List.of(revision, VARY, tag, JSON, GZIP),
+                ? new QuickAnswer(pattern, HttpServletResponse.SC_OK,
+                        List.of(revision, Header.VARY, tag, Header.JSON, GZIP),
                         answer.gzip())
-                : new QuickAnswer(pattern, HttpServletResponse.SC_OK, List.of(revision, VARY, tag, JSON),
+                : new QuickAnswer(pattern, HttpServletResponse.SC_OK, List.of(revision, Header.VARY, tag, Header.JSON),
                         answer.json());
     }
 }
