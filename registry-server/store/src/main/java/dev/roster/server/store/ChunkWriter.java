@@ -18,9 +18,8 @@ public final class ChunkWriter {
     static final int FRAME = 1;
 
     private final DataOutput output;
-    private final int version;
     private final CRC32C all = new CRC32C();
-    private ValueWriter chunk;
+    private final ValueWriter chunk;
 
     /**
      * Begins a series.
@@ -30,7 +29,6 @@ public final class ChunkWriter {
      */
     public ChunkWriter(DataOutput output, int magic, int version) throws IOException {
         this.output = output;
-        this.version = version;
         this.chunk = new ValueWriter(version);
         output.writeInt(magic);
         output.writeByte(FRAME);
@@ -76,6 +74,6 @@ public final class ChunkWriter {
         output.writeInt(bytes.length);
         output.writeInt((int) checksum.getValue());
         output.write(bytes);
-        chunk = new ValueWriter(version);
+        chunk.reset();
     }
 }

@@ -172,6 +172,10 @@ public final class ValueWriter {
     public Value toValue() {
         return Value.wrap(toBytes());
     }
+    /** Discards everything after the version byte, and keeps the buffer. */
+    void reset() {
+        size = 1;
+    }
 
     private ValueWriter varint(long number) {
         ensure(10);
