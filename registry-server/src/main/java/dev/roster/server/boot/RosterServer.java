@@ -12,6 +12,8 @@ import dev.roster.server.settings.LdapProperties;
 import dev.roster.server.settings.OidcProperties;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
+import java.lang.management.ManagementFactory;
+import java.util.Locale;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -42,11 +44,14 @@ public class RosterServer {
             return;
         }
         DnsCache.shorten();
-        // Jetty pads its queues by this number. Unless it is set, Jetty asks the MBean server for the size of a reference,
-        // which adds 3% to the startup time. 16 fits compressed references; with larger ones it only pads more.
-        System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
+        Thread.ofPlatform().daemon().name("roster-preload").start(RosterServer::preload);
         builder().listeners(new JsonLogs(), new SpringAot()).run(args);
         StartupMemoryTrim.dropSoon();
+    }
+    /** Initializes slow parts of the JDK that the main thread needs later, for Spring, Jetty and Atomix. */
+    private static void preload() {
+        var _ = Locale.getAvailableLocales();
+        ManagementFactory.getPlatformMBeanServer();
     }
 
     /** Returns a builder for programs that embed the server and add settings. */
