@@ -48,6 +48,7 @@ public class RosterServer {
         builder().listeners(new JsonLogs(), new SpringAot()).run(args);
         StartupMemoryTrim.dropSoon();
     }
+
     /** Initializes slow parts of the JDK that the main thread needs later, for Spring, Jetty and Atomix. */
     private static void preload() {
         var _ = Locale.getAvailableLocales();

@@ -172,6 +172,7 @@ public final class ValueWriter {
     public Value toValue() {
         return Value.wrap(toBytes());
     }
+
     /** Discards everything after the version byte, and keeps the buffer. */
     void reset() {
         size = 1;
