@@ -11,6 +11,9 @@ public final class CallerResolver {
     private final InstantSource clock;
     private final UsedTokens used;
     private final RightsResolver resolver = new RightsResolver();
+    private final DecodedRecords<StoredToken> tokens = new DecodedRecords<>(StoredToken::of);
+    private final DecodedRecords<StoredUser> users = new DecodedRecords<>(StoredUser::of);
+    private final DecodedRecords<StoredApplication> applications = new DecodedRecords<>(StoredApplication::of);
 
     /**
      * Creates the resolver.
@@ -24,7 +27,7 @@ public final class CallerResolver {
 
     /** Returns the caller that a token stands for in a view, empty if it is not valid in it. */
     Optional<Caller> findCaller(ReadView view, TokenSecret secret, String address) {
-        return findCaller(view, view.find(secret.key()).map(StoredToken::of), address);
+        return findCaller(view, view.find(secret.key()).map(tokens::decode), address);
     }
 
     /** Returns the caller that a token of this id stands for in a view, empty if it is not valid in it. */
@@ -45,10 +48,10 @@ public final class CallerResolver {
                         found.token().id(), SecretsRight.NONE, 0));
             }
             return application == null
-                    ? StoredUser.find(view, new UserName(found.token().user()))
+                    ? view.find(StoredUser.key(new UserName(found.token().user()))).map(users::decode)
                             .filter(user -> found.created().isAfter(user.created()))
                             .map(user -> caller(found.token(), user.user(), resolver.of(view, user.user()), address))
-                    : StoredApplication.find(view, application)
+                    : view.find(StoredApplication.key(application)).map(applications::decode)
                             .filter(known -> found.created().isAfter(known.created()))
                             .map(known -> new Caller(application.toString(), resolver.of(view, known.application()),
                                     Caller.Means.TOKEN, address, found.token().id(), found.token().secrets(), 0));
