@@ -6,6 +6,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.HexFormat;
+import java.util.Random;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
  * Gives every request an id: the caller's header {@code Request-Id} when it is 1 to 64 of {@code [A-Za-z0-9._-]},
- * otherwise 64 random bits. The id is in the response, in problem documents, in the audit log and, as
+ * otherwise 16 random hex digits. The id is in the response, in problem documents, in the audit log and, as
  * {@code requestId}, in every log line written for the request.
  */
 @Component
@@ -29,10 +30,11 @@ final class RequestIdFilter extends OncePerRequestFilter {
     static final String MDC_KEY = "requestId";
     private static final Pattern ACCEPTED = Pattern.compile("[A-Za-z0-9._-]{1,64}");
 
-    private final RandomGenerator random;
+    /** Ids may be predictable, since callers can choose them. A secure generator takes a lock for each. */
+    private final Random random;
 
-    RequestIdFilter(RandomGenerator random) {
-        this.random = random;
+    RequestIdFilter(RandomGenerator seeds) {
+        this.random = new Random(seeds.nextLong());
     }
 
     /** Returns the id of a request, null if it has not passed this filter. */
