@@ -37,8 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShortcutHandler extends Handler.Wrapper {
     private static final String METER = "http.server.requests";
-    private static final Map<Header, HttpField> PRE_ENCODED = Shortcuts.constantHeaders().stream().collect(
-            Collectors.toUnmodifiableMap(header -> header, ShortcutHandler::preEncode));
+    /** By name, so that the values of other headers need not be hashed. */
+    private static final Map<String, HttpField> PRE_ENCODED = Shortcuts.constantHeaders().stream().collect(
+            Collectors.toUnmodifiableMap(Header::name, ShortcutHandler::preEncode));
 
     private final Supplier<Shortcuts> shortcuts;
     private final Supplier<MeterRegistry> meters;
@@ -72,16 +73,26 @@ public final class ShortcutHandler extends Handler.Wrapper {
         response.setStatus(answer.status());
         HttpFields.Mutable headers = response.getHeaders();
         for (Header header : answer.headers()) {
-            HttpField encoded = PRE_ENCODED.get(header);
-            headers.add(encoded == null ? new HttpField(header.name(), header.value()) : encoded);
+            headers.add(field(header));
         }
         Timer timer = timer(model, new Kind(request.getMethod(), answer.pattern(), answer.status()));
         response.write(true, ByteBuffer.wrap(answer.body()), Callback.from(callback.getInvocationType(), () -> {
             timer.record(System.nanoTime() - request.getBeginNanoTime(), TimeUnit.NANOSECONDS);
-            // A rejection precedes the body. Closing with unread bytes could lose the response.
-            Content.Source.consumeAll(request, callback);
+            if (asked.length() == 0) {
+                callback.succeeded();
+            } else {
+                // A rejection precedes the body. Closing with unread bytes could lose the response.
+                Content.Source.consumeAll(request, callback);
+            }
         }, callback::failed));
         return true;
+    }
+
+    private static HttpField field(Header header) {
+        HttpField encoded = PRE_ENCODED.get(header.name());
+        return encoded != null && encoded.getValue().equals(header.value())
+                ? encoded
+                : new HttpField(header.name(), header.value());
     }
 
     private static HttpField preEncode(Header header) {
@@ -127,6 +138,7 @@ public final class ShortcutHandler extends Handler.Wrapper {
         private final Request request;
         /** The body or the failure to read it; null while it is unread. */
         private Content.@Nullable Chunk body;
+        private @Nullable String words;
 
         Asked(Request request) {
             this.request = request;
@@ -134,8 +146,11 @@ public final class ShortcutHandler extends Handler.Wrapper {
 
         @Override
         public String words() {
-            return QuickRequest.words(request.getHeaders().get(HttpHeader.HOST), path(),
-                    request.getHttpURI().getQuery());
+            if (words == null) {
+                words = QuickRequest.words(request.getHeaders().get(HttpHeader.HOST), path(),
+                        request.getHttpURI().getQuery());
+            }
+            return words;
         }
 
         @Override
