@@ -4,10 +4,12 @@ import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.web.CallerAuthenticationFilter.CallerAuthentication;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
@@ -27,6 +29,21 @@ final class ApiArguments implements HandlerMethodArgumentResolver {
     private static final String CONSISTENCY = "consistency";
     private static final String LIMIT = "limit";
     private static final String CURSOR = "cursor";
+
+    private final Map<Class<?>, QueryRecord> records = new ConcurrentHashMap<>();
+
+    /** The reflection data of a {@link FromQuery} record, which the JDK does not cache. */
+    private record QueryRecord(List<RecordComponent> components, Constructor<?> constructor) {
+
+        static QueryRecord of(Class<?> type) {
+            return new QueryRecord(List.of(type.getRecordComponents()), BeanUtils.getResolvableConstructor(type));
+        }
+
+        Object read(NativeWebRequest request) {
+            return BeanUtils.instantiateClass(constructor,
+                    components.stream().map(component -> value(component, request)).toArray());
+        }
+    }
 
     @Override
     public boolean supportsParameter(MethodParameter parameter) {
@@ -60,14 +77,9 @@ final class ApiArguments implements HandlerMethodArgumentResolver {
         if (type == ReadOptions.class) {
             return readOptions(request);
         }
-        return type == PageQuery.class ? pageQuery(request) : record(type, request);
-    }
-
-    private static Object record(Class<?> type, NativeWebRequest request) {
-        RecordComponent[] components = type.getRecordComponents();
-        @Nullable
-        Object[] values = Arrays.stream(components).map(component -> value(component, request)).toArray();
-        return BeanUtils.instantiateClass(BeanUtils.getResolvableConstructor(type), values);
+        return type == PageQuery.class
+                ? pageQuery(request)
+                : records.computeIfAbsent(type, QueryRecord::of).read(request);
     }
 
     private static @Nullable Object value(RecordComponent component, NativeWebRequest request) {
