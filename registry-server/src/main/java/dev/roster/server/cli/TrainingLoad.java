@@ -30,6 +30,9 @@ final class TrainingLoad implements AutoCloseable {
     private static final int STREAMS = 30;
     private static final int ATTEMPTS = 20;
     private static final String LEADER = "/api/v1/cluster/leader";
+    /** It never changes, so its lookups are served from the cache. */
+    private static final String STABLE_SERVICE = "/api/v1/namespaces/default/services/stable";
+    private static final String REGISTRATION = "{\"host\":\"127.0.0.1\",\"port\":8080,\"ttl\":\"PT10M\"}";
 
     private final List<TrainingMember> members;
     private final ExecutorService clients = Executors.newFixedThreadPool(CLIENTS);
@@ -57,6 +60,7 @@ final class TrainingLoad implements AutoCloseable {
         String admin = "Basic " + base64("admin:" + adminPassword());
         String token = "Bearer " + JsonMapper.shared().readTree(call("POST", recorded.port(), "/api/v1/tokens", admin,
                 "{\"description\":\"training\",\"role\":\"editor\",\"ttl\":\"PT1H\"}")).path("secret").asString();
+        call("PUT", recorded.port(), STABLE_SERVICE + "/instances/only", token, REGISTRATION);
         round(token);
         if (members.size() == 1) {
             return;
@@ -103,14 +107,15 @@ final class TrainingLoad implements AutoCloseable {
         String instances = "/api/v1/namespaces/default/services/service-" + round % 100 + "/instances";
         String instance = instances + "/instance-" + round;
         String item = "/api/v1/namespaces/default/configs/item-" + round;
-        call("PUT", member.port(), instance, token, "{\"host\":\"127.0.0.1\",\"port\":8080,\"ttl\":\"PT10M\"}");
+        call("PUT", member.port(), instance, token, REGISTRATION);
         call("PUT", member.port(), item, token, "{\"format\":\"yaml\",\"content\":\"pool:\\n  size: 8\\n\"}");
         for (int i = 0; i < PUTS_PER_ROUND; i++) {
             call("POST", member.etcdPort(), "/v3/kv/put", token, "{\"key\":\"" + base64("key-" + (round + i))
                     + "\",\"value\":\"" + base64("value".repeat(50)) + "\"}");
         }
+        call("PUT", member.port(), instance + "/heartbeat", token, "");
+        call("GET", member.port(), STABLE_SERVICE, token, "");
         if (round % 4 == 1) {
-            call("PUT", member.port(), instance + "/heartbeat", token, "");
             call("GET", member.port(), instances, token, "");
             call("GET", member.port(), item, token, "");
             call("DELETE", member.port(), instance, token, "");
