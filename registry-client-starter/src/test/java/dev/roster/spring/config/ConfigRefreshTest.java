@@ -119,7 +119,8 @@ class ConfigRefreshTest {
         assertThat(context.getBean(Limits.class).getSize()).isEqualTo(1);
         assertThat(scoped.text()).isEqualTo("one");
         assertThat(context.getEnvironment().getProperty("limits.size")).isEqualTo("1");
-        assertThat(context.getBean(HealthEndpoint.class).health().getStatus()).isEqualTo(Status.UP); // The event is published during the refresh, and the failure is logged after it.
+        assertThat(context.getBean(HealthEndpoint.class).health().getStatus()).isEqualTo(Status.UP);
+        // The event is published during the refresh, and the failure is logged after it.
         await().atMost(SOON).untilAsserted(() -> assertThat(output)
                 .contains("Configuration [orders] was not applied; the application keeps its previous configuration: "
                         + "the application does not work with it: limits.size (configuration 'orders'"));
