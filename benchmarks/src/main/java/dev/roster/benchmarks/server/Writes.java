@@ -33,7 +33,7 @@ import java.util.StringJoiner;
  * new ones, sent with an editor's token, and are compared to a put at etcd's JSON gateway. Puts have 256 bytes and use the
  * anonymous role. A single client talks to the leader, and more are spread over all members.
  *
- * <p>Arguments: cluster sizes (1,3), seconds of warm-up for each operation and member (20), rounds of two seconds (3), the
+ * <p>Arguments: cluster sizes (1,3), seconds of warm-up for each operation and member (40), rounds of two seconds (3), the
  * directory of an unpacked Nacos 2 (none).
  */
 public final class Writes {
@@ -61,7 +61,7 @@ public final class Writes {
 
     /** Runs the benchmark and prints its tables. */
     public static void main(String[] args) throws Exception {
-        Duration warmUp = Duration.ofSeconds(args.length > 1 ? Long.parseLong(args[1]) : 20);
+        Duration warmUp = Duration.ofSeconds(args.length > 1 ? Long.parseLong(args[1]) : 40);
         int rounds = args.length > 2 ? Integer.parseInt(args[2]) : 3;
         try (WorkDirectory work = WorkDirectory.of(new String[0], 0, "writes")) {
             LaunchedServer server = LaunchedServer.prepare(work.path());
@@ -71,7 +71,7 @@ public final class Writes {
                 new Writes(Integer.parseInt(size), warmUp, rounds).run(work.path(), server);
             }
             System.out.println();
-            BesideZooKeeper.run(work.path(), warmUp.multipliedBy(2),
+            BesideZooKeeper.run(work.path(), warmUp,
                     new RatioTable(System.out, "ZooKeeper", "znodes", 1, rounds, 1024));
             System.out.println();
             IdleServer.print(System.out, rounds, Files.createTempDirectory(work.path(), "start"), server);
