@@ -1,6 +1,6 @@
 # The server's image. From the project's folder, after './mvnw -Dquick -pl registry-server -am package':
 #
-#   docker build -f docker/Dockerfile -t roster:0.2.0 .
+#   docker build -f docker/Dockerfile -t roster:0.3.0 .
 #
 # It stands on 'minimal': a Java run time made of JDK, and the libraries that this needs. BASE may instead be any image with a Java 25
 # run time on its PATH; docker/build-local-base makes one without a registry. No step needs a shell in it. docker/README.md says how to
@@ -25,7 +25,7 @@ ENV JAVA_HOME=/opt/java \
 
 # 2. Apart by how often they change: libraries seldom, our classes always. Spring AOT is skipped if BASE has no compiler.
 FROM ${BASE:-$JDK} AS layers
-COPY registry-server/target/registry-server-0.2.0-exec.jar /build/roster.jar
+COPY registry-server/target/registry-server-0.3.0-exec.jar /build/roster.jar
 WORKDIR /build/data
 RUN ["java", "-Djarmode=tools", "-jar", "/build/roster.jar", "extract", "--layers", "--destination", "/build/layers"]
 WORKDIR /build/layers

@@ -11,7 +11,7 @@
 name: roster
 
 x-member: &member
-  image: roster:0.2.0
+  image: roster:0.3.0
   build:
     context: ..
     dockerfile: docker/Dockerfile
