@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,9 +24,8 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The API servers of the oldest and the newest Kubernetes take every object of every set of values, with all their own rules and the
- * admission of pods. Objects of operators are among them where the folder {@code crds} beside the programs has their definitions.
+ * admission of pods. Objects of operators are among them if {@code -Droster.chart.crds} names a folder with their definitions.
  */
-@EnabledIfSystemProperty(named = ControlPlane.TOOLS, matches = ".+")
 @ResourceLock(KubernetesApi.RESOURCE)
 @Tag("long")
 class ApiServersIT {
@@ -84,11 +82,11 @@ class ApiServersIT {
     private static Set<String> defineObjectsOfOperators(ControlPlane kubernetes, KubernetesVersion version)
             throws IOException {
         Set<String> kinds = new TreeSet<>();
-        Path folder = ControlPlane.tools().resolve("crds");
-        if (!Files.isDirectory(folder)) {
+        String folder = System.getProperty("roster.chart.crds");
+        if (folder == null) {
             return kinds;
         }
-        try (Stream<Path> files = Files.list(folder)) {
+        try (Stream<Path> files = Files.list(Path.of(folder))) {
             for (Path file : files.toList()) {
                 for (Manifest definition : Chart.parse(Files.readString(file))) {
                     // The Gateway API's definitions need a recent Kubernetes.

@@ -1,6 +1,7 @@
 package dev.roster.system.chart;
 
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.roster.system.Tools;
 import java.io.IOException;
@@ -29,11 +30,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A real API server of Kubernetes with its etcd, on loopback, whose namespace {@code infra} admits only pods of the standard 'restricted'.
- * The programs are in the folder that {@value #TOOLS} names (docs/operating/tools.md).
+ * {@code bin/install-tools long} installs the programs: Helm 3 with the oldest Kubernetes, and Helm 4 with the newest.
  */
 final class ControlPlane implements AutoCloseable {
-
-    static final String TOOLS = "roster.chart.tools";
 
     /** The path of the namespace in the core API. */
     static final String NAMESPACE = "/api/v1/namespaces/infra";
@@ -49,7 +48,7 @@ final class ControlPlane implements AutoCloseable {
 
     ControlPlane(KubernetesVersion version, Path directory) throws IOException {
         this.directory = Files.createDirectories(directory).toAbsolutePath();
-        this.programs = tools().resolve(version.number).resolve("bin");
+        this.programs = programsOf(version);
         try {
             startEtcd();
             startApiServer();
@@ -66,8 +65,20 @@ final class ControlPlane implements AutoCloseable {
         }
     }
 
-    static Path tools() {
-        return Path.of(System.getProperty(TOOLS));
+    /** Skips the test if they are missing, except in CI, where it fails. */
+    private static Path programsOf(KubernetesVersion version) {
+        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
+        Path folder = Path.of(home, ".cache", "roster", "kubernetes-" + version.number, "bin");
+        for (String program : List.of("kube-apiserver", "kube-controller-manager", "helm")) {
+            if (!Files.isExecutable(folder.resolve(program))) {
+                String problem = folder.resolve(program) + " is missing: 'bin/install-tools long' installs it";
+                if ("true".equals(System.getenv("CI"))) {
+                    throw new AssertionError(problem);
+                }
+                abort("SKIPPED: " + problem);
+            }
+        }
+        return folder;
     }
 
     int port() {
@@ -155,7 +166,7 @@ final class ControlPlane implements AutoCloseable {
      */
     String helm(String... arguments) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(
-                List.of(tools().resolve("helm/bin/helm").toString(), "--kubeconfig=" + file("kubeconfig")));
+                List.of(programs.resolve("helm").toString(), "--kubeconfig=" + file("kubeconfig")));
         command.addAll(List.of(arguments));
         Process helm = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(file("helm.log").toFile())
                 .start();

@@ -16,7 +16,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -25,7 +24,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Both sides change during each fault, and have to end equal. The endpoints that live throughout keep their revisions,
  * which shows that they were never missing; the API server's audit log shows what was touched.
  */
-@EnabledIfSystemProperty(named = ControlPlane.TOOLS, matches = ".+")
 @Isolated
 @Timeout(1200)
 @Tag("long")

@@ -20,7 +20,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Measures each direction with 1,000 services of 10 endpoints. A latency runs from before the write until a poll of the
  * other side shows it, one change at a time.
  */
-@EnabledIfSystemProperty(named = ControlPlane.TOOLS, matches = ".+")
 @Isolated
 @Timeout(1800)
 @Tag("long")

@@ -24,12 +24,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the controller writes on both sides, with the oldest supported Kubernetes and only the chart's roles. */
-@EnabledIfSystemProperty(named = ControlPlane.TOOLS, matches = ".+")
 @Timeout(600)
 @Tag("long")
 class ControllerSyncIT {

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * Security Standard 'restricted'. Helm, the API server, the controllers and the servers are real; the node is
  * {@linkplain Kubelet a stand-in}. Each test tells a long story, because starts of servers are expensive.
  */
-@EnabledIfSystemProperty(named = ControlPlane.TOOLS, matches = ".+")
 @Isolated
 @Timeout(3600)
 @Tag("long")

@@ -9,13 +9,11 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Read replicas under real Helm and controllers. No autoscaler runs: the test sets the scale subresource, as one would. */
-@EnabledIfSystemProperty(named = ControlPlane.TOOLS, matches = ".+")
 @ResourceLock(KubernetesApi.RESOURCE)
 @Timeout(1800)
 @Tag("long")

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -29,7 +28,6 @@ import org.junit.jupiter.api.parallel.Isolated;
  * are real; the node is {@linkplain Kubelet a stand-in}.
  * {@code -Droster.sample.values=a=1,b=2} changes values of the samples' chart.
  */
-@EnabledIfSystemProperty(named = ControlPlane.TOOLS, matches = ".+")
 @Isolated
 @Timeout(1800)
 @Tag("long")

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -19,7 +18,6 @@ import org.junit.jupiter.api.parallel.ResourceLock;
  * Helm changes the number of members while somebody publishes. Helm, the API server and the controllers are real, and so are the servers;
  * only the node is {@linkplain Kubelet a stand-in}. Each release begins with the chart and the server of d517db3.
  */
-@EnabledIfSystemProperty(named = ControlPlane.TOOLS, matches = ".+")
 @ResourceLock(KubernetesApi.RESOURCE)
 @Timeout(1800)
 @Tag("long")
