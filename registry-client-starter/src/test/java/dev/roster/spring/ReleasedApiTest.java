@@ -34,7 +34,8 @@ import org.springframework.boot.json.JsonParserFactory;
  * written by {@link #main}.
  */
 class ReleasedApiTest {
-    private static final List<String> RELEASES = List.of("/released/d517db3.txt", "/released/ad65d1c.txt");
+    private static final List<String> RELEASES = List.of("/released/d517db3.txt", "/released/ad65d1c.txt",
+            "/released/c92b3094.txt");
     private static final String PROPERTIES = "properties";
 
     /** What every object has. */

@@ -30,7 +30,7 @@ class ReleasedExtensionPointsTest {
             MasterKeyUnavailableException.class, Value.class);
 
     @ParameterizedTest
-    @ValueSource(strings = {"d517db3", "ad65d1c"})
+    @ValueSource(strings = {"d517db3", "ad65d1c", "c92b3094"})
     void keepTheirMembers(String release) throws IOException {
         Set<String> released = read("/released/extension-points-" + release + ".txt");
         Set<String> now = members();

@@ -88,7 +88,8 @@ class RollingUpgradeIT {
                 for (int round = 0; round < ROUNDS; round++) {
                     upgrade(cluster, supervisor, publishers, RosterProcessBuilder::ownServerJar);
                     assertThat(versions(cluster, api)).containsOnly(DataVersion.NEWEST.toString());
-                    assertThat(cluster.client().cluster().status().finalized()).isFalse();
+                    assertThat(cluster.client().cluster().status().finalized())
+                            .isEqualTo(release.hasNewestDataVersion());
                     upgrade(cluster, supervisor, publishers, member -> member.serverJar(released));
                     assertThat(versions(cluster, api)).as("back at %s", release).containsOnly(releasedVersion);
                 }

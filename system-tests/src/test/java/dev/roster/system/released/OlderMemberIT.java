@@ -79,9 +79,11 @@ class OlderMemberIT {
             second.start().awaitReady();
             assertThat(snapshots(joined.resolve("raft"))).as("what it took its state from").isNotEmpty();
             assertUnderstood(release, "joined today's server", second.address(), madeByToken, stored);
-            ServerCommand early = ReleasedData.finalizeUpgrade(first, token, directory);
-            assertThat(early.exitCode()).isNotZero();
-            assertThat(early.output()).contains("member-2", "upgrade or start them first");
+            if (!release.hasNewestDataVersion()) {
+                ServerCommand early = ReleasedData.finalizeUpgrade(first, token, directory);
+                assertThat(early.exitCode()).isNotZero();
+                assertThat(early.output()).contains("member-2", "upgrade or start them first");
+            }
 
             first.stop();
             todays.serverJar(released);
@@ -102,7 +104,14 @@ class OlderMemberIT {
                             .path("items"))
                     .hasSize(1));
             todays.serverJar(released);
-            assertRefusesFinalizedData(first);
+            if (release.hasNewestDataVersion()) {
+                Map<String, JsonNode> finalized = StoredState.read(first.address(), token);
+                first.stop();
+                first.restart();
+                assertUnderstood(release, "opened the finalized directory", first.address(), madeByToken, finalized);
+            } else {
+                assertRefusesFinalizedData(first);
+            }
         }
     }
 

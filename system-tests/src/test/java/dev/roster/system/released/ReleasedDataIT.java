@@ -1,6 +1,7 @@
 package dev.roster.system.released;
 
 import static dev.roster.system.released.ReleasedServer.AD65D1C;
+import static dev.roster.system.released.ReleasedServer.C92B3094;
 import static dev.roster.system.released.ReleasedServer.D517DB3;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,8 +42,9 @@ import tools.jackson.databind.node.ObjectNode;
 class ReleasedDataIT {
 
     /** Entries of the audit log that the samples have. */
-    private static final Map<ReleasedServer, Long> AUDITED_IN_DATA = Map.of(D517DB3, 302L, AD65D1C, 54L);
-    private static final Map<ReleasedServer, Long> AUDITED_IN_BACKUP = Map.of(D517DB3, 200L, AD65D1C, 54L);
+    private static final Map<ReleasedServer, Long> AUDITED_IN_DATA = Map.of(D517DB3, 302L, AD65D1C, 54L, C92B3094, 69L);
+    private static final Map<ReleasedServer, Long> AUDITED_IN_BACKUP = Map.of(D517DB3, 200L, AD65D1C, 54L, C92B3094,
+            69L);
 
     private static final JsonMapper JSON = JsonMapper.shared();
 
@@ -72,9 +74,11 @@ class ReleasedDataIT {
             String token = ReleasedData.token(server, data);
             assertWhole(release, server, token, AUDITED_IN_DATA.get(release));
             try (RosterClient client = ReleasedData.client(server.address(), Credentials.token(token))) {
-                assertThat(ReleasedData.isFinalized(server, token)).isFalse();
-                assertThat(ReleasedData.finalizeUpgrade(server, token, directory).output())
-                        .contains("The upgrade is finalized");
+                assertThat(ReleasedData.isFinalized(server, token)).isEqualTo(release.hasNewestDataVersion());
+                if (!release.hasNewestDataVersion()) {
+                    assertThat(ReleasedData.finalizeUpgrade(server, token, directory).output())
+                            .contains("The upgrade is finalized");
+                }
                 client.configs().create("after", new PublishRequest(ConfigFormat.TEXT, "by today's server", null));
                 Map<String, JsonNode> finalized = read(release, server.address(), token);
                 server.kill();
@@ -100,7 +104,7 @@ class ReleasedDataIT {
         try (RosterProcess server = start(settings(data))) {
             String token = ReleasedData.token(server, before);
             assertWhole(release, server, token, AUDITED_IN_BACKUP.get(release));
-            assertThat(ReleasedData.isFinalized(server, token)).isFalse();
+            assertThat(ReleasedData.isFinalized(server, token)).isEqualTo(release.hasNewestDataVersion());
         }
     }
 
@@ -127,10 +131,13 @@ class ReleasedDataIT {
     private static Map<String, JsonNode> read(ReleasedServer release, URI server, String token)
             throws IOException, InterruptedException {
         Map<String, JsonNode> state = StoredState.read(server, token);
-        if (release == AD65D1C) {
+        if (release != D517DB3) {
             state.putAll(StoredState.readKeysAndGrants(server, token, "default"));
             state.putAll(StoredState.readKeysAndGrants(server, token, "shop"));
             removeCheckResults(state, "EU--stock");
+        }
+        if (release == C92B3094) {
+            state.putAll(StoredState.readRolloutsAndManifests(server, token));
         }
         return state;
     }
@@ -171,7 +178,15 @@ class ReleasedDataIT {
                 assertHoldsSampleOfD517db3(now);
                 assertUserSignsIn(server.address());
             }
-            case AD65D1C -> assertHoldsSampleOfAd65d1c(now);
+            case AD65D1C -> {
+                assertHoldsSampleOfAd65d1c(now);
+                // Only this sample has a grant.
+                assertThat(now.get("/namespaces/shop/grants").findValuesAsString("holder")).containsExactly("user:eve");
+            }
+            case C92B3094 -> {
+                assertHoldsSampleOfAd65d1c(now);
+                assertHoldsAdditionsOfC92b3094(now);
+            }
         }
         assertSecretsAreDecrypted(server.address(), token);
     }
@@ -194,7 +209,6 @@ class ReleasedDataIT {
         assertThat(state.get(shop + "/services/payments").path("instances").findValuesAsString("id"))
                 .containsExactly("p0", "p1", "p2");
         assertThat(state.get(shop + "/configs/orders").path("content").asString()).startsWith("limit: 1\n");
-        assertThat(state.get(shop + "/grants").findValuesAsString("holder")).containsExactly("user:eve");
         assertThat(state.get(shop + "/applications").findValuesAsString("name")).containsExactly("orders");
 
         String here = "/namespaces/default";
@@ -206,6 +220,17 @@ class ReleasedDataIT {
         assertThat(state.get(here + "/services/web").findValuesAsString("protocol")).containsExactly("consul");
         assertThat(state.get(here + "/services/EU--stock").findValuesAsString("protocol")).containsExactly("nacos");
         assertThat(state.get(here + "/configs/EU.stock").path("content").asString()).isEqualTo("a: 1\n");
+    }
+
+    private static void assertHoldsAdditionsOfC92b3094(Map<String, JsonNode> state) {
+        String shop = "/namespaces/shop";
+        assertThat(state.get(shop + "/flags").findValuesAsString("key")).containsExactly("checkout", "old");
+        assertThat(state.get(shop + "/flags").findValuesAsString("enabled")).containsExactly("true", "false");
+        assertThat(state.get(shop + "/services/stock/canary").path("phase").asString()).isEqualTo("rolled_back");
+        assertThat(state.get(shop + "/configs/orders/environment-specific").path("properties"))
+                .map(JsonNode::asString).containsExactly("limit");
+        assertThat(state.get("/manifests/preview").path("unchanged").asInt()).isPositive();
+        assertThat(state.get("/manifests/preview").path("unowned").asInt()).isZero();
     }
 
     /** With the password of then. */

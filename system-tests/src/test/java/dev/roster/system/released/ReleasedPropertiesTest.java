@@ -22,7 +22,8 @@ class ReleasedPropertiesTest {
     private static final String METADATA = "target/classes/META-INF/spring-configuration-metadata.json";
 
     @ParameterizedTest
-    @CsvSource({"registry-server, d517db3", "admin-ui, d517db3", "registry-server, ad65d1c", "admin-ui, ad65d1c"})
+    @CsvSource({"registry-server, d517db3", "admin-ui, d517db3", "registry-server, ad65d1c", "admin-ui, ad65d1c",
+            "registry-server, c92b3094", "admin-ui, c92b3094"})
     void areAllKnown(String module, String release) throws IOException {
         SortedSet<String> missing = new TreeSet<>();
         Files.readAllLines(Path.of("src/test/resources/dev/roster/system/released", module + ".properties-" + release))

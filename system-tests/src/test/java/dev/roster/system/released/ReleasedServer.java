@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Assumptions;
  */
 public enum ReleasedServer {
 
-    D517DB3(DataVersion.FIRST), AD65D1C(DataVersion.FEDERATION);
+    D517DB3(DataVersion.FIRST), AD65D1C(DataVersion.FEDERATION), C92B3094(DataVersion.SCALE);
 
     private static final long LIMIT_MINUTES = 15;
 
@@ -45,14 +45,19 @@ public enum ReleasedServer {
         return selected;
     }
 
-    /** Returns the {@linkplain #jar() jar} of the oldest release. */
-    public static Path require() {
-        return D517DB3.jar();
+    /** Returns the newest release. */
+    public static ReleasedServer last() {
+        return values()[values().length - 1];
     }
 
     /** Returns the newest data version that this release can read. */
     public DataVersion dataVersion() {
         return dataVersion;
+    }
+
+    /** Tells whether it has today's data version, so that an upgrade from it leaves nothing to finalize. */
+    public boolean hasNewestDataVersion() {
+        return dataVersion.equals(DataVersion.NEWEST);
     }
 
     /** Tells whether its members report data versions in {@code GET /api/v1/cluster}. */

@@ -5,6 +5,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
@@ -62,6 +63,21 @@ final class StoredState implements AutoCloseable {
         }
     }
 
+    /** Returns the answers about the flags, the canary, the promotion marks and the manifests in the sample of 0.2.0. */
+    static Map<String, JsonNode> readRolloutsAndManifests(URI server, String token)
+            throws IOException, InterruptedException {
+        try (StoredState state = new StoredState(server, token)) {
+            for (String of : List.of("/flags", "/services/stock/canary", "/configs/orders/environment-specific")) {
+                state.get("/namespaces/shop" + of);
+            }
+            // Only a preview shows which objects a set of manifests owns.
+            String files = state.get("/manifests?namespace=team").toString();
+            state.send("/manifests/preview", HttpRequest.newBuilder().header("Content-Type", "application/json")
+                    .POST(BodyPublishers.ofString(files)));
+            return state.answers;
+        }
+    }
+
     /** Returns one answer of what goes on by itself, such as the audit log. */
     static JsonNode ask(URI server, String token, String path) throws IOException, InterruptedException {
         try (StoredState state = new StoredState(server, token)) {
@@ -97,7 +113,11 @@ final class StoredState implements AutoCloseable {
     }
 
     private JsonNode get(String path) throws IOException, InterruptedException {
-        HttpResponse<String> response = http.send(HttpRequest.newBuilder(server.resolve("/api/v1" + path))
+        return send(path, HttpRequest.newBuilder());
+    }
+
+    private JsonNode send(String path, HttpRequest.Builder request) throws IOException, InterruptedException {
+        HttpResponse<String> response = http.send(request.uri(server.resolve("/api/v1" + path))
                 .header("Authorization", "Bearer " + token).build(), BodyHandlers.ofString());
         JsonNode answer = response.statusCode() == 200
                 ? JSON.readTree(response.body())

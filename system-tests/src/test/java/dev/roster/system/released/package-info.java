@@ -1,6 +1,6 @@
 /**
- * What was released once, and goes on working: data, backups, programs, servers. Samples and lists among the resources are those of
- * commit {@code d517db3}. They are never changed; what a later release adds gets files of its own.
+ * What was released once, and goes on working: data, backups, programs, servers. Each release has its own samples and lists among the
+ * resources, named by its commit. They are never changed.
  */
 @NullMarked
 package dev.roster.system.released;
