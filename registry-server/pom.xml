@@ -268,6 +268,13 @@
             <resource>
                 <directory>src/main/resources</directory>
             </resource>
+            <resource>
+                <directory>${project.basedir}</directory>
+                <includes>
+                    <include>jvm.options</include>
+                </includes>
+                <targetPath>dev/roster/server/distribution</targetPath>
+            </resource>
             <!-- Describes the protocols' properties to Spring Boot's processor, for which javac does not find these files in a jar. -->
             <resource>
                 <directory>protocols/target/classes/META-INF/spring/configuration-metadata</directory>

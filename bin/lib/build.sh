@@ -99,42 +99,28 @@ show_progress() {
   done
 }
 
-# Builds the server and unpacks it, because a JVM starts faster from plain jars than from a jar within a jar.
+# build_server: builds the server, and assembles its distribution in .roster/server.
 build_server() {
   find_jdk
   packed_jar=registry-server/target/registry-server-$(project_version)-exec.jar
   lock_build
   build server registry-server "$packed_jar" "$server_sources"
-  server_home=$state/server
+  server_home=$root/$state/server
   server_jar=$server_home/${packed_jar##*/}
-  server_cache=$server_home/start-up.aot
-  if [ ! -f "$server_jar" ] || [ -n "$(find "$state/built-server" -newer "$server_jar")" ]; then
+  if [ ! -f "$server_jar" ] || [ ! -f "$server_home/assembled" ] ||
+    [ -n "$(find "$state/built-server" -newer "$server_home/assembled")" ]; then
     rm -rf "$server_home"
-    "$jdk/bin/java" -Djarmode=tools -jar "$packed_jar" extract --destination "$server_home"
-    touch "$server_jar"
+    (exec_tool -jar "$packed_jar" assemble "$server_home")
+    : >"$server_home/assembled"
   fi
   unlock_build
 }
 
-# prepare_start_up quick|cluster: trains the AOT cache, unless one at least as good exists. 'quick' costs about three starts and halves
-# every later one. 'cluster' adds Spring AOT and shortens the warm-up. Without a cache the server only starts more slowly.
-prepare_start_up() {
+# optimize_server OPTION…: adds Spring AOT or an AOT cache to the distribution. Without them it only starts more slowly.
+optimize_server() {
   lock_build
-  if [ ! -f "$server_cache" ] || { [ "$1" = cluster ] && [ ! -f "$server_cache.cluster" ]; }; then
-    say 'preparing a cache for faster starts (once after every build; up to two minutes)'
-    rm -f "$server_cache.cluster"
-    if [ "$1" = cluster ]; then
-      # An earlier cache would not fit the changed jar.
-      rm -f "$server_cache"
-      "$jdk/bin/java" -XX:TieredStopAtLevel=1 -cp "$server_jar" dev.roster.server.boot.SpringAotCompiler >"$state/spring-aot.log" 2>&1 ||
-        say "Spring AOT failed, so the server starts more slowly: see $state/spring-aot.log"
-    fi
-    if (exec_server_jvm -cp "$server_jar" dev.roster.server.cli.CacheTraining "$server_cache" "$1") >"$state/start-up.log" 2>&1; then
-      : >"$server_cache.$1"
-    else
-      say "the cache could not be created: see $state/start-up.log"
-    fi
-  fi
+  (exec_tool -jar "$server_jar" optimize "$@") 2>"$state/optimize.log" ||
+    say "the server will start more slowly: see $state/optimize.log"
   unlock_build
 }
 

@@ -85,7 +85,7 @@ cluster_start() {
   for number in 1 2 3; do refuse_if_running "member-$number"; done
   build_server
   provide_join_token
-  prepare_start_up quick
+  optimize_server --train=quick
   for number in 1 2 3; do remember_options "member-$number" "$@"; done
   end_on_signals
   for number in 1 2 3; do start_behind "member-$number" exec_member "$number" "$@"; done
@@ -172,7 +172,7 @@ cluster_upgrade() {
         [ ! -f "$data/member-$number/admin-password" ] || password=$data/member-$number/admin-password
       done
       build_server
-      prepare_start_up quick
+      optimize_server --train=quick
       url=$(option_of url http://127.0.0.1:7400 "$@")
       url=${url%:*}
       export launcher_path="$root/bin/roster"
@@ -184,7 +184,7 @@ cluster_upgrade() {
   esac
   # The caller's command is meant from where the caller is.
   cd "$caller" || exit 1
-  exec_short -jar "$root/$server_jar" cluster upgrade "--password-file=$(absolute "$root" "$password")" "$@"
+  exec_short -jar "$server_jar" cluster upgrade "--password-file=$(absolute "$root" "$password")" "$@"
 }
 
 # cluster_replace NUMBER: stops a member, and starts it with the options that it had. It outlives this script.

@@ -48,10 +48,10 @@ jar_command() {
   case $1 in
     # These may work through the whole state, or judge the server's JVM by their own.
     backup | backups | restore | force-new-cluster | config | audit | doctor)
-      exec "$jdk/bin/java" "@$root/registry-server/jvm.options" -jar "$root/$server_jar" "$@"
+      exec_distribution -jar "$server_jar" "$@"
       ;;
-    agent) exec_short -Xmx384m -jar "$root/$server_jar" "$@" ;;
-    *) exec_short -jar "$root/$server_jar" "$@" ;;
+    agent) exec_short -Xmx384m -jar "$server_jar" "$@" ;;
+    *) exec_short -jar "$server_jar" "$@" ;;
   esac
 }
 

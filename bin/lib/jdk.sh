@@ -34,6 +34,17 @@ jdk_of_macos() {
   /usr/libexec/java_home -v "$required_jdk+" 2>/dev/null || true
 }
 
+how_to_get_a_jdk() {
+  if [ "$(uname -s)" = Darwin ]; then
+    printf "'brew install --cask temurin@%s', or " "$required_jdk"
+  elif command -v dnf >/dev/null 2>&1; then
+    printf "'sudo dnf install java-%s-openjdk-devel', or " "$required_jdk"
+  elif apt-cache show "openjdk-$required_jdk-jdk-headless" 2>/dev/null | grep -q '^Package'; then
+    printf "'sudo apt-get install openjdk-%s-jdk-headless', or " "$required_jdk"
+  fi
+  printf 'download it from https://adoptium.net/temurin/releases/?version=%s and unpack it into ~/.jdks' "$required_jdk"
+}
+
 # find_jdk: sets 'jdk' to the home of a JDK of the required version or newer; ends the script if there is none.
 find_jdk() {
   for jdk in "${JAVA_HOME-}" "${JAVA_25_HOME-}" "$(jdk_on_path)" "$(jdk_of_macos)"; do
@@ -48,7 +59,14 @@ find_jdk() {
       ! jdk_fits "$jdk" || return 0
     done
   done
-  fail "no JDK $required_jdk or newer found (JAVA_HOME, JAVA_25_HOME, PATH, the usual folders): install one or set JAVA_25_HOME"
+  fail "no JDK $required_jdk or newer found (JAVA_HOME, JAVA_25_HOME, PATH, the usual folders): set JAVA_25_HOME, or get one: \
+$(how_to_get_a_jdk)"
+}
+
+# exec_tool ARGUMENT…: as exec_short, without the JVM options that the user has set for the server.
+exec_tool() {
+  unset JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS
+  exec_short "$@"
 }
 
 # exec_short ARGUMENT…: becomes a JVM that ends after a moment, before its own code is worth optimizing.

@@ -8,7 +8,13 @@ started=''
 command_of() {
   if [ -d /proc/self ]; then
     # Fails when the process has ended; then there is no command line to tell.
-    { tr '\0' ' ' <"/proc/$1/cmdline"; } 2>/dev/null || true
+    command_line=$({ tr '\0' ' ' <"/proc/$1/cmdline"; } 2>/dev/null) || return 0
+    if [ -z "$command_line" ]; then
+      # It is also empty for a moment while the server restarts its JVM.
+      sleep 0.3 >/dev/null 2>&1
+      command_line=$({ tr '\0' ' ' <"/proc/$1/cmdline"; } 2>/dev/null) || return 0
+    fi
+    printf '%s' "$command_line"
   else
     ps -o stat=,args= -p "$1" 2>/dev/null | sed '/^ *Z/d' || true
   fi

@@ -5,19 +5,11 @@
 exec_server() {
   launched=-Droster.launched=$1
   shift
-  set -- "$launched" -jar "$server_jar" "$@"
-  [ ! -f "$server_cache" ] || set -- "-XX:AOTCache=$server_cache" "$@"
-  exec_server_jvm "$@"
+  exec_distribution "$launched" -jar "$server_jar" "$@"
 }
 
-# exec_server_jvm ARGUMENT…: an AOT cache fits only JVMs with the object headers that it was trained with.
-exec_server_jvm() {
-  if [ "$(uname -s)" = Linux ]; then
-    jvm_flags=linux
-    [ "$(nproc 2>/dev/null || echo 1)" -gt 2 ] || jvm_flags=few-cores
-    set -- "-XX:Flags=$root/registry-server/$jvm_flags.flags" "$@"
-  fi
-  exec "$jdk/bin/java" @registry-server/jvm.options -XX:+UseCompactObjectHeaders "$@"
+exec_distribution() {
+  exec "$jdk/bin/java" "@$server_home/jvm.options" "-XX:Flags=$server_home/jvm.flags" "$@"
 }
 
 check_options() {

@@ -334,7 +334,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void onlyTheStartKnowsSettingsKeysAndCommands(String part) {
         check(noClasses().that()
                 .resideOutsideOfPackages(in("boot"), in("cli"), in("cluster.bootstrap"), in("trust"), in("settings"),
-                        in("doctor"), in("lifecycle"))
+                        in("doctor"), in("lifecycle"), in("distribution"))
                 .should()
                 .dependOnClassesThat().resideInAPackage(in(part + ".."))
                 .because("features and edges are given what they need, and do not look for it"));

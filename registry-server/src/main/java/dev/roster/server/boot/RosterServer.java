@@ -2,7 +2,6 @@ package dev.roster.server.boot;
 
 import dev.roster.server.cli.OperatorCommand;
 import dev.roster.server.lifecycle.CarrierWatchdog;
-import dev.roster.server.lifecycle.CompilerDirectives;
 import dev.roster.server.lifecycle.DnsCache;
 import dev.roster.server.lifecycle.JsonLogs;
 import dev.roster.server.lifecycle.ProtectedMode;
@@ -14,7 +13,6 @@ import dev.roster.server.settings.OidcProperties;
 import dev.roster.server.settings.ProtocolProperties;
 import dev.roster.server.settings.RosterProperties;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.Locale;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -51,11 +49,8 @@ public class RosterServer {
         StartupMemoryTrim.dropSoon();
     }
 
-    /** Configures the compiler, and initializes slow parts of the JDK that Spring, Jetty and Atomix need later. */
+    /** Initializes slow parts of the JDK that Spring, Jetty and Atomix need later. */
     private static void preload() {
-        if (Runtime.getRuntime().availableProcessors() <= 2) {
-            CompilerDirectives.add(Path.of(System.getProperty("java.io.tmpdir")));
-        }
         var _ = Locale.getAvailableLocales();
         ManagementFactory.getPlatformMBeanServer();
     }

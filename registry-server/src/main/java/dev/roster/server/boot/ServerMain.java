@@ -1,5 +1,8 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.distribution.Assembly;
+import dev.roster.server.distribution.JvmTuning;
+
 /** The jar's entry point. Only this class is compiled for Java 17, so that an old JVM reports the version needed. */
 public final class ServerMain {
 
@@ -14,6 +17,13 @@ public final class ServerMain {
             System.err.println("The Roster server needs Java " + REQUIRED_JAVA + " or newer, but this is Java " + java
                     + " (" + System.getProperty("java.home") + ").");
             System.exit(1);
+        }
+        if (Assembly.isNamedBy(args)) {
+            System.exit(Assembly.run(args));
+        }
+        // Commands and the agent end or idle too soon to gain from it.
+        if (args.length == 0 || args[0].startsWith("-")) {
+            JvmTuning.apply();
         }
         try {
             RosterServer.main(args);

@@ -104,10 +104,14 @@ final class SpringAot implements ApplicationListener<ApplicationEnvironmentPrepa
                 .map(entry -> Path.of(entry).toAbsolutePath()).toList();
     }
 
-    /** The names and sizes of all class path entries but the first, which holds the generated code. */
+    /**
+     * The names and sizes of all class path entries but the first, which holds the generated code, and the test kit's,
+     * which has no beans.
+     */
     static String libraries() throws IOException {
         List<Path> entries = new ArrayList<>(classPath());
         Path server = entries.removeFirst();
+        Optional.ofNullable(System.getProperty("roster.test-kit")).map(Path::of).ifPresent(entries::remove);
         try (JarFile jar = new JarFile(server.toFile())) {
             Optional.ofNullable(jar.getManifest())
                     .map(manifest -> manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH))

@@ -44,6 +44,7 @@ public final class SpringAotCompiler extends ContextAotProcessor {
             "roster.protocol.enabled",
             Stream.of(Protocol.values()).map(Protocol::label).collect(Collectors.joining(",")),
             "roster.cluster.joins-by-itself", "true",
+            "roster.cluster.replica", "true",
             "roster.deployment.manifest", "on",
             "roster.backup.to", "on",
             "roster.console.oidc.issuer", "on",

@@ -19,6 +19,7 @@ import dev.roster.server.lifecycle.HaltOnFatal;
 import dev.roster.server.lifecycle.InitialDataVersion;
 import dev.roster.server.lifecycle.LocalMembership;
 import dev.roster.server.lifecycle.MemberRejoin;
+import dev.roster.server.lifecycle.ProcessMemory;
 import dev.roster.server.lifecycle.ServedContext;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.audit.AuditWriter;
@@ -108,6 +109,7 @@ class StoreConfiguration {
         long heap = Runtime.getRuntime().maxMemory();
         long maxStateBytes = properties.store().maxBytes(heap);
         sayWhetherItFits(maxStateBytes, heap);
+        ProcessMemory.warnIfShort();
         try {
             AtomixReplicator replicator = AtomixReplicator.start(config, new BatchMachine(StateMachine.empty()),
                     rules(properties.lease().holdBack()), maxStateBytes, meters,

@@ -1,8 +1,7 @@
 package dev.roster.server.doctor;
 
-import com.sun.management.OperatingSystemMXBean;
 import dev.roster.server.settings.MemberCapacity;
-import java.lang.management.ManagementFactory;
+import dev.roster.server.lifecycle.ProcessMemory;
 import java.time.LocalDate;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -23,10 +22,9 @@ public record Machine(@Nullable String roster, String java, LocalDate javaReleas
 
     /** Returns what this process has. */
     public static Machine present() {
-        OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         return new Machine(Machine.class.getPackage().getImplementationVersion(), System.getProperty("java.version"),
                 LocalDate.parse(System.getProperty("java.version.date")), System.getProperty("user.name"),
-                Runtime.getRuntime().maxMemory(), system.getTotalMemorySize(),
+                Runtime.getRuntime().maxMemory(), ProcessMemory.limit(),
                 MemberCapacity.openFiles());
     }
 }

@@ -1,5 +1,6 @@
 package dev.roster.server.doctor;
 
+import dev.roster.server.lifecycle.ProcessMemory;
 import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.store.DataVersion;
@@ -17,9 +18,6 @@ final class MachineCheck {
 
     /** With a smaller heap, the store's limit is below 128 MiB. */
     private static final long LEAST_HEAP_BYTES = 512L << 20;
-
-    /** Code, stacks and buffers: what the process takes beside its heap. */
-    private static final long BESIDE_HEAP_BYTES = 300L << 20;
 
     /** Log files, libraries and peers need far fewer, but a server with fewer connections is useless. */
     private static final long LEAST_OPEN_FILES = 1024;
@@ -53,8 +51,8 @@ final class MachineCheck {
         long fitting = AtomixReplicator.fittingStateBytes(machine.heap());
         String found = "a heap of %s in %s of memory, in which the store may hold %s"
                 .formatted(ReportText.size(machine.heap()), ReportText.size(machine.memory()), ReportText.size(state));
-        if (machine.heap() + BESIDE_HEAP_BYTES > machine.memory()) {
-            return Finding.bad("memory", found, ReportText.size(BESIDE_HEAP_BYTES) + " beside the heap",
+        if (!ProcessMemory.fits(machine.heap(), machine.memory())) {
+            return Finding.bad("memory", found, ReportText.size(ProcessMemory.BESIDE_HEAP_BYTES) + " beside the heap",
                     "The system would kill the member under load: give it more memory, or its JVM a lower -Xmx.");
         }
         if (state > fitting) {

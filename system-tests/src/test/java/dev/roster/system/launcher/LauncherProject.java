@@ -32,7 +32,6 @@ final class LauncherProject implements AutoCloseable {
         copy("bin/roster");
         copy("pom.xml");
         copy(".mvn/maven.config");
-        copy("registry-server/jvm.options");
         copy("docs/reference/commands.md");
         for (var part : List.of("common", "processes", "jdk", "build", "server", "cluster", "samples", "packages",
                 "distribution", "commands", "help")) {
@@ -56,12 +55,12 @@ final class LauncherProject implements AutoCloseable {
         script("jdk/bin/javac", "");
         script("jdk/bin/java", """
                 case " $* " in
-                  *' extract '*)
+                  *' assemble '*)
                     mkdir -p "$6"
-                    cp "$3" "$6"
+                    cp "$4" "$6"
                     exit
                     ;;
-                  *CacheTraining* | *SpringAotCompiler*) exit ;;
+                  *' optimize '*) exit ;;
                   *' join-token data/'*)
                     for file in "$@"; do :; done
                     mkdir -p "$(dirname "$file")"

@@ -76,7 +76,8 @@ class LauncherTest {
         var call = project.run("start");
 
         assertThat(call.exitCode()).isEqualTo(1);
-        assertThat(call.output().lines()).singleElement().asString().startsWith("roster: no JDK 99 or newer found");
+        assertThat(call.output().lines()).singleElement().asString().startsWith("roster: no JDK 99 or newer found")
+                .contains("https://adoptium.net/temurin/releases/?version=99");
     }
 
     @Test
@@ -85,7 +86,7 @@ class LauncherTest {
 
         server.awaitOutput("started with");
 
-        assertThat(server.output()).contains("@registry-server/jvm.options", "--roster.data-dir=data",
+        assertThat(server.output()).contains("/.roster/server/jvm.options", "/.roster/server/jvm.flags", "--roster.data-dir=data",
                 "--server.port=7999");
     }
 

@@ -36,12 +36,9 @@ class SpringAotIT {
 
     @BeforeAll
     static void compile() throws Exception {
-        Program.run(folder, JAVA, QUICK, "-Djarmode=tools", "-jar", Program.SERVER_JAR, "extract", "--destination",
-                jar().getParent());
         // The build machine's settings must not get into the jar.
-        try (Program compiler = Program.start(folder, Map.of("ROSTER_SECURITY_ENABLED", "false"), JAVA, QUICK, "-cp",
-                jar(),
-                "dev.roster.server.boot.SpringAotCompiler")) {
+        try (Program compiler = Program.start(folder, Map.of("ROSTER_SECURITY_ENABLED", "false"), JAVA, QUICK, "-jar",
+                Program.SERVER_JAR, "assemble", jar().getParent(), "--spring-aot")) {
             compiler.end(0);
         }
     }

@@ -49,8 +49,7 @@ record GuideShell(Path launcherHome, Path folder, RosterProcess server) {
                 "registry-client", "admin-ui", "registry-server/target")) {
             Files.createDirectories(home.resolve(directory));
         }
-        for (String file : List.of("bin/roster", "pom.xml", ".mvn/maven.config", "registry-server/jvm.options",
-                "registry-server/few-cores.flags", "registry-server/linux.flags", "docs/reference/commands.md")) {
+        for (String file : List.of("bin/roster", "pom.xml", ".mvn/maven.config", "docs/reference/commands.md")) {
             Files.copy(PROJECT.resolve(file), home.resolve(file));
         }
         for (Path file : Workspace.list(PROJECT.resolve("bin/lib"))) {

@@ -1,4 +1,4 @@
-package dev.roster.server.cli;
+package dev.roster.server.distribution;
 
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,4 +1,4 @@
-package dev.roster.server.cli;
+package dev.roster.server.distribution;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,73 +1,62 @@
-package dev.roster.server.cli;
+package dev.roster.server.distribution;
 
 import dev.roster.server.trust.JoinToken;
 import dev.roster.server.trust.JoinTokenFile;
-import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.util.FileSystemUtils;
 
-/**
- * Records a temporary member and writes its AOT cache: linked classes (JEP 483) and method profiles (JEP 515). It is in
- * the server's jar because the image has no shell.
- *
- * <p>Run it with the server's JVM options and its unpacked jar as the
- * class path. The arguments are the cache file and a mode:
- *
- * <ul>
- * <li>{@code cluster}: three members with mutual TLS under load. Falls back to {@code quick} if that fails.
- * <li>{@code quick}: one member and one request of each kind.
- * </ul>
- *
- * The file is replaced atomically. If no cache can be written, the exit code is 1 and the file stays as it was.
- */
-public final class CacheTraining {
+/** Records a temporary member and writes its AOT cache: linked classes (JEP 483) and method profiles (JEP 515). */
+final class CacheTraining {
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
+    private final Distribution server;
     private final Path work;
-    private final String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .map(entry -> Path.of(entry).toAbsolutePath().toString()).collect(Collectors.joining(File.pathSeparator));
     private final List<Process> processes = new ArrayList<>();
     private boolean closed;
 
-    private CacheTraining(Path work) {
+    private CacheTraining(Distribution server, Path work) {
+        this.server = server;
         this.work = work;
     }
 
-    public static void main(String[] args) throws InterruptedException {
-        if (args.length != 2 || !List.of("cluster", "quick").contains(args[1])) {
-            System.err.println("Usage: CacheTraining FILE cluster|quick");
-            System.exit(2);
+    /**
+     * Trains the cache unless one at least as good exists. If a cluster cannot be trained, one member is.
+     *
+     * @return false if no cache could be written; an existing one then stays
+     */
+    static boolean provide(Distribution server, Training training) throws IOException {
+        AotCache cache = server.cache();
+        if (cache.wasTrained(Training.CLUSTER) || cache.wasTrained(training)) {
+            return true;
         }
-        Path cache = Path.of(args[0]).toAbsolutePath();
-        System.exit((args[1].equals("cluster") && train(cache, 3)) || train(cache, 1) ? 0 : 1);
+        return train(server, training) || (training == Training.CLUSTER && provide(server, Training.QUICK));
     }
 
-    private static boolean train(Path cache, int members) throws InterruptedException {
-        String subject = members == 1 ? "one member" : "a cluster";
+    private static boolean train(Distribution server, Training kind) {
+        System.out.println("Training the AOT cache on " + kind.subject + ", for faster starts (up to two minutes).");
         try {
-            CacheTraining training = new CacheTraining(Files.createTempDirectory(cache.getParent(), "training-"));
+            CacheTraining training = new CacheTraining(server, Files.createTempDirectory(server.home(), "training-"));
             Runtime.getRuntime().addShutdownHook(new Thread(training::close));
             try {
-                training.record(members);
-                training.write(cache);
+                training.record(kind.members);
+                server.cache().replaceBy(training.write(), kind);
             } finally {
                 training.close();
             }
-            System.out.println("Trained the AOT cache on " + subject + ".");
+            System.out.println("Trained the AOT cache on " + kind.subject + ".");
             return true;
         } catch (IOException e) {
-            System.err.println("Could not train the AOT cache on " + subject + ": " + e);
+            System.err.println("Could not train the AOT cache on " + kind.subject + ": " + e);
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
             return false;
         }
     }
@@ -83,7 +72,7 @@ public final class CacheTraining {
                 // Without load, C2 would learn to compile code that runs only at the start. Never record at level 1:
                 // the JVM replays that level, and does not optimize such methods again.
                 arguments.add("-XX:TieredStopAtLevel=" + (count == 1 ? 2 : 4));
-                // The JVM's defaults. Those of few-cores.flags would delay profiling in so short a run.
+                // The JVM's defaults. Those for few cores would delay profiling in so short a run.
                 arguments.addAll(List.of("-XX:Tier2InvokeNotifyFreqLog=11", "-XX:Tier2BackedgeNotifyFreqLog=14"));
             } else {
                 arguments.add("-XX:TieredStopAtLevel=1");
@@ -112,12 +101,12 @@ public final class CacheTraining {
         started.forEach(Process::destroyForcibly);
     }
 
-    private void write(Path cache) throws IOException, InterruptedException {
+    private Path write() throws IOException, InterruptedException {
         // Adapters are machine code for this CPU, but packages and images run on others.
         run("assembly", "-XX:AOTMode=create", "-XX:AOTConfiguration=recording", "-XX:AOTCache=cache",
                 "-XX:+UnlockDiagnosticVMOptions", "-XX:-AOTAdapterCaching");
         run("verification", "-XX:AOTMode=on", "-XX:AOTCache=cache", "-version");
-        Files.move(work.resolve("cache"), cache, StandardCopyOption.ATOMIC_MOVE);
+        return work.resolve("cache");
     }
 
     private void run(String name, String... arguments) throws IOException, InterruptedException {
@@ -139,12 +128,10 @@ public final class CacheTraining {
             throw new IOException("the training was stopped");
         }
         List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add(Distribution.java().toString());
+        command.addAll(server.jvmOptions());
         // A machine with much memory would otherwise write a cache that only fits heaps above 32 GiB.
-        command.add("-Xmx768m");
-        ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> option.matches("(-XX:|-Xmx|--).*")).forEach(command::add);
-        command.addAll(List.of("-cp", classPath));
+        command.addAll(List.of("-Xms64m", "-Xmx768m", "-cp", server.jar().toString()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command).directory(work.toFile()).redirectErrorStream(true)
                 .redirectOutput(work.resolve(name + ".log").toFile());
