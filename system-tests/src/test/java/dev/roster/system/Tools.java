@@ -21,20 +21,21 @@ public final class Tools {
     public static Path require(String program) {
         Optional<Path> found = Arrays.stream(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .map(directory -> Path.of(directory, program)).filter(Files::isExecutable).findFirst();
-        if (found.isEmpty() && "true".equals(System.getenv("CI"))) {
-            throw new AssertionError(program + " is missing: bin/install-tools installs it");
-        }
-        Assumptions.assumeTrue(found.isPresent(),
-                () -> "SKIPPED: " + program + " is missing (docs/operating/tools.md)");
-        return found.orElseThrow();
+        return orSkip(found, program + " is missing: bin/install-tools installs it");
     }
 
-    /** Returns a program that {@code bin/install-tools long} has installed from conda-forge, or skips the test and says so. */
+    /** Like {@link #require}, for a program that {@code bin/install-tools long} installs from conda-forge. */
     public static Path requireFromConda(String program) {
         String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
         Path file = Path.of(home, ".cache", "roster", "conda", "bin", program);
-        Assumptions.assumeTrue(Files.isExecutable(file),
-                () -> "SKIPPED: " + file + " is missing: 'bin/install-tools long' installs it with micromamba");
-        return file;
+        return orSkip(Optional.of(file).filter(Files::isExecutable),
+                file + " is missing: 'bin/install-tools long' installs it with micromamba");
+    }
+
+    private static Path orSkip(Optional<Path> found, String problem) {
+        if (found.isEmpty() && "true".equals(System.getenv("CI"))) {
+            throw new AssertionError(problem);
+        }
+        return found.orElseGet(() -> Assumptions.abort("SKIPPED: " + problem + " (docs/operating/tools.md)"));
     }
 }

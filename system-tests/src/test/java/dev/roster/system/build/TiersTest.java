@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ class TiersTest {
 
     private static final Pattern CLASS_TAG = Pattern.compile("(?m)^@Tag\\(\"?([^\")]*)");
     private static final Pattern METHOD_TAG = Pattern.compile("(?m)^ +@Tag\\(\"?([^\")]*)");
+    private static final Pattern LONG = Pattern.compile("(?m)^ *@Tag\\(\"(long|matrix)\"");
     private static final Pattern TEST = Pattern.compile("(?m)^ +@(Test|ParameterizedTest|RepeatedTest|TestFactory)\\b");
     private static final Pattern INHERITED = Pattern.compile("(?m)^(public )?(abstract class|interface) ");
     private static final Pattern SWITCHED_OFF = Pattern.compile("(?m)^@(EnabledIfSystemProperty|Disabled)\\b");
@@ -43,6 +45,23 @@ class TiersTest {
 
         assertThat(sources).anyMatch(source -> source.endsWith("ArchitectureTest.java"));
         assertThat(errors).as("see docs/internals/building.md#tiers").isEmpty();
+    }
+
+    @Test
+    void everyLongTestIsInExactlyOneShard() throws IOException {
+        List<String> entries = Files.readAllLines(PROJECT.resolve(".ci/shards")).stream()
+                .filter(line -> !line.startsWith("#")).flatMap(line -> Stream.of(line.split(" +")).skip(1)).toList();
+        List<String> used = new ArrayList<>();
+        for (Path source : testSources()) {
+            String name = source.getFileName().toString().replace(".java", "");
+            if (name.endsWith("IT") && LONG.matcher(Files.readString(source)).find()) {
+                String folder = source.getParent().getFileName().toString();
+                assertThat(entries).as("the shard of %s in .ci/shards", name).containsAnyOf(name, folder);
+                used.add(entries.contains(name) ? name : folder);
+            }
+        }
+
+        assertThat(entries).doesNotHaveDuplicates().isSubsetOf(used);
     }
 
     @ParameterizedTest
