@@ -1,7 +1,8 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0"
          xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
     <modelVersion>4.0.0</modelVersion>
 
     <groupId>dev.roster</groupId>
@@ -12,10 +13,19 @@
 
     <name>Roster</name>
     <description>Service registry and configuration center for Spring teams</description>
-    <!-- Every published pom takes these from here. -->
+    <!-- Every published pom takes these from here. build/release sets the properties. -->
+    <url>${roster.project.url}</url>
+    <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false"
+         child.scm.url.inherit.append.path="false">
+        <connection>scm:git:${roster.source.url}</connection>
+        <developerConnection>scm:git:${roster.source.url}</developerConnection>
+        <url>${roster.source.url}</url>
+        <tag>v${revision}</tag>
+    </scm>
     <developers>
         <developer>
-            <name>The Roster authors</name>
+            <name>${roster.owner.name}</name>
+            <email>${roster.owner.email}</email>
         </developer>
     </developers>
     <licenses>
@@ -72,6 +82,14 @@
         <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
         <!-- Reproducible archives: every entry carries this time. -->
         <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
+
+        <roster.project.url/>
+        <roster.source.url/>
+        <roster.owner.name>The Roster authors</roster.owner.name>
+        <roster.owner.email/>
+        <!-- Whether published poms have url and scm: 'remove' until they are set. -->
+        <roster.pom.addresses>remove</roster.pom.addresses>
+        <doclint>all,-missing</doclint>
 
         <!-- True in modules that users don't need: they are neither installed nor deployed. -->
         <roster.unpublished>false</roster.unpublished>
@@ -1008,6 +1026,8 @@
                     <flattenedPomFilename>published.pom</flattenedPomFilename>
                     <pomElements>
                         <profiles>remove</profiles>
+                        <url>${roster.pom.addresses}</url>
+                        <scm>${roster.pom.addresses}</scm>
                     </pomElements>
                 </configuration>
                 <executions>
@@ -1073,7 +1093,6 @@
                         <artifactId>maven-javadoc-plugin</artifactId>
                         <version>${maven-javadoc-plugin.version}</version>
                         <configuration>
-                            <doclint>all,-missing</doclint>
                             <quiet>true</quiet>
                             <use>false</use>
                             <detectJavaApiLink>false</detectJavaApiLink>
@@ -1095,6 +1114,17 @@
                     </plugin>
                 </plugins>
             </build>
+        </profile>
+        <profile>
+            <id>addresses</id>
+            <activation>
+                <property>
+                    <name>roster.source.url</name>
+                </property>
+            </activation>
+            <properties>
+                <roster.pom.addresses>expand</roster.pom.addresses>
+            </properties>
         </profile>
         <!-- Rivals that benchmarks run beside ours, each with a class path of its own; no other build needs them. -->
         <profile>

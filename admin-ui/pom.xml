@@ -16,8 +16,9 @@
 
     <properties>
         <maven.compiler.release>25</maven.compiler.release>
-        <!-- Users run it, and write no code against it. -->
+        <!-- Users run it, and write no code against it. Only a release has Javadoc, for Maven Central. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
+        <doclint>none</doclint>
     </properties>
 
     <dependencies>

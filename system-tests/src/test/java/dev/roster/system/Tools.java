@@ -26,8 +26,13 @@ public final class Tools {
 
     /** Like {@link #require}, for a program that {@code bin/install-tools long} installs from conda-forge. */
     public static Path requireFromConda(String program) {
+        return requireFromConda("conda", program);
+    }
+
+    /** Does the same for a program in another of that script's folders. */
+    public static Path requireFromConda(String folder, String program) {
         String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
-        Path file = Path.of(home, ".cache", "roster", "conda", "bin", program);
+        Path file = Path.of(home, ".cache", "roster", folder, "bin", program);
         return orSkip(Optional.of(file).filter(Files::isExecutable),
                 file + " is missing: 'bin/install-tools long' installs it with micromamba");
     }
