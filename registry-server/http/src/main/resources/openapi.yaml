@@ -5668,7 +5668,7 @@ paths:
       operationId: exportManifests
       tags: [access]
       summary: Export namespaces, access, Git sources and service definitions as YAML
-      description: Has what the caller administers, without secrets. Role admin.
+      description: Has what the caller administers, without secrets and without the objects of the set `deployment`. Role admin.
       parameters:
         - {name: namespace, in: query, description: 'Only this namespace, without users and groups', schema: {type: string}}
       responses:
@@ -11337,15 +11337,17 @@ components:
         prune: {type: boolean, description: 'Delete the objects of the set that the files no longer declare'}
         adopt: {type: boolean, description: 'Add declared objects that already exist to the set'}
         secrets: {type: object, additionalProperties: {type: string}, description: 'The secrets that Git sources name; without any, the stored ones are kept'}
+        strict: {type: boolean, description: 'Prune, and also delete the grants and applications in the declared namespaces that no set has'}
 
     ApplyResult:
       type: object
-      required: [changes, unchanged, unowned, obsolete]
+      required: [changes, unchanged, unowned, obsolete, undeclared]
       properties:
         changes: {type: array, items: {$ref: '#/components/schemas/ManifestChange'}}
         unchanged: {type: integer, format: int32, description: 'How many declared objects already match'}
         unowned: {type: integer, format: int32, description: 'How many declared objects are not part of the set'}
         obsolete: {type: array, items: {type: string}, description: 'Objects that pruning would delete, if it was not requested'}
+        undeclared: {type: array, items: {type: string}, description: 'Access to the declared namespaces that the files do not declare and that stays'}
 
     ManifestAction: {type: string, enum: [create, update, adopt, delete]}
 

@@ -23,6 +23,7 @@ import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import tools.jackson.databind.node.ObjectNode;
 
 /** Sends manifests to a server, and prints the changes or the mistakes. */
 @Command(name = "apply", description = "Makes namespaces, access, Git sources and service definitions match YAML files.", footer = "%nExample: bin/roster apply platform --preview")
@@ -48,6 +49,9 @@ final class ApplyCommand implements Callable<String>, IExitCodeGenerator {
     @Option(names = "--prune", description = "Delete the objects of this set that the files no longer declare.")
     private boolean prune;
 
+    @Option(names = "--strict", description = "Like --prune, but also delete grants and applications added by hand to declared namespaces.")
+    private boolean strict;
+
     @Option(names = "--adopt", description = "Add declared objects that already exist to this set.")
     private boolean adopt;
 
@@ -66,7 +70,7 @@ final class ApplyCommand implements Callable<String>, IExitCodeGenerator {
     public String call() throws IOException, Refused, InterruptedException {
         ManifestFolder folder = new ManifestFolder();
         ApplyResult result = send(new ApplyRequest(folder.manifests(source), set, prune, adopt,
-                secrets == null ? null : folder.secrets(secrets)));
+                secrets == null ? null : folder.secrets(secrets), strict ? true : null));
         drift = check && !result.changes().isEmpty();
         return describe(result);
     }
@@ -77,14 +81,18 @@ final class ApplyCommand implements Callable<String>, IExitCodeGenerator {
     }
 
     private ApplyResult send(ApplyRequest request) throws IOException, Refused, InterruptedException {
+        // Servers before 0.3.0 reject the field 'strict', even if it is null.
+        ObjectNode body = AccessCommand.JSON.valueToTree(request);
+        body.removeNulls();
         long start = System.nanoTime();
         while (true) {
             try (InputStream response = server.call("POST", "/api/v1/manifests" + (preview || check ? "/preview" : ""),
-                    AccessCommand.JSON.writeValueAsString(request))) {
+                    body.toString())) {
                 return AccessCommand.JSON.readValue(response, ApplyResult.class);
             } catch (Refused e) {
-                // A new cluster responds with 401 until it has its first admin, and an older member with 404.
-                boolean permanent = e.problem().filter(problem -> Set.of(400, 403, 413).contains(problem.status()))
+                // A new cluster responds with 401 until it has its first admin, and an older member with 404 or 400.
+                boolean permanent = e.problem().filter(
+                        problem -> Set.of(400, 403, 413).contains(problem.status()) && !lacksStrictMode(problem))
                         .isPresent();
                 if (permanent || System.nanoTime() - start >= Duration.ofSeconds(wait).toNanos()) {
                     throw explained(e);
@@ -92,6 +100,10 @@ final class ApplyCommand implements Callable<String>, IExitCodeGenerator {
                 Thread.sleep(PAUSE);
             }
         }
+    }
+
+    private static boolean lacksStrictMode(Problem problem) {
+        return problem.status() == 400 && problem.detail().startsWith("strict: there is no such field");
     }
 
     /** Rewrites the server's problem with a line for each mistake, in the form that editors and CI systems link. */
@@ -102,6 +114,9 @@ final class ApplyCommand implements Callable<String>, IExitCodeGenerator {
         }
         if (problem.status() == 404) {
             return new Refused("The server does not support manifests. Check --url, or upgrade the server.");
+        }
+        if (lacksStrictMode(problem)) {
+            return new Refused("The server does not support --strict. Upgrade it to 0.3.0 or later.");
         }
         return new Refused(problem.detail() + "." + problem.violations().stream()
                 .filter(one -> !problem.detail().contains(one.expected()))
@@ -118,6 +133,7 @@ final class ApplyCommand implements Callable<String>, IExitCodeGenerator {
             change.details().forEach(detail -> lines.add("    " + detail));
         }
         result.obsolete().forEach(object -> lines.add("keep " + object + " (no longer declared; --prune deletes it)"));
+        result.undeclared().forEach(access -> lines.add("undeclared " + access));
         if (result.unowned() > 0) {
             lines.add("Declared objects that this set did not create: " + result.unowned()
                     + ". They can be pruned only after --adopt.");

@@ -111,6 +111,12 @@ class ApplyCommandTest extends ServerTest {
         return response.body();
     }
 
+    private String namespaceAdminToken() {
+        return AccessCommand.JSON.readTree(byHand("POST", "/tokens", """
+                {"description": "team", "grants": [{"namespace": "NS", "grants": [{"role": "admin"}]}]}"""))
+                .required("secret").asString();
+    }
+
     @Test
     void previewsAppliesAndReportsDrift() throws IOException {
         assertThat(apply(0, SHOP, "--preview")).contains("create application NS/orders", "Preview: 8 changes");
@@ -118,7 +124,7 @@ class ApplyCommandTest extends ServerTest {
 
         assertThat(apply(0, SHOP)).contains("Applied 8 changes");
         assertThat(export()).isEqualTo(SHOP);
-        assertThat(apply(0, SHOP, "--check", "--prune")).isEqualTo("No changes, 8 unchanged.\n");
+        assertThat(apply(0, SHOP, "--check", "--prune")).endsWith("No changes, 8 unchanged.\n").doesNotContain("NS");
 
         byHand("PUT", "/namespaces/NS/applications/orders", "{\"profiles\":[\"dev\"]}");
         assertThat(apply(3, SHOP, "--check"))
@@ -150,6 +156,75 @@ class ApplyCommandTest extends ServerTest {
         apply(0, taken, "--adopt");
         apply(0, "namespaces: {}", "--prune");
         assertThat(export()).contains("older").doesNotContain("foreign", "recreated");
+    }
+
+    @Test
+    void listsAccessThatWasAddedByHandAndDeletesItOnlyIfStrict() throws IOException {
+        String shop = "{users: [NS-eve], namespaces: {NS: {applications: {orders: }}}}";
+        apply(0, shop);
+        apply(0, "namespaces: {NS: {applications: {foreign: }}}", "--set=other-" + name);
+        byHand("PUT", "/namespaces/NS/grants/user:NS-eve", "{\"grants\":[{\"role\":\"admin\"}]}");
+        byHand("PUT", "/namespaces/NS-other/grants/user:NS-eve", "{\"grants\":[{\"role\":\"admin\"}]}");
+        byHand("PUT", "/namespaces/NS/applications/manual", "{}");
+        byHand("PUT", "/namespaces/NS/grants/application:NS:manual", "{\"grants\":[{\"role\":\"reader\"}]}");
+
+        for (String[] options : new String[][]{{}, {"--prune"}, {"--check", "--prune"}}) {
+            assertThat(apply(0, shop, options)).contains("No changes",
+                    "undeclared grants NS/user:NS-eve: admin (--strict deletes it)\n",
+                    "undeclared application NS/manual: its own services and items (--strict deletes it)\n",
+                    "undeclared application NS/foreign: its own services and items (of the set 'other-NS')\n")
+                    .doesNotContain("NS-other");
+        }
+        assertThat(apply(3, shop, "--check", "--strict")).contains("delete grants NS/user:NS-eve")
+                .doesNotContain("undeclared grants");
+        assertThat(apply(1, "namespaces: {NS: {grants: {'application:NS:manual': [reader]}}}", "--strict"))
+                .contains("application NS/manual is not declared, so --strict would delete it");
+
+        assertThat(apply(0, shop, "--strict")).contains("Applied 3 changes");
+        assertThat(export()).contains("orders", "foreign").doesNotContain("manual", "grants");
+        assertThat(byHand("GET", "/namespaces/NS-other/grants", "")).contains("-eve");
+        apply(0, shop, "--check", "--strict");
+    }
+
+    @Test
+    void listsGlobalRolesAndUndeclaredGroupsButNeverDeletesThem() throws IOException {
+        String user = "{\"password\": \"correct horse battery\", %s}";
+        byHand("PUT", "/users/NS-eve", user.formatted("\"role\": \"editor\", \"secretNamespaces\": [\"NS\"]"));
+        byHand("PUT", "/users/NS-bob", user.formatted("\"role\": \"none\", \"secretNamespaces\": [\"NS-other\"]"));
+        byHand("PUT", "/groups/NS-all", "{\"role\": \"reader\", \"members\": [\"NS-bob\"]}");
+        byHand("PUT", "/groups/NS-team", "{\"members\": [\"NS-bob\"]}");
+        byHand("PUT", "/groups/NS-idle", "{\"members\": [\"NS-bob\"]}");
+        String shop = "{users: [NS-eve], namespaces: {NS: {grants: {'group:NS-team': [admin]}}}}";
+        apply(0, shop, "--strict");
+
+        assertThat(apply(0, shop, "--check", "--strict").lines().filter(line -> line.contains("NS-")))
+                .containsExactly("undeclared user NS-eve: editor in all namespaces, reads secrets",
+                        "undeclared group NS-all: reader in all namespaces for the members [NS-bob]",
+                        "undeclared group NS-team: its grants for the members [NS-bob]");
+        assertThat(output).doesNotContain("undeclared user admin:");
+    }
+
+    @Test
+    void aStrictRunDoesNotLockItsCallerOut() throws IOException {
+        byHand("PUT", "/groups/NS", "{}");
+        byHand("PUT", "/namespaces/NS/grants/group:NS", "{\"grants\":[{\"role\":\"admin\"}]}");
+        token = namespaceAdminToken();
+
+        assertThat(apply(1, "namespaces: {NS: }", "--strict")).contains("may be your own access");
+        assertThat(apply(0, "namespaces: {NS: {grants: {'group:NS': [admin]}}}", "--strict"))
+                .doesNotContain("undeclared");
+    }
+
+    @Test
+    void leavesTheObjectsOfTheDeploymentAlone() throws IOException {
+        String controller = """
+                namespaces: {NS: {applications: {controller: }, grants: {'application:NS:controller': [reader]}}}""";
+        apply(0, controller, "--set=deployment");
+
+        assertThat(export()).contains("NS").doesNotContain("controller");
+        assertThat(apply(0, controller, "--adopt")).contains("No changes").doesNotContain("--adopt");
+        assertThat(apply(1, controller.replace("reader", "admin"), "--adopt")).contains("declared by the Helm chart");
+        assertThat(apply(0, "namespaces: {NS: }", "--strict")).contains("No changes", "(of the set 'deployment')");
     }
 
     @Test
@@ -261,9 +336,7 @@ class ApplyCommandTest extends ServerTest {
 
     @Test
     void confinesAnAdminOfANamespace() throws IOException {
-        token = AccessCommand.JSON.readTree(byHand("POST", "/tokens", """
-                {"description": "team", "grants": [{"namespace": "NS", "grants": [{"role": "admin"}]}]}"""))
-                .required("secret").asString();
+        token = namespaceAdminToken();
 
         assertThat(apply(1, SHOP)).contains("only a global admin may change quota NS");
         assertThat(apply(1, "{groups: {NS: }, namespaces: {default: }}")).contains("2 mistakes", "access denied");

@@ -2,6 +2,7 @@ package dev.roster.server.manifest;
 
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.check.MetadataSupply;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Application;
@@ -32,6 +33,10 @@ final class AccessMappers {
 
     private AccessMappers() {}
 
+    private static String everywhere(Role role) {
+        return role == Role.NONE ? "" : role.label() + " in all namespaces";
+    }
+
     /** Only makes sure that a user exists, so that groups and grants can be applied to an empty server. */
     record UserMapper(Users users) implements SectionMapper {
 
@@ -50,6 +55,15 @@ final class AccessMappers {
         @Override
         public void delete(Caller caller, ObjectId id) {
             throw new IllegalStateException("users belong to no set");
+        }
+
+        @Override
+        public Optional<String> accessTo(Set<String> namespaces, Caller caller, ObjectId id) {
+            return users.find(caller, new UserName(id.name())).map(user -> {
+                boolean secrets = namespaces.stream().map(NamespaceName::new).anyMatch(user.secrets()::includes);
+                return Stream.of(everywhere(user.role()), secrets ? "reads secrets" : "")
+                        .filter(right -> !right.isEmpty()).collect(Collectors.joining(", "));
+            }).filter(rights -> !rights.isEmpty());
         }
     }
 
@@ -80,6 +94,15 @@ final class AccessMappers {
             groups.delete(caller, new UserName(id.name()));
         }
 
+        @Override
+        public Optional<String> accessTo(Set<String> namespaces, Caller caller, ObjectId id) {
+            return groups.find(caller, new UserName(id.name()))
+                    .filter(one -> one.group().role() != Role.NONE
+                            || one.granted().stream().anyMatch(grant -> namespaces.contains(grant.namespace().value())))
+                    .map(one -> (one.group().role() == Role.NONE ? "its grants" : everywhere(one.group().role()))
+                            + " for the members " + one.group().members().stream().map(UserName::value).toList());
+        }
+
         private static Object form(Role role, SortedSet<UserName> members) {
             return new ExportedForm().with("role", role, Role.NONE)
                     .with("members", members.stream().map(UserName::value).toList(), List.of()).build();
@@ -104,6 +127,11 @@ final class AccessMappers {
         @Override
         public void delete(Caller caller, ObjectId id) {
             applications.delete(caller, name(id), () -> metadata.remove(caller, name(id)));
+        }
+
+        @Override
+        public Optional<String> accessTo(Set<String> namespaces, Caller caller, ObjectId id) {
+            return namespaces.contains(id.ns()) ? Optional.of("its own services and items") : Optional.empty();
         }
 
         private static ApplicationName name(ObjectId id) {
@@ -141,6 +169,14 @@ final class AccessMappers {
             grants.put(caller, id.namespace(), Grantee.parse(id.name()), List.of(), null);
         }
 
+        @Override
+        public Optional<String> accessTo(Set<String> namespaces, Caller caller, ObjectId id) {
+            return namespaces.contains(id.ns())
+                    ? grants.get(caller, id.namespace(), Grantee.parse(id.name()))
+                            .map(one -> String.join(", ", form(one.grants())))
+                    : Optional.empty();
+        }
+
         private static List<Grant> parse(YamlValue item) {
             String[] words = item.scalar().strip().split("\\s+", -1);
             if (words[0].isEmpty() || words.length > 2) {
@@ -162,7 +198,7 @@ final class AccessMappers {
             return Stream.of(AccessScope.Kind.values()).map(each -> new Grant(role, each, name)).toList();
         }
 
-        private static Object form(List<Grant> grants) {
+        private static List<String> form(List<Grant> grants) {
             Set<String> all = grants.stream().map(Grant::toString).collect(Collectors.toSet());
             return grants.stream().map(grant -> grant.name() != null && Stream.of(AccessScope.Kind.values())
                     .allMatch(kind -> all.contains(text(grant, kind.label()))) ? text(grant, "all") : grant.toString())

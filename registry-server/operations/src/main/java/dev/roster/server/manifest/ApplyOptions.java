@@ -10,7 +10,11 @@ import java.util.Map;
 import java.util.Objects;
 
 /** A validated request, with its defaults. */
-record ApplyOptions(Map<String, String> files, String set, boolean prune, boolean adopt, Map<String, String> secrets) {
+record ApplyOptions(Map<String, String> files, String set, boolean prune, boolean strict, boolean adopt,
+        Map<String, String> secrets) {
+
+    /** The set of {@code roster.deployment.manifest}, with which the Helm chart declares the controller's access. */
+    static final String DEPLOYMENT_SET = "deployment";
 
     private static final String DEFAULT_SET = "default";
     private static final NameForm SET = NameForm.ofLowerCase(".-", 63);
@@ -29,8 +33,9 @@ record ApplyOptions(Map<String, String> files, String set, boolean prune, boolea
             throw new InvalidArgumentException("set", set,
                     "a name of your own, such as --set=my-team; the default set is for global admins");
         }
-        return new ApplyOptions(files, set, Boolean.TRUE.equals(request.prune()), Boolean.TRUE.equals(request.adopt()),
-                Objects.requireNonNullElse(request.secrets(), Map.of()));
+        boolean strict = Boolean.TRUE.equals(request.strict());
+        return new ApplyOptions(files, set, strict || Boolean.TRUE.equals(request.prune()), strict,
+                Boolean.TRUE.equals(request.adopt()), Objects.requireNonNullElse(request.secrets(), Map.of()));
     }
 
     @Override

@@ -74,7 +74,7 @@ public final class Manifests {
     }
 
     /**
-     * Exports what the caller administers.
+     * Exports what the caller administers, except the objects that the deployment declares itself.
      *
      * @param only the one namespace to export; null for all, with users and groups
      */
@@ -83,7 +83,10 @@ public final class Manifests {
             caller.require(Role.ADMIN, AccessScope.of(only));
         }
         return inTurn(() -> {
-            SortedMap<ObjectId, Object> forms = current(caller).forms();
+            CurrentState current = current(caller);
+            SortedMap<ObjectId, Object> forms = current.forms();
+            forms.keySet().removeIf(id -> id.section() != Section.NAMESPACES
+                    && ApplyOptions.DEPLOYMENT_SET.equals(current.owners().get(id)));
             if (only != null) {
                 List<String> known = forms.keySet().stream().map(ObjectId::ns).filter(ns -> !ns.isEmpty()).distinct()
                         .toList();

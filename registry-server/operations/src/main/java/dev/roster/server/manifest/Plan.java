@@ -38,6 +38,7 @@ final class Plan implements SectionMapper.Context {
     private final CurrentState current;
     private final SortedMap<ObjectId, YamlValue> declared;
     private final SortedSet<ObjectId> obsolete = new TreeSet<>();
+    private final UndeclaredAccess undeclared;
     /** The exported forms after the run. */
     private final Map<ObjectId, Object> outcome;
     private final List<Step> steps = new ArrayList<>();
@@ -60,6 +61,11 @@ final class Plan implements SectionMapper.Context {
                 obsolete.add(id);
             }
         });
+        undeclared = new UndeclaredAccess(caller, current, declared.keySet(), mappers);
+        if (options.strict()) {
+            obsolete.addAll(undeclared.strays());
+            undeclared.strays().forEach(id -> mistakes.collect(() -> requireNoLockout(id)));
+        }
         declared.forEach((id, value) -> mistakes.collect(() -> put(id, value, value.validated(() -> {
             caller.require(Role.ADMIN, id.scope());
             return mappers.apply(id.section()).read(caller, id, value, this);
@@ -85,7 +91,8 @@ final class Plan implements SectionMapper.Context {
     ApplyResult result() {
         return new ApplyResult(
                 steps.stream().map(step -> new ManifestChange(step.action, step.id.toString(), step.details)).toList(),
-                unchanged, unowned, options.prune() ? List.of() : obsolete.stream().map(ObjectId::toString).toList());
+                unchanged, unowned, options.prune() ? List.of() : obsolete.stream().map(ObjectId::toString).toList(),
+                undeclared.describe(id -> !obsolete.contains(id)));
     }
 
     @Override
@@ -96,7 +103,9 @@ final class Plan implements SectionMapper.Context {
     @Override
     public void requireExisting(ObjectId id, YamlValue reference) {
         if (options.prune() && obsolete.contains(id)) {
-            throw reference.mistake(id + " is no longer declared, so --prune would delete it");
+            throw reference.mistake(id + (current.owners().containsKey(id)
+                    ? " is no longer declared, so --prune would delete it"
+                    : " is not declared, so --strict would delete it"));
         }
         if (!declared.containsKey(id) && !current.all().contains(id)) {
             List<String> visible = Stream.concat(declared.keySet().stream(), current.forms().keySet().stream())
@@ -112,8 +121,10 @@ final class Plan implements SectionMapper.Context {
         String owner = current.owners().get(id);
         boolean foreign = before != null && id.section() != Section.USERS && id.section() != Section.NAMESPACES
                 && !options.set().equals(owner);
-        boolean adopted = foreign && options.adopt();
-        unowned += foreign && !adopted ? 1 : 0;
+        // A member would fail to apply the deployment's manifest once its objects were another set's.
+        boolean deployed = foreign && ApplyOptions.DEPLOYMENT_SET.equals(owner);
+        boolean adopted = foreign && options.adopt() && !deployed;
+        unowned += foreign && !adopted && !deployed ? 1 : 0;
         List<String> details = ExportedForm.differences(before, desired.form());
         if (desired.secretsDiffer() && before != null) {
             details.add("its credentials change");
@@ -124,6 +135,10 @@ final class Plan implements SectionMapper.Context {
             return;
         }
         requireRightToChange(id);
+        if (deployed) {
+            throw value.mistake(id + " is declared by the Helm chart or roster.deployment.manifest; change it there,"
+                    + " and remove it from the files");
+        }
         if (foreign && owner != null) {
             if (!adopted) {
                 throw value.mistake(id + " belongs to the set '" + owner + "'; use --set=" + owner
@@ -156,6 +171,18 @@ final class Plan implements SectionMapper.Context {
     private void requireRightToChange(ObjectId id) {
         if (FOR_GLOBAL_ADMINS.contains(id.section()) && !caller.may(Role.ADMIN, AccessScope.EVERYWHERE)) {
             throw mistake(id, "access denied: only a global admin may change " + id);
+        }
+    }
+
+    /** The caller's own groups are not known here, so every group counts. */
+    private void requireNoLockout(ObjectId id) {
+        if (id.section() == Section.GRANTS && !caller.may(Role.ADMIN, AccessScope.EVERYWHERE)
+                && current.forms().get(id) instanceof List<?> grants && grants.contains(Role.ADMIN.label())) {
+            Grantee holder = Grantee.parse(id.name());
+            if (holder.kind() == Grantee.Kind.GROUP || holder.name().equals(caller.name())) {
+                throw mistake(id, "--strict would delete " + id
+                        + ", which may be your own access; declare them, or revoke them yourself");
+            }
         }
     }
 

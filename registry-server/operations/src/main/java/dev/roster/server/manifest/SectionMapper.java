@@ -3,6 +3,7 @@ package dev.roster.server.manifest;
 import dev.roster.server.security.Caller;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Translates between one section of manifests and the feature that stores its objects. */
 interface SectionMapper {
@@ -14,6 +15,11 @@ interface SectionMapper {
     Desired read(Caller caller, ObjectId id, YamlValue value, Context context);
 
     void delete(Caller caller, ObjectId id);
+
+    /** Describes the access to these namespaces that a stored object gives; empty if it gives none. */
+    default Optional<String> accessTo(Set<String> namespaces, Caller caller, ObjectId id) {
+        return Optional.empty();
+    }
 
     /**
      * A valid declaration.
