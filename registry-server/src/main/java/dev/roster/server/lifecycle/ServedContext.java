@@ -23,7 +23,7 @@ public final class ServedContext implements GracefulLeave.Service {
         pause(notice);
     }
 
-    private static void pause(Duration time) {
+    static void pause(Duration time) {
         try {
             Thread.sleep(time);
         } catch (InterruptedException e) {

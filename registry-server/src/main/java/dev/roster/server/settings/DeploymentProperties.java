@@ -1,5 +1,6 @@
 package dev.roster.server.settings;
 
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 
@@ -10,6 +11,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  *     sets its data aside and rejoins.
  * @param manifest YAML as for {@code bin/roster apply}. A member applies it, with pruning and as the set {@code deployment},
  *     the first time that it leads after its start. The Helm chart declares the controller's access with it.
+ * @param stopDelay How long a member keeps serving after SIGTERM, so that load balancers can remove it first. The Helm chart sets it
+ *     before Kubernetes 1.30, where a {@code preStop} hook cannot sleep without a shell.
  */
 @ConfigurationProperties("roster.deployment")
-public record DeploymentProperties(@Nullable String podUid, @Nullable String manifest) {}
+public record DeploymentProperties(@Nullable String podUid, @Nullable String manifest, @Nullable Duration stopDelay) {}
