@@ -8,7 +8,7 @@ replicaCount: 3
 readReplicas:
   # boolean: whether there are any. Changing it restarts the voters one at a time; changing their number does not.
   enabled: false
-  # integer, 0 to 30: their number without autoscaling.
+  # integer, 0 to 30: their number without autoscaling. Until it changes, upgrades keep a number that kubectl has set.
   replicaCount: 2
   # ResourceRequirements: empty means those of the voters. A replica holds the whole state, so it needs at least as much memory.
   resources: {}
@@ -52,6 +52,9 @@ nameOverride: ""
 
 # string: the name of all objects, instead of one made of the release's and the chart's name.
 fullnameOverride: ""
+
+# map of string to string: further labels of all objects and pods, but not of selectors and volume claims. A change restarts the pods.
+commonLabels: {}
 
 # map of string to string, number or boolean: properties of the server (docs/reference), one 'name: value' each. They win
 # over what the chart sets itself.
@@ -204,7 +207,8 @@ secrets:
   generateOffline: false
 
 persistence:
-  # string: size of every member's volume. The log is compacted, so data and twice that as reserve are enough.
+  # string: size of every member's volume. The log is compacted, so data and twice that as reserve are enough. To raise it later,
+  # see 'Enlarge the volumes' in helm/README.md.
   size: 8Gi
   # string: storage class of the volumes; empty means the cluster's default. Every write waits for a sync of this storage,
   # so take the one with the lowest latency, not one on a network file system.
@@ -283,9 +287,11 @@ httpRoute:
   parentRefs: []
   # list of strings: its host names; empty means those of the gateway.
   hostnames: []
-  # list of HTTPRouteRule: empty routes all paths. A rule without backendRefs or a redirect leads to the service, and one without
-  # timeouts has none.
+  # list of HTTPRouteRule: empty routes all paths. A rule without backendRefs or a redirect leads to the service.
   rules: []
+  # string: the request timeout of rules without timeouts. 0s means none, since a watch is one response that never ends. Empty omits the
+  # field, for gateways that reject it, such as GKE's.
+  requestTimeout: 0s
   backendTLSPolicy:
     # boolean: whether a BackendTLSPolicy (Gateway API 1.4 or later) makes the gateway use TLS, if the server has a certificate for clients.
     enabled: true
@@ -412,6 +418,8 @@ apply:
   files: {}
   # boolean: whether the job deletes what it created earlier and the files no longer declare.
   prune: false
+  # boolean: whether it prunes, and also deletes the grants and applications that were added by hand to the declared namespaces.
+  strict: false
   # string: name of a secret whose key 'token' holds the token of an admin. Without this and userSecret, admin.passwordSecret is used.
   tokenSecret: ""
   # string: name of a secret with 'username' and 'password' of an admin.
@@ -476,6 +484,10 @@ serviceAccount:
 # boolean: whether an upgrade may begin although it takes the majority away, because members are not ready. Nothing can be written
 # until enough of them are back.
 upgradeWithoutMajority: false
+
+# integer, 0 to 300 seconds: how long a deleted pod of a voter or read replica keeps serving, until Services and load balancers have
+# removed it. It is added to the grace period.
+preStopSeconds: 5
 
 # integer, seconds: how long a member may take to stop before it is killed. It hands the lead over and answers what it has begun, which
 # may take half a minute.

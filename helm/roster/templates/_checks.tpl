@@ -18,6 +18,7 @@
 {{- if eq $before 0 -}}
 {{- fail (printf "the members are stopped: the StatefulSet has 0 replicas. Start them before you upgrade, as many as there were: kubectl -n %s scale statefulset %s --replicas=%d" .Release.Namespace (include "roster.fullname" .) $replicas) -}}
 {{- end -}}
+{{- include "roster.checkVolumes" (dict "root" . "running" $running) -}}
 {{- if gt $replicas $before -}}
 {{- include "roster.checkMore" (dict "root" . "before" $before) -}}
 {{- else if and (lt $replicas $before) $running.status (not ($running.status).readyReplicas) -}}
@@ -26,7 +27,49 @@
 {{- fail (printf "replicaCount cannot change from %d to %d: the secret %s of tls.existingSecret is not there, and members are removed with it" $before $replicas .Values.tls.existingSecret) -}}
 {{- end -}}
 {{- include "roster.checkMajority" (dict "root" . "replicas" (min $before $replicas)) -}}
+{{- else -}}
+{{- /* The StatefulSet was deleted without its pods, to enlarge volumes. A new one would stop surplus members that still vote. */}}
+{{- $surplus := printf "%s-%d" (include "roster.fullname" .) $replicas -}}
+{{- if and .Release.IsUpgrade (lookup "v1" "Pod" .Release.Namespace $surplus) -}}
+{{- fail (printf "replicaCount cannot change to %d while the StatefulSet is deleted and %s runs: upgrade with the previous replicaCount first" $replicas $surplus) -}}
 {{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Rejects changes of the claim template, which Kubernetes forbids only after Helm has changed other objects. Called with a dict of root and running. */}}
+{{- define "roster.checkVolumes" -}}
+{{- $wanted := .root.Values.persistence -}}
+{{- $name := include "roster.fullname" .root -}}
+{{- $kubectl := printf "kubectl -n %s" .root.Release.Namespace -}}
+{{- $recreate := printf "%s delete statefulset %s --cascade=orphan" $kubectl $name -}}
+{{- $claims := list -}}
+{{- range until (int .running.spec.replicas) -}}{{- $claims = append $claims (printf "data-%s-%d" $name .) -}}{{- end -}}
+{{- range .running.spec.volumeClaimTemplates -}}
+{{- $size := .spec.resources.requests.storage -}}
+{{- $growth := subf (include "roster.bytes" $wanted.size) (include "roster.bytes" $size) -}}
+{{- if le $growth -1.0 -}}
+{{- fail (printf "persistence.size is %s, but the volumes have %s and cannot shrink: set persistence.size=%s" $wanted.size $size $size) -}}
+{{- else if ge $growth 1.0 -}}
+{{- $patch := dict "spec" (dict "resources" (dict "requests" (dict "storage" $wanted.size))) | toJson -}}
+{{- fail (printf "persistence.size cannot change from %s to %s by an upgrade alone. Run these commands, which keep the pods running, and repeat the upgrade ('Enlarge the volumes' in helm/README.md):\n  %s patch pvc %s -p '%s'\n  %s" $size $wanted.size $kubectl (join " " $claims) $patch $recreate) -}}
+{{- end -}}
+{{- $class := .spec.storageClassName | default "" -}}
+{{- if and $wanted.storageClass (ne $wanted.storageClass $class) -}}
+{{- fail (printf "persistence.storageClass cannot change from '%s' to '%s', since volumes keep their class: set it back, or restore a backup into a new release" $class $wanted.storageClass) -}}
+{{- end -}}
+{{- $annotations := .metadata.annotations | default dict -}}
+{{- range $key, $value := $wanted.annotations -}}
+{{- if ne $value (get $annotations $key) -}}
+{{- fail (printf "persistence.annotations cannot change by an upgrade alone. Run these commands, which keep the pods running, and repeat the upgrade:\n  %s annotate --overwrite pvc %s '%s=%s'\n  %s" $kubectl (join " " $claims) $key $value $recreate) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* A quantity in bytes. Kubernetes stores 1.5Gi as 1536Mi, and 1.1Gi in thousandths of a byte. */}}
+{{- define "roster.bytes" -}}
+{{- $units := dict "m" 0.001 "" 1 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 "Pi" 1125899906842624 -}}
+{{- mulf (regexFind "^[0-9.]+" .) (get $units (regexFind "[A-Za-z]*$" .)) -}}
 {{- end -}}
 
 {{/* Without access to the cluster, rejects values with which keys would be generated anew, or the members would have no master key. */}}

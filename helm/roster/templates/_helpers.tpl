@@ -27,10 +27,22 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 {{ include "roster.versionLabels" . }}
 {{- end -}}
 
+{{/* The labels of every object and pod that no selector uses. */}}
 {{- define "roster.versionLabels" -}}
 app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
+{{- range $name, $value := .Values.commonLabels }}
+{{- if regexMatch "^(app\\.kubernetes\\.io/(name|instance|component|version|managed-by)|helm\\.sh/chart|roster\\.dev/.*)$" $name }}
+{{- fail (printf "commonLabels has %s, which the chart sets itself: remove it" $name) }}
+{{- end }}
+{{ quote $name }}: {{ quote $value }}
+{{- end }}
+{{- end -}}
+
+{{/* Labels without duplicate keys. Called with a list of the chart's labels as YAML, and a map of the user's, which win. */}}
+{{- define "roster.labelsWith" -}}
+{{- mergeOverwrite (first . | fromYaml) (last . | default dict) | toYaml -}}
 {{- end -}}
 
 {{- define "roster.serviceAccountName" -}}

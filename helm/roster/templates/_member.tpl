@@ -8,14 +8,14 @@
 {{- $masterKeySecret := include "roster.masterKeySecret" . -}}
 {{- $secretProperties := include "roster.secretProperties" . | fromJson -}}
 {{- $authVolumes := include "roster.authVolumes" . | fromJson -}}
+{{- $preStop := hasKey .Values "preStopSeconds" | ternary .Values.preStopSeconds 5 | int -}}
+{{- /* The image has no shell, and the kubelet sleeps only from 1.30. Before that, the server waits after SIGTERM. */}}
+{{- $kubeletSleeps := semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version -}}
 metadata:
   labels:
-    {{- include "roster.labels" . | nindent 4 }}
+    {{- include "roster.labelsWith" (list (include "roster.labels" .) .Values.podLabels) | nindent 4 }}
     {{- if $replica }}
     {{ include "roster.replicaLabel" . }}
-    {{- end }}
-    {{- with .Values.podLabels }}
-    {{- toYaml . | nindent 4 }}
     {{- end }}
   {{- with .Values.podAnnotations }}
   annotations:
@@ -25,7 +25,7 @@ spec:
   serviceAccountName: {{ include "roster.serviceAccountName" . }}
   automountServiceAccountToken: false
   enableServiceLinks: false
-  terminationGracePeriodSeconds: {{ int64 .Values.terminationGracePeriodSeconds }}
+  terminationGracePeriodSeconds: {{ add $preStop .Values.terminationGracePeriodSeconds }}
   {{- with .Values.imagePullSecrets }}
   imagePullSecrets:
     {{- toYaml . | nindent 4 }}
@@ -58,6 +58,10 @@ spec:
           value: "7400"
         - name: ROSTER_DATADIR
           value: /var/lib/roster
+        {{- if and $preStop (not $kubeletSleeps) }}
+        - name: ROSTER_DEPLOYMENT_STOPDELAY
+          value: {{ $preStop }}s
+        {{- end }}
         {{- if .Values.admin.passwordSecret }}
         - name: ROSTER_SECURITY_ADMINPASSWORDFILE
           value: /etc/roster/admin/password
@@ -176,6 +180,12 @@ spec:
         - name: raft
           containerPort: 7401
         {{- end }}
+      {{- if and $preStop $kubeletSleeps }}
+      lifecycle:
+        preStop:
+          sleep:
+            seconds: {{ $preStop }}
+      {{- end }}
       startupProbe:
         httpGet:
           path: /actuator/health/liveness

@@ -30,6 +30,42 @@ loadBalancerSourceRanges:
 {{- .Values.service.appProtocol | default (include "roster.scheme" .) -}}
 {{- end -}}
 
+{{/* Called with a list of two maps: adds to the first the keys that only the second has. Unlike 'merge', it keeps 0 and "". */}}
+{{- define "roster.addMissing" -}}
+{{- range $key, $value := last . -}}
+{{- if not (hasKey (first $) $key) -}}{{- $_ := set (first $) $key $value -}}{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/*
+One rule of the HTTPRoute, as an item of a list. Called with a dict of root and rule, which it changes. It spells out the Gateway API's
+defaults, since Argo CD reports a route as out of sync when the API server adds them.
+*/}}
+{{- define "roster.routeRule" -}}
+{{- $rule := .rule -}}
+{{- $service := dict "group" "" "kind" "Service" -}}
+{{- $defaults := dict "matches" (list dict) "backendRefs" (list (dict "name" (include "roster.fullname" .root) "port" (int .root.Values.service.port))) -}}
+{{- with dig "requestTimeout" "0s" .root.Values.httpRoute -}}{{- $_ := set $defaults "timeouts" (dict "request" .) -}}{{- end -}}
+{{- $filters := $rule.filters | default list -}}
+{{- range $rule.backendRefs -}}{{- $filters = concat $filters (.filters | default list) -}}{{- end -}}
+{{- range $filters -}}
+{{- if hasKey . "requestRedirect" -}}
+{{- $_ := unset $defaults "backendRefs" -}}
+{{- include "roster.addMissing" (list .requestRedirect (dict "statusCode" 302)) -}}
+{{- end -}}
+{{- with (.requestMirror).backendRef -}}{{- include "roster.addMissing" (list . $service) -}}{{- end -}}
+{{- with (.requestMirror).fraction -}}{{- include "roster.addMissing" (list . (dict "denominator" 100)) -}}{{- end -}}
+{{- end -}}
+{{- include "roster.addMissing" (list $rule $defaults) -}}
+{{- range $rule.backendRefs -}}{{- include "roster.addMissing" (list . (merge (dict "weight" 1) $service)) -}}{{- end -}}
+{{- range $rule.matches -}}
+{{- include "roster.addMissing" (list . (dict "path" dict)) -}}
+{{- include "roster.addMissing" (list .path (dict "type" "PathPrefix" "value" "/")) -}}
+{{- range concat (.headers | default list) (.queryParams | default list) -}}{{- include "roster.addMissing" (list . (dict "type" "Exact")) -}}{{- end -}}
+{{- end -}}
+{{- list $rule | toYaml -}}
+{{- end -}}
+
 {{/* Whether the gateway is told to use TLS to the members: empty if not. */}}
 {{- define "roster.hasBackendTlsPolicy" -}}
 {{- $route := .Values.httpRoute | default dict -}}

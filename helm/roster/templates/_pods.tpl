@@ -35,7 +35,12 @@ securityContext:
 {{- define "roster.openShiftAssignsIds" -}}
 {{- if .Capabilities.APIVersions.Has "security.openshift.io/v1" -}}
 {{- $running := lookup "apps/v1" "StatefulSet" .Release.Namespace (include "roster.fullname" .) -}}
-{{- if not (and (dig "status" "replicas" 0 $running) (dig "spec" "template" "spec" "securityContext" "runAsUser" 0 $running)) -}}true{{- end -}}
+{{- $fixed := and (dig "status" "replicas" 0 $running) (dig "spec" "template" "spec" "securityContext" "runAsUser" 0 $running) -}}
+{{- /* While volumes are enlarged, the pods run without a StatefulSet. */}}
+{{- if not $running -}}
+{{- $fixed = dig "spec" "securityContext" "runAsUser" 0 (lookup "v1" "Pod" .Release.Namespace (printf "%s-0" (include "roster.fullname" .))) -}}
+{{- end -}}
+{{- if not $fixed -}}true{{- end -}}
 {{- end -}}
 {{- end -}}
 
@@ -47,12 +52,8 @@ app.kubernetes.io/instance: {{ .Release.Name }}
 
 {{/* Called with a dict of root and component. */}}
 {{- define "roster.jobLabels" -}}
-{{ include "roster.jobSelectorLabels" .root }}
-app.kubernetes.io/component: {{ .component }}
-{{ include "roster.versionLabels" .root }}
-{{- with (.root.Values.jobs).podLabels }}
-{{ toYaml . }}
-{{- end }}
+{{- $labels := printf "%s\napp.kubernetes.io/component: %s\n%s" (include "roster.jobSelectorLabels" .root) .component (include "roster.versionLabels" .root) -}}
+{{- include "roster.labelsWith" (list $labels (.root.Values.jobs).podLabels) -}}
 {{- end -}}
 
 {{/*

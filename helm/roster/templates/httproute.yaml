@@ -1,8 +1,8 @@
 {{- if (.Values.httpRoute).enabled }}
 {{- $route := .Values.httpRoute }}
 {{- $name := include "roster.fullname" . }}
-{{- /* A watch is one response that never ends, and 0s means no timeout. */}}
-{{- $defaults := dict "timeouts" (dict "request" "0s") "backendRefs" (list (dict "name" $name "port" (int .Values.service.port))) }}
+{{- $parents := deepCopy $route.parentRefs }}
+{{- range $parents }}{{ include "roster.addMissing" (list . (dict "group" "gateway.networking.k8s.io" "kind" "Gateway")) }}{{ end }}
 apiVersion: gateway.networking.k8s.io/v1
 kind: HTTPRoute
 metadata:
@@ -16,22 +16,14 @@ metadata:
   {{- end }}
 spec:
   parentRefs:
-    {{- toYaml $route.parentRefs | nindent 4 }}
+    {{- toYaml $parents | nindent 4 }}
   {{- with $route.hostnames }}
   hostnames:
     {{- toYaml . | nindent 4 }}
   {{- end }}
   rules:
-    {{- range $rule := $route.rules | default (list (dict "matches" (list (dict "path" (dict "type" "PathPrefix" "value" "/"))))) }}
-    {{- $rule = deepCopy $rule }}
-    {{- $missing := $defaults }}
-    {{- range $rule.filters }}
-    {{- if eq .type "RequestRedirect" }}{{ $missing = omit $defaults "backendRefs" }}{{ end }}
-    {{- end }}
-    {{- range $key, $value := $missing }}
-    {{- if not (hasKey $rule $key) }}{{ $_ := set $rule $key $value }}{{ end }}
-    {{- end }}
-    {{- list $rule | toYaml | nindent 4 }}
+    {{- range $route.rules | default (list dict) }}
+    {{- include "roster.routeRule" (dict "root" $ "rule" (deepCopy .)) | nindent 4 }}
     {{- end }}
 {{- if include "roster.hasBackendTlsPolicy" . }}
 ---

@@ -9,6 +9,13 @@
   "nginx.ingress.kubernetes.io/proxy-read-timeout" "3600"
   "nginx.ingress.kubernetes.io/proxy-send-timeout" "3600"
   "haproxy.router.openshift.io/timeout" "1h" }}
+{{- if include "roster.clientTlsSecret" . }}
+{{- $_ := set $annotations "route.openshift.io/termination" "reencrypt" }}
+{{- end }}
+{{- /* OpenShift reads the key tls.crt of that secret, so it must be the CA's own. */}}
+{{- if and (.Values.certManager).clients (not .Values.certManager.issuerRef) }}
+{{- $_ := set $annotations "route.openshift.io/destination-ca-certificate-secret" (printf "%s-clients-ca" (include "roster.fullname" .)) }}
+{{- end }}
 apiVersion: networking.k8s.io/v1
 kind: Ingress
 metadata:

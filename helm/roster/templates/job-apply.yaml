@@ -4,6 +4,7 @@
 {{- $wait := $apply.waitSeconds | default 240 | int }}
 {{- $args := list "apply" "/etc/roster/manifests" "--set=helm" (printf "--wait=%d" $wait) (printf "--url=%s" (include "roster.url" .)) }}
 {{- if $apply.prune }}{{ $args = append $args "--prune" }}{{ end }}
+{{- if $apply.strict }}{{ $args = append $args "--strict" }}{{ end }}
 {{- $env := list }}
 {{- $mounts := list (dict "name" "manifests" "source" (dict "secret" (dict "secretName" (printf "%s-files" $name) "defaultMode" 0440))) }}
 {{- $credentials := $apply.tokenSecret | default $apply.userSecret | default .Values.admin.passwordSecret }}

@@ -3,6 +3,7 @@
 {{- $role := dict "root" . "replica" true }}
 {{- /* Defaults are repeated here, because 'helm upgrade --reuse-values' from an earlier chart brings none. */}}
 {{- $scaling := .Values.readReplicas.autoscaling | default dict }}
+{{- $replicas := include "roster.replicaCount" . | fromJson }}
 {{- if not (include "roster.clustered" .) }}
 {{- fail "readReplicas needs a certificate for the members, and this single server has none: set tls.existingSecret to a secret that exists, or certManager.members=true" }}
 {{- end }}
@@ -18,9 +19,11 @@ metadata:
   namespace: {{ .Release.Namespace }}
   labels:
     {{- include "roster.labels" . | nindent 4 }}
+  annotations:
+    roster.dev/replica-count: {{ quote $replicas.mark }}
 spec:
-  {{- if not $scaling.enabled }}
-  replicas: {{ dig "replicaCount" 2 .Values.readReplicas }}
+  {{- if hasKey $replicas "count" }}
+  replicas: {{ int $replicas.count }}
   {{- end }}
   # One at a time: each new pod copies the whole state, and the clients of each old one reconnect.
   strategy:

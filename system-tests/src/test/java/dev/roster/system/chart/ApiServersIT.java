@@ -46,7 +46,7 @@ class ApiServersIT {
             int objects = 0;
             int pods = 0;
             for (ValueSet values : ValueSet.values()) {
-                Chart chart = values.render();
+                Chart chart = values.render(version);
                 for (Manifest template : chart.pods()) {
                     kubernetes.call("POST", "/api/v1/namespaces/infra/serviceaccounts", JSON.writeValueAsString(
                             Map.of("metadata", Map.of("name", template.text("spec.serviceAccountName")))));
@@ -60,7 +60,7 @@ class ApiServersIT {
                     }
                 }
             }
-            Manifest member = ValueSet.DEFAULTS.render().pod("roster");
+            Manifest member = ValueSet.DEFAULTS.render(version).pod("roster");
             assertThat(tryOut(kubernetes, podOf(member, Map.of("hostPID", true))).body())
                     .contains("violates PodSecurity");
             assertThat(tryOut(kubernetes, podOf(member, Map.of("hostPid", false))).body()).contains("unknown field");

@@ -1,5 +1,7 @@
 package dev.roster.system.chart;
 
+import static java.util.Objects.requireNonNullElse;
+
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.LintResult;
 import java.io.IOException;
@@ -78,6 +80,10 @@ record Chart(List<Manifest> manifests) {
         return render(WITH_HOOKS, values, false);
     }
 
+    static Chart renderAsGiven(String values, KubernetesVersion version) {
+        return render(WITH_HOOKS, values, false, version);
+    }
+
     static Chart renderOnOpenShift(String values) {
         return render(ON_OPENSHIFT, values, true);
     }
@@ -87,13 +93,18 @@ record Chart(List<Manifest> manifests) {
     }
 
     private static Chart render(Path chart, String values, boolean generateOffline) {
+        return render(chart, values, generateOffline, KubernetesVersion.NEWEST);
+    }
+
+    private static Chart render(Path chart, String values, boolean generateOffline, KubernetesVersion version) {
         try {
             var file = Files.createTempFile(Path.of("target"), "values", ".yaml");
             try {
                 Files.writeString(file, values);
                 var helm = new Helm(chart).template().withName("demo").withNamespace("infra")
-                        .withKubeVersion("1.31.0").withValuesFile(file.toAbsolutePath());
-                var output = (generateOffline ? helm.set("secrets.generateOffline", true) : helm).call();
+                        .withKubeVersion(version.number + ".0").withValuesFile(file.toAbsolutePath());
+                var output = requireNonNullElse(
+                        (generateOffline ? helm.set("secrets.generateOffline", true) : helm).call(), "");
                 return new Chart(parse(output.replace(DISGUISED_HOOK, HOOK)));
             } finally {
                 Files.delete(file);
@@ -101,6 +112,16 @@ record Chart(List<Manifest> manifests) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Renders a parent chart that has this one as the dependency {@code roster}, with further fields of that dependency. */
+    static Chart renderAsDependency(String fields, String values) throws IOException {
+        var parent = Files.createTempDirectory(Path.of("target"), "parent").toAbsolutePath();
+        Files.move(copy(text -> text), Files.createDirectory(parent.resolve("charts")).resolve("roster"));
+        Files.writeString(parent.resolve("Chart.yaml"),
+                "{apiVersion: v2, name: platform, version: 1.0.0, dependencies: [{name: roster, version: '*', %s}]}"
+                        .formatted(fields));
+        return render(parent, values, false);
     }
 
     static LintResult lint() {

@@ -261,7 +261,7 @@ class ChartRenderingTest {
 
         assertThat((List<?>) chart.container().get("args")).asString().isEqualTo("[--a=123456789012, --b=true, "
                 + "--roster.audit.max-entries=1000000, --roster.lease.hold-back.threshold=0.15]");
-        assertThat(chart.statefulSet().get("spec.template.spec.terminationGracePeriodSeconds")).isEqualTo(10_000_000);
+        assertThat(chart.statefulSet().get("spec.template.spec.terminationGracePeriodSeconds")).isEqualTo(10_000_005);
     }
 
     @Test

@@ -52,6 +52,10 @@ class ChartValuesTest {
             fullnameOverride: Not_A_Name                      | /fullnameOverride
             probes: {startupSeconds: 1}                       | /probes/startupSeconds
             topologySpread: [{topologyKey: zone}]             | /topologySpread/0
+            commonLabels: {app.kubernetes.io/name: a}         | commonLabels has app.kubernetes.io/name
+            commonLabels: {roster.dev/role: replica}          | commonLabels has roster.dev/role
+            preStopSeconds: -1                                | /preStopSeconds
+            httpRoute: {requestTimeout: never}                | /httpRoute/requestTimeout
             logFormat: xml                                    | /logFormat
             tracing: {endpoint: 'http://ann:secret@host'}     | /tracing/endpoint
             secretProperties: {a.b: {name: c}}                | /secretProperties/a.b
@@ -101,7 +105,11 @@ class ChartValuesTest {
 
     /** Compares a group of values, whose lines have an indent, and the groups within it. */
     private static void compare(Manifest schema, Manifest values, String text, String indent) {
-        assertThat(names(schema.map("properties"))).isEqualTo(names(values.content()));
+        var described = names(schema.map("properties"));
+        if (indent.isEmpty()) {
+            assertThat(described.remove("enabled")).as("a parent's condition, which has no default").isTrue();
+        }
+        assertThat(described).isEqualTo(names(values.content()));
         for (var name : names(values.content())) {
             var line = "\n" + indent + name + ":";
             var member = new Manifest(schema.map("properties." + name));

@@ -168,13 +168,25 @@ final class ControlPlane implements AutoCloseable {
         List<String> command = new ArrayList<>(
                 List.of(programs.resolve("helm").toString(), "--kubeconfig=" + file("kubeconfig")));
         command.addAll(List.of(arguments));
-        Process helm = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(file("helm.log").toFile())
-                .start();
-        processes.add(helm);
-        int code = helm.waitFor();
-        String said = Files.readString(file("helm.log"));
+        return run(new ProcessBuilder(command));
+    }
+
+    /** Runs lines of a shell as {@link #helm} does, with this cluster's {@code helm} and the newest {@code kubectl}. */
+    String shell(String script) throws IOException, InterruptedException {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-ec", script);
+        shell.environment().putAll(Map.of("KUBECONFIG", file("kubeconfig").toString(),
+                "KUBECACHEDIR", file("kube-cache").toString(),
+                "PATH", programs + ":" + programsOf(KubernetesVersion.NEWEST) + ":" + System.getenv("PATH")));
+        return run(shell);
+    }
+
+    private String run(ProcessBuilder command) throws IOException, InterruptedException {
+        Process process = command.redirectErrorStream(true).redirectOutput(file("command.log").toFile()).start();
+        processes.add(process);
+        int code = process.waitFor();
+        String said = Files.readString(file("command.log"));
         if (code != 0) {
-            throw new IllegalStateException("helm " + String.join(" ", arguments) + ": " + said);
+            throw new IllegalStateException(String.join(" ", command.command()) + ": " + said);
         }
         return said;
     }

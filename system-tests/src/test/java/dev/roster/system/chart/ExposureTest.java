@@ -3,13 +3,16 @@ package dev.roster.system.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.settings.HttpProperties;
+import dev.roster.server.settings.DeploymentProperties;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How clients reach the members: services, Ingress and Gateway API routes. */
@@ -82,12 +85,80 @@ class ExposureTest {
         var policy = chart.only("BackendTLSPolicy", "demo-roster");
 
         assertThat(rules).extracting(rule -> rule.text("timeouts.request") + " " + rule.text("backendRefs"))
-                .containsExactly("0s [{name=demo-roster, port=443}]", "5m [{name=demo-roster, port=443}]");
+                .containsExactly("0s [{group=, kind=Service, name=demo-roster, port=443, weight=1}]",
+                        "5m [{group=, kind=Service, name=demo-roster, port=443, weight=1}]");
         assertThat(policy.text("spec.validation.caCertificateRefs.0.name")).isEqualTo("roster-ca");
         assertThat(chart.only("Certificate", "demo-roster-clients").texts("spec.dnsNames"))
                 .contains(policy.text("spec.validation.hostname"));
         assertThat(chart.bind("roster.http", HttpProperties.class).trustedProxies()).containsExactly("10.1.0.0/24",
                 "fd00::/8");
+    }
+
+    @Test
+    void theRouteSpellsOutDefaultsAndMayOmitTimeouts() {
+        var route = Chart.render("""
+                trustedProxies: [10.1.0.0/24]
+                httpRoute:
+                  enabled: true
+                  requestTimeout: ""
+                  parentRefs: [{name: public}, {name: mesh, group: "", kind: Service}]
+                  rules:
+                    - matches: [{headers: [{name: a, value: b}]}, {path: {value: /api}, queryParams: [{name: a, value: b}]}]
+                      backendRefs: [{name: old, port: 80, weight: 0}]
+                      filters: [{type: RequestMirror, requestMirror: {backendRef: {name: new, port: 80}, fraction: {numerator: 1}}}]
+                    - filters: [{type: RequestRedirect, requestRedirect: {scheme: https}}]""")
+                .only("HTTPRoute", "demo-roster");
+
+        assertThat(route.map("spec")).isEqualTo(Chart.parse("""
+                parentRefs: [{name: public, group: gateway.networking.k8s.io, kind: Gateway}, {name: mesh, group: "", kind: Service}]
+                rules:
+                  - matches:
+                      - {path: {type: PathPrefix, value: /}, headers: [{name: a, value: b, type: Exact}]}
+                      - {path: {type: PathPrefix, value: /api}, queryParams: [{name: a, value: b, type: Exact}]}
+                    backendRefs: [{group: "", kind: Service, name: old, port: 80, weight: 0}]
+                    filters:
+                      - type: RequestMirror
+                        requestMirror:
+                          backendRef: {group: "", kind: Service, name: new, port: 80}
+                          fraction: {numerator: 1, denominator: 100}
+                  - matches: [{path: {type: PathPrefix, value: /}}]
+                    filters: [{type: RequestRedirect, requestRedirect: {scheme: https, statusCode: 302}}]""")
+                .getFirst().content());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            logFormat: text                                     |           |
+            service: {tlsSecret: web}                           | reencrypt |
+            certManager: {clients: true, issuerRef: {name: ca}} | reencrypt |
+            certManager: {clients: true}                        | reencrypt | demo-roster-clients-ca
+            """)
+    void openShiftsRouterUsesTlsIfTheMembersDo(String values, @Nullable String termination,
+            @Nullable String authority) {
+        var annotations = Chart
+                .render("trustedProxies: [10.1.0.0/24]\ningress: {enabled: true, hosts: [{host: a.test}]}\n" + values)
+                .only("Ingress", "demo-roster").map("metadata.annotations");
+
+        assertThat(annotations.get("route.openshift.io/termination")).isEqualTo(termination);
+        assertThat(annotations.get("route.openshift.io/destination-ca-certificate-secret")).isEqualTo(authority);
+    }
+
+    @Test
+    void aDeletedMemberKeepsServingWithoutLosingItsTimeToStop() {
+        assertThat(Chart.render("preStopSeconds: 0").container().find("lifecycle")).isNull();
+        Chart newest = ValueSet.READ_REPLICAS.render(KubernetesVersion.NEWEST);
+        Chart oldest = ValueSet.READ_REPLICAS.render(KubernetesVersion.OLDEST);
+
+        assertThat(newest.pods()).filteredOn(Pod::restarts).hasSize(2).allSatisfy(pod -> {
+            assertThat(pod.get("spec.containers.0.lifecycle.preStop.sleep.seconds")).isEqualTo(5);
+            assertThat(pod.get("spec.terminationGracePeriodSeconds")).isEqualTo(65);
+            assertThat(pod.text("spec.containers.0.env")).doesNotContain("STOPDELAY");
+        });
+        assertThat(oldest.pods()).filteredOn(Pod::restarts).hasSize(2)
+                .allSatisfy(pod -> assertThat(pod.text("spec.containers.0.env")).contains("STOPDELAY"));
+        assertThat(oldest.bind("roster.deployment", DeploymentProperties.class).stopDelay()).hasSeconds(5);
+        assertThat(ValueSet.OF_THE_FIRST_CHART.render().container().get("lifecycle.preStop.sleep.seconds"))
+                .isEqualTo(5);
     }
 
     @Test

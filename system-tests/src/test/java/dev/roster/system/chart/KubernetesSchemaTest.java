@@ -71,14 +71,17 @@ class KubernetesSchemaTest {
     @ParameterizedTest
     @EnumSource
     void isValidInTheOldestAndTheNewestKubernetes(ValueSet values) {
-        var chart = values.render();
+        for (var version : KubernetesVersion.values()) {
+            assertValid(values.render(version), version);
+        }
+    }
 
+    private static void assertValid(Chart chart, KubernetesVersion version) {
         assertThat(chart.kinds()).contains("Pod/" + chart.statefulSet().name() + "-test").doesNotHaveDuplicates();
         assertThat(chart.manifests()).allSatisfy(manifest -> {
             var name = manifest.kind() + " " + manifest.name();
             if (KubernetesVersion.isBuiltIn(manifest)) {
-                assertThat(KubernetesVersion.values())
-                        .allSatisfy(version -> assertThat(version.violations(manifest)).as(name).isEmpty());
+                assertThat(version.violations(manifest)).as(name).isEmpty();
             }
             assertThat(TYPES).containsKey(manifest.kind());
             assertThatCode(() -> STRICT.convertValue(manifest.content(), TYPES.get(manifest.kind()))).as(name)

@@ -109,7 +109,8 @@ class SampleChartIT {
             assertThat(log(denied.name())).contains("APPLICATION FAILED TO START");
             assertThat(before).as("pods from before the wrong account").allMatch(Pod::isReady);
 
-            cluster.helm("upgrade", "samples", SampleChartTest.FOLDER.toString(), "--reuse-values",
+            // Helm 4 does not otherwise change a field that was edited outside it.
+            cluster.helm("upgrade", "samples", SampleChartTest.FOLDER.toString(), "--reuse-values", "--force-conflicts",
                     "--set=image.tag=next", WAIT, TIMEOUT);
             eventually().until(() -> before.stream().noneMatch(pod -> pod.sandbox().isOpen()));
             int soFar = load.succeeded() + load.failures().size();

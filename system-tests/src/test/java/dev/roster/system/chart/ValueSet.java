@@ -1,5 +1,9 @@
 package dev.roster.system.chart;
 
+import java.util.HashMap;
+import java.util.Map;
+import org.yaml.snakeyaml.Yaml;
+
 /** Sets of values that together use all that the chart has. */
 enum ValueSet {
     DEFAULTS(0, ""),
@@ -11,6 +15,7 @@ enum ValueSet {
              auth: null, podSecurityContext: null, securityContext: null, global: null, extraEnvFrom: null, extraVolumes: null,
              extraVolumeMounts: null, extraContainers: null, extraInitContainers: null, ingress: null, httpRoute: null,
              trustedProxies: null, controller: null, protocolService: null, docsUrl: null, valuesVersion: null,
+             commonLabels: null, preStopSeconds: null,
              apply: null, readReplicas: null, upgradeWithoutMajority: null, probes: {serviceLeadsTo: null, startupSeconds: 60, periodSeconds: 5},
              service: {tlsSecret: null, tlsHost: null, tlsTrustKey: null, sessionAffinity: null, appProtocol: null,
                        externalTrafficPolicy: null, loadBalancerSourceRanges: null, protocolPorts: null,
@@ -128,7 +133,8 @@ enum ValueSet {
              prometheusRule: {enabled: true, labels: {release: kps}}, dashboard: {enabled: true, annotations: {grafana_folder: Infra}},
              logFormat: json, tracing: {endpoint: "http://collector.observability:4318"}}"""),
 
-    MANIFESTS(0, "apply: {files: {shop: {namespaces: {shop: {}}}}, prune: true, userSecret: ci, gitSecret: git}"),
+    MANIFESTS(0,
+            "apply: {files: {shop: {namespaces: {shop: {}}}}, prune: true, strict: true, userSecret: ci, gitSecret: git}"),
 
     BACKUPS_TO_A_VOLUME(0, """
             {fullnameOverride: a-name-of-forty-eight-characters-and-then-some-more-of-them,
@@ -154,6 +160,21 @@ enum ValueSet {
 
     /** Renders the chart as Helm does in a cluster. */
     Chart render() {
+        return render(KubernetesVersion.NEWEST);
+    }
+
+    Chart render(KubernetesVersion version) {
+        return render(version, values);
+    }
+
+    /** Renders the chart with more values, whose names the set does not have. */
+    Chart renderWith(Map<String, Object> more) {
+        Map<Object, Object> all = new HashMap<>(more);
+        Chart.parse(values).forEach(own -> all.putAll(own.content()));
+        return render(KubernetesVersion.NEWEST, new Yaml().dump(all));
+    }
+
+    private Chart render(KubernetesVersion version, String values) {
         try (var kubernetes = new KubernetesApi()) {
             kubernetes.showItself();
             if (running > 0) {
@@ -164,7 +185,7 @@ enum ValueSet {
                         """
                         {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "demo-roster"}, "spec": {}}""");
             }
-            return Chart.renderAsGiven(values);
+            return Chart.renderAsGiven(values, version);
         }
     }
 }
