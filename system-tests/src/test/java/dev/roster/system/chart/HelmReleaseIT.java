@@ -89,7 +89,7 @@ class HelmReleaseIT {
 
     @Test
     void anUpgradeFromTheLastReleaseKeepsDataAndKeys() throws Exception {
-        ReleasedServer release = ReleasedServer.AD65D1C;
+        ReleasedServer release = ReleasedServer.last();
         cluster.helm("install", "demo", cluster.chartOf(release), VALUES, "--set=image.tag=" + release, WAIT,
                 TIMEOUT);
         witness = new Witness(cluster.bed());

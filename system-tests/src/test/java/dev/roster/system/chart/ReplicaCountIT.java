@@ -3,6 +3,7 @@ package dev.roster.system.chart;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.roster.system.released.ReleasedServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,6 @@ class ReplicaCountIT {
 
     private static final String DEPLOYMENT = "/apis/apps/v1/namespaces/infra/deployments/demo-roster-replica";
     private static final String AUTOSCALING = "--set=readReplicas.autoscaling.enabled=true";
-    private static final String RELEASED = "c92b3094";
 
     @TempDir
     private Path directory;
@@ -70,7 +70,8 @@ class ReplicaCountIT {
         assertThat(deployment().get("spec.replicas")).isEqualTo(7);
 
         Path released = directory.resolve("released.tgz");
-        kubernetes.shell("git -C .. archive --prefix=roster/ --output=%s %s:helm/roster".formatted(released, RELEASED));
+        kubernetes.shell("git -C .. archive --prefix=roster/ --output=%s %s:helm/roster".formatted(released,
+                ReleasedServer.C92B3094));
         install(released, "--set=readReplicas.replicaCount=8");
         upgrade(AUTOSCALING, 8);
         install(released, AUTOSCALING);

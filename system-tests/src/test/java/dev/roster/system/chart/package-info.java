@@ -19,7 +19,7 @@
  *     failed request in the rollout; other accounts and audiences are denied; the kill does fail requests, and the
  *     container restarts from its last good copy.
  * <li>{@code HelmReleaseIT}: by Helm alone: installs with a wrong image, upgrades to a wrong setting and then to right
- *     values; breaks one member, rolls back and upgrades; upgrades from {@code ad65d1c}, then to a random user id.
+ *     values; breaks one member, rolls back and upgrades; upgrades from the last release, then to a random user id.
  *     Expects: pods are admitted as {@code restricted}; {@code helm test} succeeds; the majority keeps its pods; no
  *     acknowledged write, secret or key is lost.
  * <li>{@code ReplicaScalingIT}: enables read replicas, scales them, and lets the node of one vanish. Expects: exactly the
