@@ -123,6 +123,27 @@
 
     <build>
         <plugins>
+            <!-- Also compiles the server's CarrierWatchdog. It needs Java 25, so the client's jar cannot hold it. -->
+            <plugin>
+                <groupId>org.apache.maven.plugins</groupId>
+                <artifactId>maven-compiler-plugin</artifactId>
+                <executions>
+                    <execution>
+                        <id>default-compile</id>
+                        <configuration>
+                            <compileSourceRoots>
+                                <root>${project.basedir}/src/main/java</root>
+                                <root>${project.basedir}/../registry-server/src/main/java</root>
+                            </compileSourceRoots>
+                            <includes>
+                                <include>dev/roster/controller/**</include>
+                                <include>dev/roster/server/lifecycle/CarrierWatchdog.java</include>
+                                <include>dev/roster/server/lifecycle/package-info.java</include>
+                            </includes>
+                        </configuration>
+                    </execution>
+                </executions>
+            </plugin>
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-jar-plugin</artifactId>

@@ -15,9 +15,15 @@
 {{/* The controller's application and its grants, as a manifest that the server applies. */}}
 {{- define "roster.controllerManifest" -}}
 {{- $namespaces := dict "default" dict -}}
+{{- /* The controller lists a former namespace in its status until it has removed its instances there. */ -}}
+{{- $status := lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-controller" (include "roster.fullname" .)) -}}
+{{- $names := regexFindAll "[a-z0-9-]+" (($status.data).rosterNamespaces | default "") -1 -}}
 {{- range include "roster.controllerNamespaces" . | fromJson -}}
+{{- $names = append $names .rosterNamespace -}}
+{{- end -}}
+{{- range $names -}}
 {{- $grants := dict "application:default:kubernetes-controller" (list "application services" "reader items") -}}
-{{- $_ := set $namespaces .rosterNamespace (dict "grants" $grants) -}}
+{{- $_ := set $namespaces . (dict "grants" $grants) -}}
 {{- end -}}
 {{- $_ := set $namespaces.default "applications" (dict "kubernetes-controller" dict) -}}
 {{- dict "namespaces" $namespaces | toJson -}}
@@ -70,6 +76,7 @@ subjects:
 {{- $writes := hasKey . "services" | ternary ", create, update, delete" "" }}
 - {apiGroups: [""], resources: [services], verbs: [list, watch{{ $writes }}]}
 - {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch{{ $writes }}]}
+- {apiGroups: [""], resources: [pods], verbs: [list, watch]}
 {{- if hasKey . "configMaps" }}
 - {apiGroups: [""], resources: [configmaps], verbs: [get, list, watch, create, update, delete]}
 {{- end }}
@@ -84,7 +91,6 @@ subjects:
 {{- end }}
 {{- if .restarts }}
 - {apiGroups: [apps], resources: [deployments], verbs: [list, watch, patch]}
-- {apiGroups: [""], resources: [pods], verbs: [list]}
 {{- end }}
 {{- end -}}
 

@@ -9,39 +9,45 @@ import io.fabric8.kubernetes.client.KubernetesClientBuilder;
 import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.TrustManager;
+import org.jspecify.annotations.Nullable;
 
-/** The connections to both sides, configured only by the settings. */
+/** The connections to both sides, configured only by the settings. They use the current content of every file. */
 final class Clients {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     private final Settings settings;
-    private final HttpClient http;
+    private final HttpClient rosterHttp;
+    private final HttpClient kubernetesHttp;
     private final RosterClient roster;
     private final KubernetesClient kubernetes;
 
     Clients(Settings settings) throws IOException, GeneralSecurityException {
         this.settings = settings;
-        String ca = settings.roster().caFile();
-        http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(Duration.ofSeconds(2))
-                .sslContext(ca == null ? SSLContext.getDefault() : trusting(Path.of(ca))).build();
+        rosterHttp = http(trust(settings.roster()), Duration.ofSeconds(2));
         roster = openRoster("default");
-        Path token = Path.of(settings.kubernetes().tokenFile());
+        TrustFile trust = trust(settings.kubernetes());
+        kubernetesHttp = http(trust, TIMEOUT);
         // Work queues retry by themselves, and the client's retries would outlast the Lease.
         kubernetes = new KubernetesClientBuilder().withConfig(new ConfigBuilder(Config.empty())
                 .withMasterUrl(settings.kubernetes().addresses().getFirst().toString())
-                .withCaCertFile(settings.kubernetes().caFile()).withOauthTokenProvider(() -> read(token))
+                .withCaCertFile(settings.kubernetes().caFile()).withOauthTokenProvider(() -> token(settings))
                 .withUserAgent("roster-controller").withRequestTimeout((int) TIMEOUT.toMillis())
-                .withRequestRetryBackoffLimit(0).withWatchReconnectInterval(250).withHttp2Disable(true).build())
-                .build();
+                .withRequestRetryBackoffLimit(0).withHttp2Disable(true).build())
+                .withHttpClientBuilderConsumer(builder -> {
+                    if (trust != null) {
+                        builder.sslContext(null, new TrustManager[]{trust});
+                    }
+                }).build();
     }
 
     KubernetesClient kubernetes() {
@@ -54,31 +60,42 @@ final class Clients {
 
     /** Returns a client with a stream of its own, which the caller closes. */
     RosterClient openRoster(String namespace) {
-        return RosterClient.builder().addresses(settings.roster().addresses()).namespace(namespace).httpClient(http)
-                .credentials(new TokenFile(Path.of(settings.roster().tokenFile()))).requestTimeout(TIMEOUT)
-                .retryFor(Duration.ofSeconds(2)).build();
+        return RosterClient.builder().addresses(settings.roster().addresses()).namespace(namespace)
+                .httpClient(rosterHttp).credentials(new TokenFile(Path.of(settings.roster().tokenFile())))
+                .requestTimeout(TIMEOUT).retryFor(Duration.ofSeconds(2)).build();
     }
 
-    private static String read(Path file) {
+    /** Sends a GET to Kubernetes, and returns the body as it arrives. The caller closes it. */
+    InputStream streamFromKubernetes(String target, String accept) throws IOException, InterruptedException {
+        String address = settings.kubernetes().addresses().getFirst().toString().replaceFirst("/$", "");
+        HttpResponse<InputStream> response = kubernetesHttp.send(HttpRequest.newBuilder(URI.create(address + target))
+                .header("Accept", accept).header("User-Agent", "roster-controller")
+                .header("Authorization", "Bearer " + token(settings)).timeout(TIMEOUT).build(),
+                HttpResponse.BodyHandlers.ofInputStream());
+        if (response.statusCode() == 200) {
+            return response.body();
+        }
+        try (InputStream body = response.body()) {
+            throw new ResourceFeed.Rejected(response.statusCode(), body.readNBytes(8192));
+        }
+    }
+
+    private static String token(Settings settings) {
         try {
-            return Files.readString(file).strip();
+            return Files.readString(Path.of(settings.kubernetes().tokenFile())).strip();
         } catch (IOException e) {
             throw new KubernetesClientException("cannot read the token", e);
         }
     }
 
-    private static SSLContext trusting(Path file) throws IOException, GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        try (InputStream in = Files.newInputStream(file)) {
-            for (var certificate : CertificateFactory.getInstance("X.509").generateCertificates(in)) {
-                store.setCertificateEntry("ca-" + store.size(), certificate);
-            }
-        }
-        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context;
+    private static @Nullable TrustFile trust(Settings.Connection connection)
+            throws IOException, GeneralSecurityException {
+        String file = connection.caFile();
+        return file == null ? null : new TrustFile(Path.of(file));
+    }
+
+    private static HttpClient http(@Nullable TrustFile trust, Duration connectTimeout) throws GeneralSecurityException {
+        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(connectTimeout)
+                .sslContext(trust == null ? SSLContext.getDefault() : trust.sslContext()).build();
     }
 }

@@ -1,13 +1,13 @@
 package dev.roster.controller;
 
 import dev.roster.api.config.ConfigItem;
-import dev.roster.api.config.ConfigSummary;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps a ConfigMap in one Kubernetes namespace for each chosen item that has no secrets. */
@@ -21,7 +21,11 @@ final class ConfigMapWriter {
     private final DeliveredFiles files;
     private final ResourceCache<ConfigMap> owned;
     private final WorkQueue queue;
-    private final RosterWatches watches;
+
+    /** What each ConfigMap was last compared with. Contents are read again only after a change on either side. */
+    private final Map<String, Compared> compared = new ConcurrentHashMap<>();
+
+    private record Compared(Optional<ItemVersions.Version> item, Optional<String> resourceVersion) {}
 
     ConfigMapWriter(SyncContext context, String namespace, List<String> patterns, DeliveredFiles files) {
         this.context = context;
@@ -29,30 +33,52 @@ final class ConfigMapWriter {
         this.namespace = namespace;
         this.patterns = patterns;
         this.files = files;
-        owned = context.cache("ConfigMaps", namespace,
-                context.kubernetes().configMaps().inNamespace(namespace).withLabel(Ownership.LABEL,
-                        ownership.cluster()));
-        queue = context.queue("ConfigMap in " + namespace + " for ", this::reconcile);
-        watches = context.watches(queue, (stream, name) -> stream.config(name, _ -> queue.add(name)));
+        owned = context.cache(ConfigMap.class, namespace, Ownership.LABEL + "=" + ownership.cluster(), map -> map);
+        queue = context.contentQueue("ConfigMap in " + namespace + " for ", this::reconcile);
     }
 
     void start() {
-        owned.onChange(map -> ownership.source(map).ifPresent(queue::recheck));
-        context.every(SyncContext.POLL, "List of items for " + namespace, () -> Names
-                .expand(patterns,
-                        prefix -> RosterReads.all(prefix, context.roster().configs()::list).map(ConfigSummary::name))
-                .stream().filter(name -> !watches.contains(name)).forEach(queue::add));
+        owned.whenLoaded(() -> {
+            files.setMissingConfigMaps(name -> owned.find(name).isEmpty());
+            owned.onChange(map -> {
+                ownership.source(map).ifPresent(queue::recheck);
+                files.changed();
+            });
+            patterns.stream().filter(pattern -> !pattern.endsWith("*")).forEach(queue::recheck);
+            context.items().subscribe(patterns, this::itemChanged);
+        });
+    }
+
+    /** A new leader compares every content. ConfigMaps that are known to be outdated go first. */
+    private void itemChanged(String name) {
+        if (cached(name).map(metadata -> metadata.getAnnotations().get(DeliveredFiles.VERSION))
+                .equals(context.items().find(name).map(version -> Long.toString(version.number())))) {
+            queue.recheck(name);
+        } else {
+            queue.add(name);
+        }
+    }
+
+    private Optional<ObjectMeta> cached(String name) {
+        return owned.find(Names.inKubernetes(name)).map(ConfigMap::getMetadata);
     }
 
     private void reconcile(String name) {
+        if (new Compared(context.items().find(name), cached(name).map(ObjectMeta::getResourceVersion))
+                .equals(compared.get(name))) {
+            return;
+        }
+        compared.remove(name);
         Optional<ConfigItem> item = Names.matches(patterns, name)
                 ? RosterReads.item(context.roster(), name, "masked")
                 : Optional.empty();
         ConfigMap current = context.kubernetes().configMaps().inNamespace(namespace).withName(Names.inKubernetes(name))
                 .get();
         if (item.isPresent()) {
-            watches.add(name);
-            files.put(write(item.get(), current), name);
+            ConfigMap written = write(item.get(), current);
+            files.put(written, name);
+            compared.put(name, new Compared(item.map(ItemVersions.Version::of),
+                    Optional.of(written.getMetadata().getResourceVersion())));
             return;
         }
         if (current != null && ownership.owns(current, name)) {
@@ -60,13 +86,11 @@ final class ConfigMapWriter {
                 RosterReads.requireDeleted(context.roster(), name);
             }
             context.delete(current);
-            files.remove(current);
         }
+        files.removeConfigMap(name);
         if (patterns.contains(name)) {
-            watches.add(name);
             throw new SyncException("the item does not exist");
         }
-        watches.remove(name);
     }
 
     private ConfigMap write(ConfigItem item, @Nullable ConfigMap current) {

@@ -51,8 +51,7 @@ final class DeploymentRestarter {
         this.namespace = namespace;
         this.files = files;
         this.clock = clock;
-        deployments = context.cache("Deployments", namespace,
-                context.kubernetes().resources(Deployment.class).inNamespace(namespace).withLabel(LABEL, "true"));
+        deployments = context.cache(Deployment.class, namespace, LABEL + "=true", deployment -> deployment);
         queue = context.queue("Restart of " + namespace + "/",
                 name -> deployments.find(name).ifPresent(this::reconcile));
     }
@@ -88,8 +87,10 @@ final class DeploymentRestarter {
             items.addAll(page);
         } while (page.size() == RosterReads.PAGE && page.getLast().clients() > 0);
         return items.stream().filter(item -> item.states() != null && item.states().needsRestart() > 0)
-                .map(item -> roster.api().ask(ApiCall.get("/namespaces/{namespace}/configs/{item}/clients",
-                        roster.namespace(), item.name()).query("limit", RosterReads.PAGE), ItemClients.class))
+                .flatMap(item -> RosterReads.unless("config-not-found",
+                        () -> roster.api().ask(ApiCall.get("/namespaces/{namespace}/configs/{item}/clients",
+                                roster.namespace(), item.name()).query("limit", RosterReads.PAGE), ItemClients.class))
+                        .stream())
                 .toList();
     }
 
@@ -101,7 +102,7 @@ final class DeploymentRestarter {
         history.recordCompleted(deployment);
         Map<String, RestartHistory.Restart> earlier = Map.copyOf(history.restarts());
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-        addChangedFiles(deployment, history, now);
+        history.recordFiles(deployment.getSpec().getTemplate().getSpec(), files, now);
         addReportedProperties(deployment, history, now);
         if (history.equals(RestartHistory.of(deployment))) {
             return;
@@ -119,20 +120,6 @@ final class DeploymentRestarter {
         if (restarts) {
             LOG.info("Restarted {}/{}: {}", namespace, deployment.getMetadata().getName(), history.restarts());
         }
-    }
-
-    /** A file that is seen for the first time is only recorded, so opting in restarts nothing. */
-    private void addChangedFiles(Deployment deployment, RestartHistory history, Instant now) {
-        Set<String> references = DeliveredFiles.references(deployment.getSpec().getTemplate().getSpec());
-        history.files().keySet().retainAll(references);
-        references.forEach(reference -> files.find(reference).ifPresent(file -> {
-            Long known = history.files().putIfAbsent(reference, file.version());
-            if (known != null && file.version() != 0 && known != file.version()) {
-                history.files().put(reference, file.version());
-                history.restarts().put(file.item(),
-                        new RestartHistory.Restart(file.version(), RolloutCause.FILES, now, null));
-            }
-        }));
     }
 
     private void addReportedProperties(Deployment deployment, RestartHistory history, Instant now) {

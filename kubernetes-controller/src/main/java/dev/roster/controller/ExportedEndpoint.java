@@ -22,6 +22,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ record ExportedEndpoint(String cluster, Service service, Endpoint endpoint, Endp
     static final String CLUSTER = "kubernetes.cluster";
     static final String NAMESPACE = "kubernetes.namespace";
     static final String SERVICE = "kubernetes.service";
+    static final String VERSION = "app.kubernetes.io/version";
     private static final String POD = "kubernetes.pod";
     /** The status as registered. An instance's own field also reflects overrides, maintenance and flapping. */
     private static final String STATUS = "kubernetes.status";
@@ -39,7 +41,18 @@ record ExportedEndpoint(String cluster, Service service, Endpoint endpoint, Endp
     private static final int MAX_LABEL_NAME = 63;
     private static final int MAX_PORTS = 16;
 
-    static List<ExportedEndpoint> of(String cluster, Service service, List<EndpointSlice> slices) {
+    /**
+     * @param problems gets the reasons why endpoints are left out
+     * @throws SyncException if it is not known which endpoints are meant
+     */
+    static List<ExportedEndpoint> of(String cluster, Service service, List<EndpointSlice> slices,
+            Consumer<String> problems) {
+        String subject = "Service " + Cache.metaNamespaceKeyFunc(service);
+        if ("ExternalName".equals(service.getSpec().getType())) {
+            problems.accept(subject + " is of type ExternalName, which has no endpoints; register "
+                    + service.getSpec().getExternalName() + " in Roster instead");
+            return List.of();
+        }
         String main = mainPort(service);
         List<ExportedEndpoint> result = new ArrayList<>();
         for (EndpointSlice slice : slices) {
@@ -48,10 +61,15 @@ record ExportedEndpoint(String cluster, Service service, Endpoint endpoint, Endp
             }
             List<EndpointPort> ports = requireNonNullElse(slice.getPorts(), List.<EndpointPort>of()).stream()
                     .filter(port -> port.getPort() != null && isTcp(port.getProtocol())).toList();
-            ports.stream().filter(port -> main.equals(requireNonNullElse(port.getName(), ""))).findFirst()
-                    .ifPresent(port -> requireNonNullElse(slice.getEndpoints(), List.<Endpoint>of())
-                            .forEach(endpoint -> result
-                                    .add(new ExportedEndpoint(cluster, service, endpoint, port, ports))));
+            List<Endpoint> endpoints = requireNonNullElse(slice.getEndpoints(), List.of());
+            Optional<EndpointPort> port = ports.stream()
+                    .filter(one -> main.equals(requireNonNullElse(one.getName(), ""))).findFirst();
+            if (port.isPresent()) {
+                endpoints.forEach(one -> result.add(new ExportedEndpoint(cluster, service, one, port.get(), ports)));
+            } else if (!endpoints.isEmpty()) {
+                problems.accept(subject + " has endpoints without its port" + (main.isEmpty() ? "" : " '" + main + "'")
+                        + "; correct that port's targetPort, or choose another with the annotation " + PORT_ANNOTATION);
+            }
         }
         return result;
     }
@@ -124,15 +142,19 @@ record ExportedEndpoint(String cluster, Service service, Endpoint endpoint, Endp
                 : host.equals(address());
     }
 
-    /** Returns what has to be registered, or nothing if the current instance is right. */
-    Optional<InstanceRegistration> change(@Nullable Instance current) {
+    /**
+     * Returns what has to be registered, or nothing if the current instance is right.
+     *
+     * @param podVersion see {@link ServiceCaches#podVersion}
+     */
+    Optional<InstanceRegistration> change(@Nullable Instance current, @Nullable String podVersion) {
         InstanceStatus status = status(current);
-        Map<String, String> metadata = metadata(status);
+        String version = emptyToNull(version(current, podVersion));
+        Map<String, String> metadata = metadata(status, version);
         Map<String, Integer> named = ports.stream().filter(one -> one.getName() != null && !one.getName().isEmpty())
                 .sorted(Comparator.comparing(EndpointPort::getName)).limit(MAX_PORTS)
                 .collect(Collectors.toMap(EndpointPort::getName, EndpointPort::getPort));
-        boolean secure = "https".equals(port.getAppProtocol()) || "https".equals(port.getName());
-        String version = emptyToNull(service.getMetadata().getLabels().get("app.kubernetes.io/version"));
+        boolean secure = isSecure();
         String zone = emptyToNull(endpoint.getZone());
         if (current != null && current.secure() == secure && current.ports().equals(named)
                 && Objects.equals(current.zone(), zone) && Objects.equals(current.version(), version)
@@ -143,6 +165,24 @@ record ExportedEndpoint(String cluster, Service service, Endpoint endpoint, Endp
         return Optional
                 .of(new InstanceRegistration(address(), port.getPort(), secure, named, true, null, status, zone, null,
                         version, null, null, metadata, null));
+    }
+
+    /** Also knows Istio's convention of naming ports {@code <protocol>-<suffix>}. */
+    private boolean isSecure() {
+        return requireNonNullElse(port.getAppProtocol(), "").matches("(?i)https|kubernetes.io/wss")
+                || requireNonNullElse(port.getName(), "").matches("https(-.*)?");
+    }
+
+    /** A Service's label changes before its pods do, so it counts only for endpoints that are not pods. */
+    private @Nullable String version(@Nullable Instance current, @Nullable String podVersion) {
+        if (endpoint.getTargetRef() == null || !"Pod".equals(endpoint.getTargetRef().getKind())) {
+            return service.getMetadata().getLabels().get(VERSION);
+        }
+        // A deleted pod is gone a moment before its endpoint.
+        boolean unknown = podVersion == null || (podVersion.isEmpty() && isTerminating());
+        return unknown && current != null && pod().equals(Optional.ofNullable(current.metadata().get(POD)))
+                ? current.version()
+                : podVersion;
     }
 
     private InstanceStatus status(@Nullable Instance current) {
@@ -157,12 +197,13 @@ record ExportedEndpoint(String cluster, Service service, Endpoint endpoint, Endp
                 : InstanceStatus.DOWN;
     }
 
-    private Map<String, String> metadata(InstanceStatus status) {
+    private Map<String, String> metadata(InstanceStatus status, @Nullable String version) {
         Map<String, String> metadata = new HashMap<>();
         service.getMetadata().getLabels().entrySet().stream()
                 .filter(label -> label.getKey().length() <= MAX_LABEL_NAME && !label.getKey().startsWith("roster."))
                 .sorted(Map.Entry.comparingByKey()).limit(MAX_LABELS)
                 .forEach(label -> metadata.put(label.getKey(), label.getValue()));
+        metadata.compute(VERSION, (_, _) -> version);
         metadata.put(CLUSTER, cluster);
         metadata.put(NAMESPACE, service.getMetadata().getNamespace());
         metadata.put(SERVICE, service.getMetadata().getName());

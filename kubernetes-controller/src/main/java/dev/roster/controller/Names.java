@@ -34,11 +34,9 @@ final class Names {
                 .anyMatch(pattern -> pattern.endsWith("*") ? name.startsWith(prefix(pattern)) : name.equals(pattern));
     }
 
-    /** Returns the plain names, and what a listing has for each prefix. */
-    static List<String> expand(List<String> patterns, Function<String, Stream<String>> withPrefix) {
-        return patterns.stream()
-                .flatMap(pattern -> pattern.endsWith("*") ? withPrefix.apply(prefix(pattern)) : Stream.of(pattern))
-                .toList();
+    /** Returns a plain name, or what a listing has for a prefix. */
+    static Stream<String> expand(String pattern, Function<String, Stream<String>> withPrefix) {
+        return pattern.endsWith("*") ? withPrefix.apply(prefix(pattern)) : Stream.of(pattern);
     }
 
     private static String prefix(String pattern) {

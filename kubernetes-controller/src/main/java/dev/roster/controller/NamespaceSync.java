@@ -23,7 +23,7 @@ record NamespaceSync(SyncContext context, List<DeploymentRestarter> restarters) 
             sources.add(caches);
             DeliveredFiles files = new DeliveredFiles();
             if (selection.services() != null) {
-                new ServiceImporter(context, caches, selection.services(), resolver).start();
+                new ServiceImporter(context, caches, selection.services(), selection::serviceName, resolver).start();
             }
             if (selection.configMaps() != null) {
                 new ConfigMapWriter(context, namespace, selection.configMaps(), files).start();

@@ -10,6 +10,8 @@ import java.util.Optional;
 record Ownership(String cluster) {
     static final String LABEL = "roster.dev/controller";
     private static final String SOURCE = "roster.dev/source";
+    /** The name that the settings gave an object, in place of the one derived from its source. */
+    private static final String NAME = "roster.dev/name";
 
     /** Returns the metadata of a new object for a service or item. */
     ObjectMeta mark(String namespace, String name, String source) {
@@ -17,12 +19,21 @@ record Ownership(String cluster) {
                 .addToAnnotations(SOURCE, source).build();
     }
 
+    /** Returns the metadata of a new Service, whose name may have been chosen. */
+    ObjectMeta markService(String namespace, String name, String source) {
+        ObjectMeta metadata = mark(namespace, name, source);
+        return name.equals(Names.inKubernetes(source))
+                ? metadata
+                : new ObjectMetaBuilder(metadata).addToAnnotations(NAME, name).build();
+    }
+
     /** Returns the service or item of an owned object. A copy under another name, as tools make them, is foreign. */
     Optional<String> source(HasMetadata object) {
         ObjectMeta metadata = object.getMetadata();
         return Optional.ofNullable(metadata.getAnnotations().get(SOURCE))
                 .filter(source -> cluster.equals(metadata.getLabels().get(LABEL))
-                        && (object instanceof EndpointSlice || metadata.getName().equals(Names.inKubernetes(source))));
+                        && (object instanceof EndpointSlice || metadata.getName()
+                                .equals(metadata.getAnnotations().getOrDefault(NAME, Names.inKubernetes(source)))));
     }
 
     boolean owns(HasMetadata object, String source) {

@@ -15,6 +15,8 @@ import org.slf4j.LoggerFactory;
 /** What currently fails, and since when. Each problem is logged when it begins, changes and ends. */
 final class Problems {
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
+    /** An error can quote a whole object, and all problems have to fit into one ConfigMap. */
+    private static final int MAX_MESSAGE = 1000;
 
     private final Map<String, Failure> failures = new TreeMap<>();
     private final InstantSource clock;
@@ -26,7 +28,8 @@ final class Problems {
     }
 
     synchronized void report(String subject, Throwable cause) {
-        String message = describe(cause);
+        String whole = describe(cause).replace('\n', ' ');
+        String message = whole.length() > MAX_MESSAGE ? whole.substring(0, MAX_MESSAGE) : whole;
         Failure before = failures.get(subject);
         if (before == null || !before.message().equals(message)) {
             LOG.warn("{}: {}", subject, message);

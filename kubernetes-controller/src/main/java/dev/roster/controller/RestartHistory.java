@@ -6,6 +6,7 @@ import dev.roster.api.kubernetes.DeploymentRollout;
 import dev.roster.api.kubernetes.DeploymentRollout.RolloutCause;
 import dev.roster.api.kubernetes.DeploymentRollout.RolloutState;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
+import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
 import io.fabric8.kubernetes.api.model.apps.DeploymentCondition;
 import io.fabric8.kubernetes.api.model.apps.DeploymentStatus;
@@ -23,34 +24,73 @@ import tools.jackson.databind.json.JsonMapper;
  * version causes at most one, whichever replica leads.
  *
  * @param format 1
- * @param files the version of each ConfigMap and Secret that the pods have
+ * @param files the version of each ConfigMap and Secret that the pods have; 0 if it was empty or missing
+ * @param digests their contents. Release 0.2.0 wrote none, and drops them.
  * @param restarts the latest for each item
  */
-record RestartHistory(int format, Map<String, Long> files, Map<String, Restart> restarts) {
+record RestartHistory(int format, Map<String, Long> files, Map<String, String> digests, Map<String, Restart> restarts) {
     static final String ANNOTATION = "roster.dev/restarts";
     private static final int FORMAT = 1;
+    private static final Instant LATEST = Instant.parse("2199-01-01T00:00:00Z");
 
     /** Once {@code completedReplicas} is set, later rollouts of the Deployment no longer count for this version. */
     record Restart(long version, RolloutCause cause, Instant startedAt, @Nullable Integer completedReplicas) {
         Restart {
             Objects.requireNonNull(cause);
-            Objects.requireNonNull(startedAt);
+            // Roster would reject the whole status report for such a value.
+            if (version < 0 || startedAt.isBefore(Instant.EPOCH) || startedAt.isAfter(LATEST)
+                    || (completedReplicas != null && completedReplicas < 0)) {
+                throw new IllegalArgumentException("a number or time is out of range");
+            }
         }
     }
 
     RestartHistory {
         files = new TreeMap<>(Map.copyOf(files));
+        digests = new TreeMap<>(digests == null ? Map.of() : Map.copyOf(digests));
         restarts = new TreeMap<>(Map.copyOf(restarts));
+        if (!restarts.keySet().stream().allMatch(item -> item.matches("[!-~]{1,255}"))) {
+            throw new IllegalArgumentException("an item's name is invalid");
+        }
     }
 
     /** Returns a copy that the caller may change. A damaged annotation counts as none. */
     static RestartHistory of(Deployment deployment) {
-        var none = new RestartHistory(FORMAT, Map.of(), Map.of());
+        var none = new RestartHistory(FORMAT, Map.of(), Map.of(), Map.of());
         try {
             String json = deployment.getMetadata().getAnnotations().getOrDefault(ANNOTATION, "null");
             return requireNonNullElse(JsonMapper.shared().readValue(json, RestartHistory.class), none);
         } catch (JacksonException _) {
             return none;
+        }
+    }
+
+    /**
+     * Adds a restart for each file that has changed. One that is seen for the first time is only recorded, so opting in
+     * restarts nothing. Pods wait for a required ConfigMap, but start without an optional one, so its absence is recorded.
+     */
+    void recordFiles(PodSpec pod, DeliveredFiles delivered, Instant now) {
+        Map<String, Boolean> references = DeliveredFiles.references(pod);
+        files.keySet().retainAll(references.keySet());
+        digests.keySet().retainAll(references.keySet());
+        references.forEach((reference, optional) -> {
+            delivered.find(reference).ifPresent(file -> recordFile(reference, file, now));
+            if (optional && delivered.isMissing(reference)) {
+                files.put(reference, 0L);
+                digests.remove(reference);
+            }
+        });
+    }
+
+    private void recordFile(String reference, DeliveredFiles.Delivery file, Instant now) {
+        Long version = files.putIfAbsent(reference, file.version());
+        if (file.version() == 0) {
+            return;
+        }
+        files.put(reference, file.version());
+        String digest = digests.put(reference, file.digest());
+        if (version != null && (digest == null ? version != file.version() : !digest.equals(file.digest()))) {
+            restarts.put(file.item(), new Restart(file.version(), RolloutCause.FILES, now, null));
         }
     }
 

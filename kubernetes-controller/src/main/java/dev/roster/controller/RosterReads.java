@@ -2,6 +2,7 @@ package dev.roster.controller;
 
 import dev.roster.api.Page;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.api.registry.Instance;
 import dev.roster.client.ApiCall;
 import dev.roster.client.PageRequest;
 import dev.roster.client.RosterClient;
@@ -40,6 +41,13 @@ final class RosterReads {
             }
             throw e;
         }
+    }
+
+    /** Unlike a lookup, this includes the instances that report themselves as unhealthy. */
+    static List<Instance> instances(RosterClient client, String service) {
+        ApiCall call = ApiCall.get("/namespaces/{namespace}/services/{service}/instances", client.namespace(), service);
+        return unless("service-not-found",
+                () -> all("", page -> client.api().list(call.page(page), Instance.class)).toList()).orElse(List.of());
     }
 
     /** Requires that a missing item was deleted. Without a history, Roster may have lost its data instead. */

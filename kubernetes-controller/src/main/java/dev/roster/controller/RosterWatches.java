@@ -1,6 +1,7 @@
 package dev.roster.controller;
 
 import dev.roster.client.RosterClient;
+import dev.roster.client.RosterException;
 import dev.roster.client.RosterRejectedException;
 import dev.roster.client.WatchOperations;
 import dev.roster.client.Watched;
@@ -12,7 +13,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Watches any number of services or items. A client's stream has a limit, and starts over with a snapshot for each new
+ * Watches any number of services. A client's stream has a limit, and starts over with a snapshot for each new
  * name, so the names are spread over several clients.
  */
 final class RosterWatches {
@@ -66,6 +67,16 @@ final class RosterWatches {
             }
         }
         return names;
+    }
+
+    /** Throws why a stream is down. A client also counts 30 seconds of silence as that, and reconnects by itself. */
+    synchronized void requireConnected() {
+        for (Shard shard : shards) {
+            RosterException failure = shard.client().watch().status().failure();
+            if (failure != null) {
+                throw failure;
+            }
+        }
     }
 
     synchronized void close() {

@@ -29,7 +29,6 @@ final class SecretWriter {
     private final String audience;
     private final DeliveredFiles files;
     private final WorkQueue queue;
-    private final RosterWatches watches;
 
     /** What each Secret was last compared with. Secrets are decrypted again only after a change on either side. */
     private final Map<String, Compared> compared = new ConcurrentHashMap<>();
@@ -43,20 +42,20 @@ final class SecretWriter {
         this.settings = settings;
         this.audience = audience;
         this.files = files;
-        queue = context.queue("Secret in " + namespace + " for ", this::reconcile);
-        watches = context.watches(queue, (stream, name) -> stream.config(name, _ -> queue.add(name)));
+        queue = context.contentQueue("Secret in " + namespace + " for ", this::reconcile);
     }
 
     void start() {
+        context.items().subscribe(settings.items(), queue::add);
         context.every(CHECK, "Check of Secrets in " + namespace, () -> settings.items().forEach(queue::recheck));
     }
 
     private void reconcile(String name) {
-        Secret secret = require(Names.inKubernetes(name));
+        Secret secret = require(Names.inKubernetes(name),
+                "the controller may not create Secrets, so run helm upgrade or sync the release");
         context.ownership().require(secret, name);
         files.put(secret, name);
         Optional<ConfigItem> masked = RosterReads.item(context.roster(), name, "masked");
-        watches.add(name);
         if (masked.isEmpty()) {
             RosterReads.requireDeleted(context.roster(), name);
             // The version stays, so that no pod is restarted into a missing file.
@@ -72,7 +71,8 @@ final class SecretWriter {
             Secret written = write(secret,
                     Map.of(DeliveredFiles.fileName(item),
                             Base64.getEncoder().encodeToString(item.content().getBytes(UTF_8))),
-                    Map.of(DeliveredFiles.VERSION, Long.toString(item.version())));
+                    Map.of(DeliveredFiles.VERSION, Long.toString(item.version()), DeliveredFiles.PUBLICATION,
+                            Names.digest(item.namespace() + "/" + item.revision() + "/" + item.publishedAt())));
             files.put(written, name);
             compared.put(name, new Compared(item.revision(), written.getMetadata().getResourceVersion()));
         });
@@ -93,15 +93,15 @@ final class SecretWriter {
                             .withExpirationSeconds(TOKEN_SECONDS).endSpec().build())
                     .getStatus().getToken();
         }
-        String encoded = require(secret).getData().get("token");
+        String encoded = require(secret, "create it with the key 'token'").getData().get("token");
         if (encoded == null) {
             throw new SyncException("Secret " + secret + " has no key 'token'");
         }
         return new String(Base64.getDecoder().decode(encoded), UTF_8).strip();
     }
 
-    private Secret require(String name) {
+    private Secret require(String name, String fix) {
         return Optional.ofNullable(context.kubernetes().secrets().inNamespace(namespace).withName(name).get())
-                .orElseThrow(() -> new SyncException("Secret " + name + " does not exist"));
+                .orElseThrow(() -> new SyncException("Secret " + name + " does not exist; " + fix));
     }
 }

@@ -2,11 +2,11 @@ package dev.roster.controller;
 
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.ServiceSummary;
-import dev.roster.client.ApiCall;
 import dev.roster.client.RosterClient;
 import dev.roster.client.RosterRejectedException;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
 import io.fabric8.kubernetes.client.informers.cache.Cache;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -49,16 +50,23 @@ final class ServiceExporter {
         this.cluster = context.ownership().cluster();
         this.sources = sources;
         queue = context.queue("Export of ", this::reconcile);
-        watches = context.watches(queue, (stream, name) -> stream.service(name, _ -> queue.recheck(name)));
+        watches = context.watches("Watch of exported services in " + roster.namespace(), queue,
+                (stream, name) -> stream.service(name, _ -> queue.recheck(name)));
     }
 
     void start() {
         for (ServiceCaches source : sources) {
-            source.services().addIndex(LABEL, ServiceExporter::exportedAs);
+            source.services().addIndex(LABEL, service -> exportedAs(service).stream());
             source.whenLoaded(() -> {
                 source.services().onChange(service -> exportedAs(service).ifPresent(queue::add));
-                source.slices().onChange(slice -> ServiceCaches.serviceName(slice).flatMap(source.services()::find)
-                        .flatMap(ServiceExporter::exportedAs).ifPresent(queue::add));
+                Consumer<EndpointSlice> changed = slice -> ServiceCaches.serviceName(slice)
+                        .flatMap(source.services()::find).flatMap(ServiceExporter::exportedAs).ifPresent(queue::add);
+                source.slices().onChange(changed);
+                source.pods().whenLoaded(() -> {
+                    source.pods().onChange(pod -> source.slicesOf(pod).forEach(changed));
+                    // Pods without the label are not in the cache.
+                    source.services().list().forEach(service -> exportedAs(service).ifPresent(queue::recheck));
+                });
             });
         }
         // Finds the instances of Services that were deleted while no controller ran.
@@ -95,8 +103,8 @@ final class ServiceExporter {
         private void add(Service service, ServiceCaches source) {
             exported = true;
             try {
-                endpoints.addAll(
-                        ExportedEndpoint.of(cluster, service, source.slicesOf(service.getMetadata().getName())));
+                endpoints.addAll(ExportedEndpoint.of(cluster, service, source.slicesOf(service.getMetadata().getName()),
+                        problems::add));
             } catch (SyncException e) {
                 unknown.add(Cache.metaNamespaceKeyFunc(service));
                 problems.add(String.valueOf(e.getMessage()));
@@ -127,7 +135,7 @@ final class ServiceExporter {
             if (desired.isUnknown(instance)) {
                 queue.recheckAfter(name, SyncContext.POLL);
             } else {
-                roster.registry().deregister(name, instance.id());
+                attempt(() -> roster.registry().deregister(name, instance.id()), desired.problems);
             }
         }
         if (desired.exported) {
@@ -142,23 +150,28 @@ final class ServiceExporter {
         if (current == null && endpoint.isTerminating()) {
             return;
         }
+        ServiceCaches source = sources.stream()
+                .filter(one -> one.namespace().equals(endpoint.service().getMetadata().getNamespace())).findFirst()
+                .orElseThrow();
+        endpoint.change(current, source.podVersion(endpoint.endpoint()))
+                .ifPresent(change -> attempt(() -> roster.registry().register(name, endpoint.id(), change), problems));
+    }
+
+    private static void attempt(Runnable write, List<String> problems) {
         try {
-            endpoint.change(current).ifPresent(change -> roster.registry().register(name, endpoint.id(), change));
+            write.run();
         } catch (RosterRejectedException e) {
             // A full quota, for example, must not keep dead instances registered.
             problems.add(e.problem().detail());
         }
     }
 
-    /** Unlike a lookup, this includes the instances that report themselves as unhealthy. */
     private List<Instance> instances(String name, boolean exported) {
         try {
-            ApiCall call = ApiCall.get("/namespaces/{namespace}/services/{service}/instances", roster.namespace(),
-                    name);
-            return RosterReads.all("", page -> roster.api().list(call.page(page), Instance.class)).toList();
+            return RosterReads.instances(roster, name);
         } catch (RosterRejectedException e) {
             // An invalid name stops being a problem once no Service has it.
-            if (e.is("service-not-found") || (!exported && e.is("invalid-argument"))) {
+            if (!exported && e.is("invalid-argument")) {
                 return List.of();
             }
             throw e;

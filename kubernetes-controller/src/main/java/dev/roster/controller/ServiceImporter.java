@@ -6,26 +6,33 @@ import dev.roster.api.registry.ServiceSummary;
 import dev.roster.client.AcknowledgementHold;
 import dev.roster.client.ApiCall;
 import dev.roster.client.RosterClient;
+import dev.roster.client.WatchOperations;
+import dev.roster.client.Watched;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceBuilder;
 import io.fabric8.kubernetes.api.model.ServicePort;
 import io.fabric8.kubernetes.api.model.discovery.v1.EndpointSlice;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** Keeps a Service with EndpointSlices in one Kubernetes namespace for each chosen service of Roster. */
 final class ServiceImporter {
     private static final Duration DNS_REFRESH = Duration.ofSeconds(30);
+    private static final String SOURCE = "source";
 
     private final SyncContext context;
     private final RosterClient roster;
     private final Ownership ownership;
     private final ServiceCaches target;
     private final List<String> patterns;
+    private final UnaryOperator<String> serviceNames;
     private final ImportedService.Resolver resolver;
     private final WorkQueue queue;
     private final RosterWatches watches;
@@ -34,44 +41,55 @@ final class ServiceImporter {
     private final Map<String, AcknowledgementHold> holds = new ConcurrentHashMap<>();
 
     ServiceImporter(SyncContext context, ServiceCaches target, List<String> patterns,
-            ImportedService.Resolver resolver) {
+            UnaryOperator<String> serviceNames, ImportedService.Resolver resolver) {
         this.context = context;
         this.roster = context.roster();
         this.ownership = context.ownership();
         this.target = target;
         this.patterns = patterns;
+        this.serviceNames = serviceNames;
         this.resolver = resolver;
         queue = context.queue("Import into " + target.namespace() + " of ", name -> {
             try (var _ = holds.remove(name)) {
                 reconcile(name);
             }
         });
-        watches = context.watches(queue, (stream, name) -> stream.service(name, state -> {
+        watches = context.watches("Watch of imports into " + target.namespace(), queue, this::watch);
+    }
+
+    private Watched<?> watch(WatchOperations stream, String name) {
+        return stream.service(name, state -> {
             if (state.instances().stream().anyMatch(instance -> instance.status() == InstanceStatus.DRAINING)) {
                 holds.computeIfAbsent(name, _ -> stream.holdAcknowledgements());
             }
             queue.add(name);
-        }));
+        });
     }
 
     void start() {
+        target.services().addIndex(SOURCE, service -> ownership.source(service).stream());
         target.whenLoaded(() -> {
             target.services().onChange(service -> ownership.source(service)
                     .or(() -> ServiceExporter.exportedAs(service).filter(watches::contains)).ifPresent(queue::recheck));
             target.slices().onChange(slice -> ownership.source(slice).ifPresent(queue::recheck));
-            context.every(SyncContext.POLL, "List of services for " + target.namespace(), () -> Names
-                    .expand(patterns,
-                            prefix -> RosterReads.all(prefix, roster.registry()::list).map(ServiceSummary::name))
-                    .stream().filter(name -> !watches.contains(name)).forEach(queue::add));
+            patterns.forEach(pattern -> context.every(SyncContext.POLL,
+                    "List of services " + pattern + " for " + target.namespace(), () -> Names
+                            .expand(pattern,
+                                    prefix -> RosterReads.all(prefix, roster.registry()::list)
+                                            .map(ServiceSummary::name))
+                            .filter(name -> !watches.contains(name)).forEach(queue::add)));
         });
     }
 
     private void reconcile(String name) {
-        Optional<Service> current = target.services().find(Names.inKubernetes(name));
+        String wanted = serviceNames.apply(name);
+        Optional<Service> current = target.services().find(wanted);
         Optional<ServiceInstances> source = Names.matches(patterns, name) ? read(name) : Optional.empty();
+        // Kubernetes deletes the slices with their owner.
+        target.services().byIndex(SOURCE, name).stream()
+                .filter(service -> source.isEmpty() || !service.getMetadata().getName().equals(wanted))
+                .forEach(context::delete);
         if (source.isEmpty()) {
-            // Kubernetes deletes the slices with their owner.
-            current.filter(service -> ownership.owns(service, name)).ifPresent(context::delete);
             watches.remove(name);
             return;
         }
@@ -82,10 +100,14 @@ final class ServiceImporter {
         }
         ImportedService imported = new ImportedService(source.get(), ownership, resolver);
         if (imported.isEmpty() && current.filter(service -> ownership.owns(service, name)).isEmpty()) {
+            if (patterns.contains(name) && source.get().instances().isEmpty()) {
+                throw new SyncException("namespace " + roster.namespace()
+                        + " of Roster has no instance of it, so there is no Service yet; check the name");
+            }
             return;
         }
         Service service = current.map(existing -> update(existing, name, imported))
-                .orElseGet(() -> create(name, imported));
+                .orElseGet(() -> create(wanted, name, imported));
         writeSlices(service, name, imported);
         if (imported.usesDns()) {
             queue.recheckAfter(name, DNS_REFRESH);
@@ -109,10 +131,19 @@ final class ServiceImporter {
         });
     }
 
-    private Service create(String name, ImportedService imported) {
-        return context.kubernetes().resource(new ServiceBuilder()
-                .withMetadata(ownership.mark(target.namespace(), Names.inKubernetes(name), name)).withNewSpec()
-                .withIpFamilyPolicy("PreferDualStack").withPorts(imported.ports(List.of())).endSpec().build()).create();
+    private Service create(String wanted, String name, ImportedService imported) {
+        try {
+            return context.kubernetes().resource(new ServiceBuilder()
+                    .withMetadata(ownership.markService(target.namespace(), wanted, name)).withNewSpec()
+                    .withIpFamilyPolicy("PreferDualStack").withPorts(imported.ports(List.of())).endSpec().build())
+                    .create();
+        } catch (KubernetesClientException e) {
+            if (e.getCode() == 422 && !(Names.isLabel(wanted) && Character.isLetter(wanted.charAt(0)))) {
+                throw new SyncException("Kubernetes rejects the name " + wanted
+                        + "; set one in serviceNames that begins with a letter and has at most 63 characters");
+            }
+            throw e;
+        }
     }
 
     private Service update(Service service, String name, ImportedService imported) {
@@ -129,15 +160,26 @@ final class ServiceImporter {
         target.slicesOf(service.getMetadata().getName()).stream().filter(slice -> ownership.owns(slice, name))
                 .forEach(slice -> leftover.put(slice.getMetadata().getName(), slice));
         for (EndpointSlice slice : imported.slices(service, List.copyOf(leftover.values()))) {
-            EndpointSlice current = leftover.remove(slice.getMetadata().getName());
-            if (current == null) {
-                context.kubernetes().resource(slice).create();
-            } else if (!slice.getEndpoints().equals(current.getEndpoints())
-                    || !slice.getPorts().equals(current.getPorts())) {
-                slice.setMetadata(current.getMetadata());
-                context.kubernetes().resource(slice).update();
+            try {
+                writeSlice(slice, leftover.remove(slice.getMetadata().getName()));
+            } catch (KubernetesClientException e) {
+                if (e.getCode() != 422 || e.getStatus() == null) {
+                    throw e;
+                }
+                // An invalid slice must not keep dead instances in the others.
+                imported.problems().add(e.getStatus().getMessage());
             }
         }
         leftover.values().forEach(context::delete);
+    }
+
+    private void writeSlice(EndpointSlice slice, @Nullable EndpointSlice current) {
+        if (current == null) {
+            context.kubernetes().resource(slice).create();
+        } else if (!slice.getEndpoints().equals(current.getEndpoints())
+                || !slice.getPorts().equals(current.getPorts())) {
+            slice.setMetadata(current.getMetadata());
+            context.kubernetes().resource(slice).update();
+        }
     }
 }

@@ -1,5 +1,7 @@
 package dev.roster.controller;
 
+import static java.util.Objects.requireNonNullElse;
+
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
@@ -47,12 +49,22 @@ record Settings(String cluster, String namespace, String name, String audience, 
      * What one Kubernetes namespace gets. A null list turns a feature off; an empty one also removes its objects.
      *
      * @param services names, or prefixes followed by an asterisk
+     * @param serviceNames the names of imported Services, by the name of their service in Roster
      * @param configMaps items, written likewise
      */
-    record Selection(String rosterNamespace, @Nullable List<String> services, @Nullable List<String> configMaps,
-            @Nullable Secrets secrets, @Nullable Boolean restarts) {
+    record Selection(String rosterNamespace, @Nullable List<String> services,
+            @Nullable Map<String, String> serviceNames, @Nullable List<String> configMaps, @Nullable Secrets secrets,
+            @Nullable Boolean restarts) {
         Selection {
             requireLabel("rosterNamespace", rosterNamespace);
+            if (serviceNames != null) {
+                serviceNames.forEach((service, name) -> requireLabel("serviceNames." + service, name));
+            }
+        }
+
+        String serviceName(String service) {
+            return requireNonNullElse(serviceNames, Map.<String, String>of()).getOrDefault(service,
+                    Names.inKubernetes(service));
         }
     }
 

@@ -22,26 +22,35 @@ final class StatusReporter {
     private final String replica;
     private final Leadership leadership;
     private final Problems problems;
+    private final Deadlines deadlines;
+    private final FormerNamespaces former;
 
-    StatusReporter(Clients clients, Settings settings, String replica, Leadership leadership, Problems problems) {
+    StatusReporter(Clients clients, Settings settings, String replica, Leadership leadership, Problems problems,
+            Deadlines deadlines, FormerNamespaces former) {
         this.clients = clients;
         this.settings = settings;
         this.replica = replica;
         this.leadership = leadership;
         this.problems = problems;
+        this.deadlines = deadlines;
+        this.former = former;
     }
 
     void report() {
-        problems.attempt(ROSTER, () -> clients.roster().api().tell(ApiCall.get("/identity")));
+        attempt(problems, ROSTER, () -> clients.roster().api().tell(ApiCall.get("/identity")));
         if (problems.since(ROSTER).isEmpty()) {
-            leadership.syncs().forEach(sync -> sync.context().problems()
-                    .attempt("Status report to " + sync.context().roster().namespace(), () -> reportToRoster(sync)));
+            leadership.syncs().forEach(sync -> attempt(sync.context().problems(),
+                    "Status report to " + sync.context().roster().namespace(), () -> reportToRoster(sync)));
         }
-        problems.attempt("Status ConfigMap", () -> {
+        attempt(problems, "Status ConfigMap", () -> {
             if (leadership.isLeading()) {
                 reportToKubernetes();
             }
         });
+    }
+
+    private void attempt(Problems record, String subject, Runnable task) {
+        record.attempt(subject, () -> deadlines.runStrictly(task));
     }
 
     private void reportToRoster(NamespaceSync sync) {
@@ -50,11 +59,12 @@ final class StatusReporter {
             return;
         }
         RosterClient roster = sync.context().roster();
-        Problems current = leadership.isLeading() ? sync.context().problems() : problems;
+        Stream<String> current = Stream.concat(problems.list().stream(),
+                leadership.isLeading() ? sync.context().problems().list().stream() : Stream.empty());
         roster.api().tell(ApiCall
                 .put("/namespaces/{namespace}/controllers/{cluster}", roster.namespace(), settings.cluster())
                 .body(new ControllerReport(replica, getClass().getPackage().getImplementationVersion(), unreachable,
-                        current.list().stream().limit(ControllerReport.MAX_PROBLEMS).toList(), sync.rollouts())));
+                        current.limit(ControllerReport.MAX_PROBLEMS).toList(), sync.rollouts())));
     }
 
     private void reportToKubernetes() {
@@ -62,6 +72,7 @@ final class StatusReporter {
                 .require();
         Map<String, String> data = new TreeMap<>();
         data.put("leader", replica);
+        data.put(FormerNamespaces.KEY, former.update(status.getData().getOrDefault(FormerNamespaces.KEY, "")));
         data.put("problems", allProblems().limit(ControllerReport.MAX_PROBLEMS).collect(Collectors.joining("\n")));
         // An earlier leader may have seen the outage begin.
         problems.since(ROSTER).ifPresent(
@@ -80,6 +91,9 @@ final class StatusReporter {
     void bindTo(MeterRegistry registry) {
         Gauge.builder("roster.controller.leader", () -> leadership.isLeading() ? 1 : 0)
                 .description("1 if this replica of the Kubernetes controller leads").register(registry);
+        Gauge.builder("roster.controller.connected", () -> problems.since(ROSTER).isEmpty() ? 1 : 0)
+                .description("0 if this replica of the Kubernetes controller cannot reach Roster or sign in")
+                .register(registry);
         Gauge.builder("roster.controller.problems", () -> allProblems().count())
                 .description("Objects and connections that the Kubernetes controller currently fails on")
                 .register(registry);

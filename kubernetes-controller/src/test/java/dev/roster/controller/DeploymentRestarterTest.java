@@ -34,7 +34,8 @@ class DeploymentRestarterTest {
         assertThat(DeliveredFiles.references(new KubernetesSerialization().unmarshal("""
                 volumes: [{secret: {secretName: a}}, {projected: {sources: [{secret: {name: b}}, {configMap: {name: c}}]}}]
                 initContainers: [{envFrom: [{configMapRef: {name: d}}], env: [{valueFrom: {secretKeyRef: {name: e}}}]}]
-                """, PodSpec.class))).containsExactly("ConfigMap/c", "ConfigMap/d", "Secret/a", "Secret/b", "Secret/e");
+                """, PodSpec.class))).containsOnlyKeys("ConfigMap/c", "ConfigMap/d", "Secret/a", "Secret/b",
+                "Secret/e");
     }
 
     @Test
@@ -52,7 +53,8 @@ class DeploymentRestarterTest {
 
     @Test
     void ignoresADamagedAnnotation() {
-        assertThat(List.of("", "true", "{\"format\":1}")).allSatisfy(text -> assertThat(states(text, 2, "")).isEmpty());
+        assertThat(List.of("", "true", "{\"format\":1}", FORMAT_1.replace("\"a\"", "\"a b\""),
+                FORMAT_1.replace("2026", "1026"))).allSatisfy(text -> assertThat(states(text, 2, "")).isEmpty());
     }
 
     private static List<RolloutState> states(String annotation, int observed, String reason) {

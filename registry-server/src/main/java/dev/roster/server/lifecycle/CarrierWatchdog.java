@@ -12,6 +12,8 @@ import org.slf4j.LoggerFactory;
  * Adds carrier threads while no virtual thread can start. A virtual thread that loads or initializes a class keeps its
  * carrier when it waits for a lock, such as that of a jar. If all carriers wait like that, and the next to get the lock
  * is a virtual thread without one, no request is ever served again. With two cores that takes only three requests.
+ *
+ * <p>The Kubernetes controller compiles this file too, so it may use only the JDK, SLF4J and JSpecify.
  */
 public final class CarrierWatchdog {
     private static final Duration INTERVAL = Duration.ofSeconds(1);

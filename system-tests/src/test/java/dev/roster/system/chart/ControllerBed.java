@@ -35,34 +35,43 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * A real control plane, a Roster server, and controllers as processes with the settings and roles that the chart renders.
- * Unlike in a cluster, all listen on loopback, and there are no pods: tests write EndpointSlices themselves, with
+ * Unlike in a cluster, all listen on loopback, and no pods run: tests write EndpointSlices themselves, with
  * addresses that nothing calls. {@link ControllerChartIT} has pods.
  */
 final class ControllerBed implements AutoCloseable {
     static final String NAME = "demo-roster-controller";
+    static final int MEMORY_MIB = 256;
     static final String SERVICES = ControlPlane.NAMESPACE + "/services";
     static final String SLICES = "/apis/discovery.k8s.io/v1/namespaces/infra/endpointslices";
     static final List<Grant> GRANTS = List.of(new Grant(Role.APPLICATION, Grant.Kind.SERVICES, null),
             new Grant(Role.READER, Grant.Kind.ITEMS, null));
+    private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/infra/deployments";
     private static final JsonMapper JSON = JsonMapper.shared();
 
     final ControlPlane kubernetes;
-    final RosterProcess server = RosterProcess.builder().build();
+    final RosterProcess server;
     private final Map<String, Process> replicas = new HashMap<>();
+    private final Map<String, String> podIds = new HashMap<>();
     private final Path directory;
     private RosterClient roster;
     private Chart chart;
 
-    ControllerBed(KubernetesVersion version, Path directory) throws IOException {
+    ControllerBed(KubernetesVersion version, Path directory, String... serverOptions) throws IOException {
         this.directory = directory;
         System.out.println("Logs are in " + directory);
         kubernetes = new ControlPlane(version, directory.resolve("kubernetes"));
+        server = RosterProcess.builder().jvmOptions(serverOptions).build();
     }
 
     /** Installs everything but the pods, with the given entry of {@code controller.namespaces} for {@code infra}. */
     void install(String selection) throws IOException, InterruptedException {
         kubernetes.startControllers();
-        roster = server.start().awaitReady().client();
+        install(selection, server.start().awaitReady().client());
+    }
+
+    /** Installs for a server that runs already, and without Kubernetes' own controllers. */
+    void install(String selection, RosterClient admin) throws IOException, InterruptedException {
+        roster = admin;
         Path values = Files.writeString(directory.resolve("values.yaml"), """
                 secrets: {generateOffline: true}
                 controller: {enabled: true, cluster: east, tokenSecret: unused, addresses: ["%s"], namespaces: {infra: %s}}
@@ -70,6 +79,11 @@ final class ControllerBed implements AutoCloseable {
         chart = new Chart(Chart.parse(kubernetes.helm("template", "demo", Chart.FOLDER.toString(), "--values=" + values,
                 "--show-only=templates/controller.yaml")));
         chart.manifests().stream().filter(manifest -> !manifest.kind().equals("Deployment")).forEach(this::create);
+        issueTokens();
+    }
+
+    /** Writes the token files of the controller. */
+    void issueTokens() throws IOException {
         Files.writeString(directory.resolve("roster-token"), applicationToken("kubernetes-controller", false));
         grant("kubernetes-controller", GRANTS);
         Files.writeString(directory.resolve("kubernetes-token"), kubernetes
@@ -79,6 +93,10 @@ final class ControllerBed implements AutoCloseable {
 
     RosterClient roster() {
         return roster;
+    }
+
+    Manifest serviceAccount() {
+        return chart.only("ServiceAccount", NAME);
     }
 
     Manifest syncBinding() {
@@ -160,15 +178,42 @@ final class ControllerBed implements AutoCloseable {
         kubernetes.require("PATCH", SLICES + "/" + name, "{\"endpoints\": " + endpoints(name, addresses) + "}");
     }
 
-    private static String endpoints(String name, List<String> addresses) {
+    /** Creates the object of an endpoint's pod, which never runs. Call it before the endpoint is written. */
+    void createPod(String service, String address, String version) {
+        podIds.put(address, kubernetes.require("POST", ControlPlane.NAMESPACE + "/pods", """
+                {"metadata": {"name": "%s", "labels": {"app.kubernetes.io/version": "%s"}},
+                 "spec": {"serviceAccountName": "%s", "securityContext": {"runAsNonRoot": true, "seccompProfile": {"type": "RuntimeDefault"}},
+                  "containers": [{"name": "a", "image": "a",
+                   "securityContext": {"allowPrivilegeEscalation": false, "capabilities": {"drop": ["ALL"]}}}]}}
+                """.formatted(pod(service, address), version, NAME)).text("metadata.uid"));
+    }
+
+    static String pod(String service, String address) {
+        return service + "-" + address.replace('.', '-');
+    }
+
+    private String endpoints(String name, List<String> addresses) {
         return JSON.writeValueAsString(addresses.stream().map(text -> {
             String address = text.split(" ", 2)[0];
             return Map.of("addresses", List.of(address), "zone", "east-a", "nodeName", "node-1",
                     "conditions", Map.of("ready", text.equals(address), "terminating", text.endsWith("terminating")),
                     "targetRef",
-                    Map.of("kind", "Pod", "namespace", "infra", "name", name + "-" + address.replace('.', '-'),
-                            "uid", UUID.nameUUIDFromBytes(address.getBytes(UTF_8))));
+                    Map.of("kind", "Pod", "namespace", "infra", "name", pod(name, address), "uid",
+                            podIds.getOrDefault(address, UUID.nameUUIDFromBytes(address.getBytes(UTF_8)).toString())));
         }).toList());
+    }
+
+    /** Creates a Deployment without pods that mounts a ConfigMap, given as the JSON of a volume's source. */
+    void createDeployment(String name, boolean restarts, String configMap) {
+        kubernetes.require("POST", DEPLOYMENTS, """
+                {"metadata": {"name": "%1$s", "labels": {"roster.dev/restart": "%2$s"}},
+                 "spec": {"replicas": 0, "selector": {"matchLabels": {"a": "%1$s"}}, "template": {"metadata": {"labels": {"a": "%1$s"}},
+                  "spec": {"containers": [{"name": "a", "image": "a"}], "volumes": [{"name": "a", "configMap": %3$s}]}}}}
+                """.formatted(name, restarts, configMap));
+    }
+
+    Object deploymentAnnotation(String deployment, String name) {
+        return kubernetes.require("GET", DEPLOYMENTS + "/" + deployment, "").map("metadata.annotations").get(name);
     }
 
     void registerMachine(String service, String address) {
@@ -233,6 +278,12 @@ final class ControllerBed implements AutoCloseable {
         Thread.sleep(time);
         assertThat(writes().stream().skip(writes)).as("writes to Kubernetes").isEmpty();
         assertThat(revision()).as("Roster's revision").isEqualTo(revision);
+    }
+
+    static long peakMebibytes(Process process) throws IOException {
+        return Files.readAllLines(Path.of("/proc/" + process.pid() + "/status")).stream()
+                .filter(line -> line.startsWith("VmHWM")).mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                .sum() / 1024;
     }
 
     static void eventually(ThrowingRunnable assertion) {

@@ -5,7 +5,12 @@ import static java.util.Objects.requireNonNullElse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 
+import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.PublishRequest;
 import dev.roster.api.registry.Instance;
+import dev.roster.api.security.GrantsRequest;
+import dev.roster.client.ApiCall;
+import dev.roster.client.RosterClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -55,11 +60,12 @@ class ControllerFaultsIT {
         bed.assertNoWritesFor(Duration.ofSeconds(15));
         assertThat(bed.writes()).allMatch(write -> write.matches(
                 "(services|endpointslices)/vm-(steady|changing).*|configmaps/(file|demo-roster-controller)"));
+        rosterNamespaceChanges();
     }
 
     private void install() throws Exception {
         bed = new ControllerBed(KubernetesVersion.NEWEST, directory);
-        bed.install("{services: ['vm-*'], configMaps: ['file*']}");
+        bed.install("{services: ['vm-*'], configMaps: ['file*'], restarts: true}");
         bed.kubernetes.require("POST", ControllerBed.SERVICES, """
                 {"metadata": {"name": "vm-foreign"}, "spec": {"ports": [{"port": 1}]}}""");
         bed.kubernetes.require("POST", ControlPlane.NAMESPACE + "/configmaps",
@@ -130,7 +136,7 @@ class ControllerFaultsIT {
         bed.grant("kubernetes-controller", List.of());
         changeKubernetes();
         changeRoster();
-        eventually(() -> assertThat(bed.status("problems")).contains("Export of web", "for file,"));
+        eventually(() -> assertThat(bed.status("problems")).contains("Export of web", "List of items"));
         bed.grant("kubernetes-controller", ControllerBed.GRANTS);
         awaitEqual("revoked grants");
     }
@@ -145,6 +151,36 @@ class ControllerFaultsIT {
                 .anyMatch(text -> text.matches("Cannot watch Services.*forbidden.*")));
         bed.create(bed.syncBinding());
         awaitEqual("revoked roles");
+    }
+
+    /** The item has the same version in both namespaces, and the former one denies access at first. */
+    private void rosterNamespaceChanges() throws IOException {
+        bed.createDeployment("reader", true, "{\"name\": \"file\"}");
+        eventually(() -> assertThat(bed.deploymentAnnotation("reader", "roster.dev/restarts")).isNotNull());
+        RosterClient prod = bed.roster().inNamespace("prod");
+        prod.configs().create("file", new PublishRequest(ConfigFormat.YAML, "b: 1", null));
+        for (int version = 1; version < machine; version++) {
+            prod.configs().publish("file", version, new PublishRequest(ConfigFormat.YAML, "b: " + (version + 1), null));
+        }
+        prod.api().tell(ApiCall.put("/namespaces/prod/grants/application:default:kubernetes-controller")
+                .body(new GrantsRequest(ControllerBed.GRANTS, null)));
+        bed.leader().destroy();
+        bed.grant("kubernetes-controller", List.of());
+        bed.start("e",
+                Map.of("namespaces", Map.of("infra", Map.of("rosterNamespace", "prod", "configMaps", List.of("file"),
+                        "restarts", true))));
+
+        eventually(() -> {
+            assertThat(bed.deploymentAnnotation("reader", "deployment.kubernetes.io/revision")).isEqualTo("2");
+            assertThat(prod.registry().get("web").instances()).hasSize(2);
+            assertThat(bed.status("problems")).contains("Instances left in namespace default");
+        });
+        bed.grant("kubernetes-controller", ControllerBed.GRANTS);
+        eventually(() -> {
+            assertThat(bed.instances("web")).extracting(Instance::host).containsExactly(LIVE_MACHINE);
+            assertThat(bed.status("rosterNamespaces")).isEqualTo("prod");
+            assertThat(bed.status("problems")).isEmpty();
+        });
     }
 
     private void replaceLeader(String replica) throws IOException {

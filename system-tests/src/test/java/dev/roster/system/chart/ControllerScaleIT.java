@@ -2,7 +2,6 @@ package dev.roster.system.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,7 +34,6 @@ class ControllerScaleIT {
     private static final int SERVICES = 1000;
     private static final int ENDPOINTS = 10;
     private static final int CHANGES = 500;
-    private static final int MEMORY_MIB = 256;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -96,12 +94,10 @@ class ControllerScaleIT {
             millis.add((System.nanoTime() - before) / 1_000_000);
         }
         Collections.sort(millis);
-        long peak = Files.readAllLines(Path.of("/proc/" + controller.pid() + "/status")).stream()
-                .filter(line -> line.startsWith("VmHWM")).mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
-                .sum() / 1024;
+        long peak = ControllerBed.peakMebibytes(controller);
         System.out.printf("%s: p50 %d ms, p99 %d ms, max %d ms; peak RSS %d MiB%n", direction, millis.get(CHANGES / 2),
                 millis.get(CHANGES * 99 / 100), millis.getLast(), peak);
-        assertThat(peak).isLessThan(MEMORY_MIB);
+        assertThat(peak).isLessThan(ControllerBed.MEMORY_MIB);
         assertThat(bed.status("problems")).isEmpty();
     }
 

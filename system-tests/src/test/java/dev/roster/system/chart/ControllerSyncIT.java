@@ -31,8 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @Tag("long")
 class ControllerSyncIT {
-    private static final String DEPLOYMENTS = "/apis/apps/v1/namespaces/infra/deployments";
-
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private static Path directory;
     private static ControllerBed bed;
@@ -42,7 +40,8 @@ class ControllerSyncIT {
         bed = new ControllerBed(KubernetesVersion.OLDEST, directory);
         bed.install(
                 """
-                {services: ["vm*"], configMaps: ["file*"], secrets: {items: [Db.yaml], tokenSecret: team}, restarts: true}""");
+                {services: ["vm*", "3ds*", biling], serviceNames: {3ds-gateway: gateway-3ds}, configMaps: ["file*"],
+                 secrets: {items: [Db.yaml], tokenSecret: team}, restarts: true}""");
         bed.start("a");
     }
 
@@ -76,6 +75,52 @@ class ControllerSyncIT {
             assertThat(bed.instances("Front")).hasSize(2);
             assertThat(bed.status("problems")).doesNotContain("Export of no name");
         });
+    }
+
+    @Test
+    void anInstanceHasTheVersionOfItsPod() {
+        bed.createPod("shop", "10.244.6.1", "1.0");
+        bed.export("shop", List.of("10.244.6.1", "10.244.6.2"));
+        patchService("shop", "{\"labels\": {\"app.kubernetes.io/version\": \"2.0\", \"patched\": \"yes\"}}");
+        eventually(() -> assertThat(bed.instances("shop")).allMatch(one -> one.metadata().containsKey("patched"))
+                .extracting(Instance::version).containsExactly("1.0", null));
+
+        bed.kubernetes.require("PATCH", ControlPlane.NAMESPACE + "/pods/" + ControllerBed.pod("shop", "10.244.6.1"),
+                "{\"metadata\": {\"labels\": {\"app.kubernetes.io/version\": \"1.1\"}}}");
+        eventually(() -> assertThat(bed.instances("shop")).extracting(Instance::version).containsExactly("1.1", null));
+    }
+
+    @Test
+    void reportsServicesThatCannotBeSynced() {
+        bed.kubernetes.require("POST", ControllerBed.SERVICES, """
+                {"metadata": {"name": "alias", "labels": {"roster.dev/export": "true"}},
+                 "spec": {"type": "ExternalName", "externalName": "localhost"}}""");
+        awaitProblem("Export of alias, .*ExternalName");
+        awaitProblem("Import into infra of biling, .*check the name");
+        bed.registerMachine("3ds-other", "10.244.7.1");
+        awaitProblem("of 3ds-other, .*serviceNames");
+    }
+
+    @Test
+    void importsUnderAChosenNameAndDeletesTheFormerOne() {
+        bed.kubernetes.require("POST", ControllerBed.SERVICES,
+                """
+                {"metadata": {"name": "former", "labels": {"roster.dev/controller": "east"},
+                  "annotations": {"roster.dev/source": "3ds-gateway", "roster.dev/name": "former"}}, "spec": {"ports": [{"port": 1}]}}""");
+        bed.registerMachine("3ds-gateway", "10.244.7.2");
+        awaitAddresses("gateway-3ds", "10.244.7.2");
+        bed.registerMachine("3ds-gateway", "10.244.7.3");
+        awaitAddresses("gateway-3ds", "10.244.7.2", "10.244.7.3");
+        eventually(() -> assertThat(bed.kubernetes.find("Service", "former")).isEmpty());
+    }
+
+    @Test
+    void theFirstPublicationOfAnOptionalConfigMapRestarts() {
+        bed.createDeployment("optional", true, "{\"name\": \"file-late\", \"optional\": true}");
+        eventually(() -> assertThat(bed.deploymentAnnotation("optional", "roster.dev/restarts")).isNotNull());
+        bed.publish("file-late", "a: 1");
+        eventually(() -> assertThat(bed.deploymentAnnotation("optional", "deployment.kubernetes.io/revision"))
+                .isEqualTo("2"));
     }
 
     @Test
@@ -141,25 +186,22 @@ class ControllerSyncIT {
         bed.publish("file", "text: Grüße\n");
         awaitConfigMap("text: Grüße\n");
         for (boolean optIn : List.of(true, false)) {
-            bed.kubernetes.require("POST", DEPLOYMENTS, """
-                    {"metadata": {"name": "opt-%1$s", "labels": {"roster.dev/restart": "%1$s"}},
-                     "spec": {"replicas": 0, "selector": {"matchLabels": {"a": "%1$s"}}, "template": {"metadata": {"labels": {"a": "%1$s"}},
-                      "spec": {"containers": [{"name": "a", "image": "a"}], "volumes": [{"name": "a", "configMap": {"name": "file"}}]}}}}
-                    """.formatted(optIn));
+            bed.createDeployment("opt-" + optIn, optIn, "{\"name\": \"file\"}");
         }
-        eventually(() -> assertThat(annotation("opt-true", "roster.dev/restarts")).isNotNull());
+        eventually(() -> assertThat(bed.deploymentAnnotation("opt-true", "roster.dev/restarts")).isNotNull());
         bed.kubernetes.require("PATCH", ControlPlane.NAMESPACE + "/configmaps/file",
                 "{\"data\": {\"file.yaml\": \"by hand\"}}");
         awaitConfigMap("text: Grüße\n");
 
         bed.publish("file", "text: two\n");
         eventually(() -> assertThat(bed.report().rollouts())
+                .filteredOn(rollout -> rollout.item().equals("file"))
                 .extracting(DeploymentRollout::deployment, DeploymentRollout::version, DeploymentRollout::state)
                 .containsExactly(tuple("opt-true", 2L, RolloutState.COMPLETE)));
-        assertThat(annotation("opt-true", "deployment.kubernetes.io/revision")).isEqualTo("2");
-        assertThat(annotation("opt-false", "deployment.kubernetes.io/revision")).isEqualTo("1");
+        assertThat(bed.deploymentAnnotation("opt-true", "deployment.kubernetes.io/revision")).isEqualTo("2");
+        assertThat(bed.deploymentAnnotation("opt-false", "deployment.kubernetes.io/revision")).isEqualTo("1");
 
-        eventually(() -> assertThat(annotation("opt-true", "roster.dev/restarts")).asString()
+        eventually(() -> assertThat(bed.deploymentAnnotation("opt-true", "roster.dev/restarts")).asString()
                 .contains("\"completedReplicas\":0"));
 
         bed.publish("file", "text: '{secret}sesame'\n");
@@ -200,6 +242,9 @@ class ControllerSyncIT {
         awaitProblem("for Db.yaml, .*reader");
         assertThat(secret()).contains("sesame");
         assertThat(contentOf(directory.resolve("a.log").toFile())).doesNotContain("sesame");
+
+        bed.kubernetes.require("DELETE", ControlPlane.NAMESPACE + "/secrets/db-yaml", "");
+        awaitProblem("db-yaml does not exist; .*helm upgrade");
     }
 
     private static String secret() {
@@ -207,10 +252,6 @@ class ControllerSyncIT {
         return secret.find("data") == null
                 ? ""
                 : new String(Base64.getDecoder().decode(secret.map("data").get("Db.yaml").toString()), UTF_8);
-    }
-
-    private static Object annotation(String deployment, String name) {
-        return bed.kubernetes.require("GET", DEPLOYMENTS + "/" + deployment, "").map("metadata.annotations").get(name);
     }
 
     private static void patchService(String name, String metadata) {

@@ -73,8 +73,9 @@ final class KubernetesApi implements AutoCloseable {
     private void answer(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath();
         var found = switch (path) {
-            case "/api/v1" -> resources("v1", "secrets", "Secret", "pods", "Pod", "persistentvolumeclaims",
-                    "PersistentVolumeClaim");
+            case "/api/v1" ->
+                resources("v1", "secrets", "Secret", "configmaps", "ConfigMap", "pods", "Pod", "persistentvolumeclaims",
+                        "PersistentVolumeClaim");
             case "/apis/apps/v1" -> resources("apps/v1", "statefulsets", "StatefulSet");
             case "/apis/networking.k8s.io/v1" -> resources("networking.k8s.io/v1", "networkpolicies", "NetworkPolicy");
             default -> objects.get(path);
