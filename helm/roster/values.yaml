@@ -325,8 +325,9 @@ protocolService:
 controller:
   # boolean: whether the controller runs.
   enabled: false
-  # map of Kubernetes namespace to {rosterNamespace, services, configMaps, secrets, restarts}: where it works, and what it writes there.
-  # It gets only the rights that these entries need. Empty means that it exports from the release's namespace to Roster's 'default'.
+  # map of Kubernetes namespace to {rosterNamespace, services, serviceNames, configMaps, secrets, restarts}: where it works, and what it
+  # writes there. It gets only the rights that these entries need. Empty means that it exports from the release's namespace to
+  # Roster's 'default'.
   namespaces: {}
   # string: this cluster's name in Roster, unique among all clusters; empty means kubernetes. It marks what the controller owns, so keep it.
   cluster: ""
@@ -345,6 +346,13 @@ controller:
   resources: {}
   # map of string to string: annotations of its pods.
   podAnnotations: {}
+  # map of string to string: more labels of its pods. The chart's own labels win.
+  podLabels: {}
+  podMonitor:
+    # boolean: whether the Prometheus operator scrapes it, as the job 'roster-controller', even without serviceMonitor.enabled.
+    enabled: false
+    # map of string to string: labels by which your Prometheus finds the PodMonitor; empty means serviceMonitor.labels.
+    labels: {}
 
 networkPolicy:
   # boolean: whether only members may reach the members' port 7401, and only 'clients' port 7400.

@@ -251,3 +251,35 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has dropped notifications"
           runbook_url: docs/operating/monitoring.md#rosternotificationsdropped
+  - name: roster-kubernetes
+    rules:
+      - alert: RosterControllerSilent
+        expr: |-
+          max without (instance, pod, state) (
+            roster_kubernetes_controllers{job="roster", state="silent"}
+            and ignoring (state) roster_cluster_leaderless_seconds{job="roster"} == 0) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Kubernetes controllers that have stopped reporting, so that their instances can be stale: {{ $value }}"
+          runbook_url: docs/operating/monitoring.md#rostercontrollersilent
+      - alert: RosterControllerFailing
+        expr: |-
+          max without (instance, pod, state) (
+            roster_kubernetes_controllers{job="roster", state="failing"}
+            and ignoring (state) roster_cluster_leaderless_seconds{job="roster"} == 0) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Kubernetes controllers that report problems: {{ $value }}"
+          runbook_url: docs/operating/monitoring.md#rostercontrollerfailing
+      - alert: RosterControllerDown
+        expr: |-
+          max without (instance, pod) (
+            roster_controller_leader{job="roster-controller"} * roster_controller_connected{job="roster-controller"}
+            or up{job="roster-controller"} * 0) == 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "No replica of the Kubernetes controller both leads and reaches Roster"
+          runbook_url: docs/operating/monitoring.md#rostercontrollerdown

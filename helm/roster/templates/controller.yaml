@@ -65,7 +65,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- $labels | nindent 8 }}
+        {{- merge (fromYaml $labels) ($controller.podLabels | default dict) | toYaml | nindent 8 }}
       {{- with $controller.podAnnotations }}
       annotations:
         {{- toYaml . | nindent 8 }}
@@ -144,4 +144,27 @@ spec:
         - name: trust
           {{- toYaml .source | nindent 10 }}
         {{- end }}
+{{- if or ($controller.podMonitor).enabled (.Values.serviceMonitor).enabled }}
+---
+apiVersion: monitoring.coreos.com/v1
+kind: PodMonitor
+metadata:
+  name: {{ $name }}
+  namespace: {{ .Release.Namespace }}
+  labels:
+    {{- merge (dict) (($controller.podMonitor).labels | default (.Values.serviceMonitor).labels | default dict) (fromYaml $labels) | toYaml | nindent 4 }}
+spec:
+  selector:
+    matchLabels:
+      {{- include "roster.controllerSelectorLabels" . | nindent 6 }}
+  podMetricsEndpoints:
+    - port: http
+      path: /metrics
+      interval: {{ (.Values.serviceMonitor).interval | default "30s" }}
+      relabelings:
+        # What the rules look for.
+        - action: replace
+          targetLabel: job
+          replacement: roster-controller
+{{- end }}
 {{- end }}

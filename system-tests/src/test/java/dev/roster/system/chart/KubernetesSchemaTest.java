@@ -23,6 +23,7 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.rbac.Role;
 import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
+import io.fabric8.openshift.api.model.monitoring.v1.PodMonitor;
 import io.fabric8.openshift.api.model.monitoring.v1.PrometheusRule;
 import io.fabric8.openshift.api.model.monitoring.v1.ServiceMonitor;
 import java.io.IOException;
@@ -52,7 +53,8 @@ class KubernetesSchemaTest {
             .<Class<?>>of(StatefulSet.class, Service.class, Secret.class,
                     ServiceAccount.class, NetworkPolicy.class, PodDisruptionBudget.class, ConfigMap.class, Pod.class,
                     Job.class, Deployment.class, HorizontalPodAutoscaler.class, Role.class, RoleBinding.class,
-                    CronJob.class, Certificate.class, Issuer.class, ServiceMonitor.class, PrometheusRule.class,
+                    CronJob.class, Certificate.class, Issuer.class, ServiceMonitor.class, PodMonitor.class,
+                    PrometheusRule.class,
                     Ingress.class, HTTPRoute.class, BackendTLSPolicy.class)
             .collect(Collectors.toMap(Class::getSimpleName, Function.identity()));
 

@@ -60,6 +60,7 @@ enum ValueSet {
             controller:
               enabled: true
               podAnnotations: {a: b}
+              podMonitor: {enabled: true}
               namespaces:
                 infra: {services: ["*"], configMaps: [], secrets: {items: [db], serviceAccount: orders}, restarts: true}"""),
 

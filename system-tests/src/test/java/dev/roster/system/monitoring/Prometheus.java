@@ -12,6 +12,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -67,6 +68,15 @@ final class Prometheus implements AutoCloseable {
 
     void scrape(List<RosterProcess> members) throws IOException {
         writeSettings(members);
+        reload();
+    }
+
+    /** Also scrapes a controller on this port, as the chart's PodMonitor does. */
+    void scrapeController(int port, List<RosterProcess> members) throws IOException {
+        writeSettings(members);
+        Files.writeString(directory.resolve("prometheus.yaml"),
+                "  - {job_name: roster-controller, static_configs: [{targets: ['127.0.0.1:" + port + "']}]}\n",
+                StandardOpenOption.APPEND);
         reload();
     }
 
@@ -126,6 +136,11 @@ final class Prometheus implements AutoCloseable {
     /** Waits for an alert about a whole cluster, or about whichever member. */
     void awaitFiring(String alert) {
         awaitFiring(alert, "", () -> {});
+    }
+
+    /** Repeats a cause until there is an alert about a whole cluster. */
+    void awaitFiring(String alert, Cause cause) {
+        awaitFiring(alert, "", cause);
     }
 
     /** Waits for an alert about this member. */

@@ -19,11 +19,11 @@ class RulesTest {
     private static final Path PAGE = Path.of("..", "docs", "operating", "monitoring.md");
     private static final Pattern SECTION = Pattern.compile("(?m)^### (Roster\\w+)\\n\\n[^#\\s]");
     private static final Pattern METRIC = Pattern
-            .compile("\\b(?:up|(?:roster|http|process)_\\w+)\\b(\\{job=\"roster\")?");
+            .compile("\\b(?:up|(?:roster|http|process)_\\w+)\\b(\\{job=\"roster(?:-controller)?\")?");
 
     @Test
     void eachHasATestThatProvokesIt() {
-        Stream<String> provoked = Stream.of(ClusterAlertsIT.class, LoneServerAlertsIT.class)
+        Stream<String> provoked = Stream.of(ClusterAlertsIT.class, LoneServerAlertsIT.class, ControllerAlertsIT.class)
                 .flatMap(tests -> Arrays.stream(tests.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(Test.class))
                 .map(method -> method.getAnnotation(Provokes.class)).filter(Objects::nonNull)

@@ -75,3 +75,16 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 15m
         exp_samples: [{labels: '{alertname="RosterMemberRestarts"}', value: 1}]
+
+  - name: a controller is down unless one replica both leads and reaches Roster
+    interval: 1m
+    input_series:
+      - {series: 'up{job="roster-controller", instance="a"}', values: 1x30}
+      - {series: 'roster_controller_leader{job="roster-controller", instance="a"}', values: 1x30}
+      - {series: 'roster_controller_connected{job="roster-controller", instance="a"}', values: 1x10 0x19}
+      - {series: 'up{job="roster-controller", instance="b"}', values: 0x30}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="RosterControllerDown"}', eval_time: 10m, exp_samples: []}
+      - expr: count(ALERTS{alertname="RosterControllerDown", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{labels: "{}", value: 1}]

@@ -6,8 +6,8 @@ import dev.roster.api.kubernetes.ControllerStatus;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NameForm;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
@@ -22,18 +22,25 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BinaryOperator;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Keeps the last report of each controller, and notices when reports stop. Thread-safe; writes block on the store. */
-public final class ControllerReports {
+public final class ControllerReports implements MeterBinder {
 
     /** Limit (Kubernetes): Time without a report after which a controller is shown as not reporting. */
     static final Duration SILENT_AFTER = Duration.ofSeconds(45);
@@ -110,8 +117,7 @@ public final class ControllerReports {
     private static ControllerStatus status(Caller caller, NamespaceName namespace, KeyValue entry) {
         StoredReport stored = StoredReport.read(entry.value());
         ControllerReport report = stored.report();
-        String key = entry.key().utf8();
-        return new ControllerStatus(key.substring(key.lastIndexOf('/') + 1), stored.reportedBy(), stored.silentSince(),
+        return new ControllerStatus(cluster(entry), stored.reportedBy(), stored.silentSince(),
                 new ControllerReport(report.replica(), report.version(), report.kubernetesUnreachableSince(),
                         caller.may(Role.READER, AccessScope.of(namespace)) ? report.problems() : List.of(),
                         report.rollouts().stream()
@@ -140,6 +146,43 @@ public final class ControllerReports {
                 }
             }
         }
+    }
+
+    @Override
+    public void bindTo(MeterRegistry meters) {
+        for (State state : State.values()) {
+            Gauge.builder("roster.kubernetes.controllers", () -> count(state))
+                    .tag("state", state.name().toLowerCase(Locale.ROOT))
+                    .description("Kubernetes controllers by their last reports: healthy, failing or silent")
+                    .register(meters);
+        }
+    }
+
+    /** A controller that has moved to another namespace leaves a silent report behind, which does not count. */
+    private long count(State state) {
+        return store.view().read(KeyRange.prefix(PREFIX), Integer.MAX_VALUE).keys().stream()
+                .map(entry -> Map.entry(cluster(entry), StoredReport.read(entry.value())))
+                .collect(Collectors.toMap(entry -> List.of(entry.getKey(), entry.getValue().reportedBy()),
+                        entry -> State.of(entry.getValue()), BinaryOperator.maxBy(Comparator.<State>naturalOrder())))
+                .values().stream().filter(state::equals).count();
+    }
+
+    /** Of a controller's reports in several namespaces, the state that is listed last counts. */
+    private enum State {
+        SILENT, HEALTHY, FAILING;
+
+        static State of(StoredReport stored) {
+            if (stored.silentSince() != null) {
+                return SILENT;
+            }
+            ControllerReport report = stored.report();
+            return report.problems().isEmpty() && report.kubernetesUnreachableSince() == null ? HEALTHY : FAILING;
+        }
+    }
+
+    private static String cluster(KeyValue entry) {
+        String key = entry.key().utf8();
+        return key.substring(key.lastIndexOf('/') + 1);
     }
 
     private static KeyRange range(NamespaceName namespace) {

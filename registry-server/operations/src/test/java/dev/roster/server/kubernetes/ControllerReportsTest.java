@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.api.kubernetes.ControllerReport;
 import dev.roster.api.kubernetes.ControllerStatus;
+import dev.roster.api.kubernetes.DeploymentRollout;
 import dev.roster.api.kubernetes.DeploymentRollout.RolloutCause;
 import dev.roster.api.kubernetes.DeploymentRollout.RolloutState;
-import dev.roster.api.kubernetes.DeploymentRollout;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
@@ -16,6 +16,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Value;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -100,6 +101,25 @@ class ControllerReportsTest {
         local.pass(ControllerReports.SILENT_AFTER.plusSeconds(1));
         reports.report(CONTROLLER, SHOP, "east", REPORT);
         assertThat(status().report()).isEqualTo(REPORT);
+    }
+
+    @Test
+    void countsEachControllerOnceByItsCurrentReports() {
+        var meters = new SimpleMeterRegistry();
+        reports.bindTo(meters);
+        ControllerReport healthy = new ControllerReport("pod", null, null, List.of(), List.of());
+        reports.report(CONTROLLER, new NamespaceName("former"), "moved", healthy);
+        reports.report(CONTROLLER, SHOP, "crashed", REPORT);
+        local.pass(ControllerReports.SILENT_AFTER.plusSeconds(1));
+        reports.markSilent();
+        reports.report(CONTROLLER, SHOP, "moved", healthy);
+        reports.report(CONTROLLER, SHOP, "east", healthy);
+        reports.report(CONTROLLER, new NamespaceName("other"), "east", REPORT);
+        reports.report(CONTROLLER, SHOP, "west", healthy);
+
+        assertThat(List.of("healthy", "failing", "silent"))
+                .map(state -> meters.get("roster.kubernetes.controllers").tag("state", state).gauge().value())
+                .containsExactly(2.0, 1.0, 1.0);
     }
 
     @Test
