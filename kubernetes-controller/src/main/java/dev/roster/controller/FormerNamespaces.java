@@ -58,6 +58,8 @@ final class FormerNamespaces {
     private void clean(String namespace) {
         RosterClient client = roster.inNamespace(namespace);
         try {
+            // Without a grant on all services this is denied, whereas the list would only be filtered.
+            var _ = RosterReads.instances(client, "access-check");
             RosterReads.all("", client.registry()::list).map(ServiceSummary::name)
                     .forEach(service -> RosterReads.instances(client, service).stream()
                             .filter(instance -> ExportedEndpoint.isOwned(instance, settings.cluster()))

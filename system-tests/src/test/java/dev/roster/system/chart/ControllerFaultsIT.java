@@ -136,7 +136,7 @@ class ControllerFaultsIT {
         bed.grant("kubernetes-controller", List.of());
         changeKubernetes();
         changeRoster();
-        eventually(() -> assertThat(bed.status("problems")).contains("Export of web", "List of items"));
+        eventually(() -> assertThat(bed.status("problems")).contains("Export of web", "for file,"));
         bed.grant("kubernetes-controller", ControllerBed.GRANTS);
         awaitEqual("revoked grants");
     }
