@@ -89,7 +89,6 @@
         <roster.owner.email/>
         <!-- Whether published poms have url and scm: 'remove' until they are set. -->
         <roster.pom.addresses>remove</roster.pom.addresses>
-        <doclint>all,-missing</doclint>
 
         <!-- True in modules that users don't need: they are neither installed nor deployed. -->
         <roster.unpublished>false</roster.unpublished>
@@ -1093,6 +1092,7 @@
                         <artifactId>maven-javadoc-plugin</artifactId>
                         <version>${maven-javadoc-plugin.version}</version>
                         <configuration>
+                            <doclint>all,-missing</doclint>
                             <quiet>true</quiet>
                             <use>false</use>
                             <detectJavaApiLink>false</detectJavaApiLink>

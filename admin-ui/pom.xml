@@ -16,9 +16,8 @@
 
     <properties>
         <maven.compiler.release>25</maven.compiler.release>
-        <!-- Users run it, and write no code against it. Only a release has Javadoc, for Maven Central. -->
+        <!-- Users run it, and write no code against it. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
-        <doclint>none</doclint>
     </properties>
 
     <dependencies>

@@ -16,9 +16,8 @@
 
     <properties>
         <maven.compiler.release>25</maven.compiler.release>
-        <!-- Users run it, and write no code against it. Only a release has Javadoc, for Maven Central. -->
+        <!-- Users run it, and write no code against it. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
-        <doclint>none</doclint>
         <!-- Tests that share a server run one after the other, and wait a third of the time. -->
         <forkCount>3</forkCount>
         <!-- Libraries bring these for what the server does not use. Clients in tests need some, so only the executable jar leaves them out.

@@ -17,9 +17,8 @@
 
     <properties>
         <maven.compiler.release>25</maven.compiler.release>
-        <!-- Users run the server, and write no code against these modules. Only a release has Javadoc, for Maven Central. -->
+        <!-- Users run the server, and write no code against these modules. -->
         <maven.javadoc.skip>true</maven.javadoc.skip>
-        <doclint>none</doclint>
     </properties>
 
     <dependencies>

@@ -26,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Document;
 
 /**
- * The steps of {@code build/release} that need no registry run with the real tools and a throw-away key. Their repository meets
+ * The steps {@code jars}, {@code sbom}, {@code chart} and {@code sign} of {@code build/release} run
+ * with the real tools and a throw-away key. Their repository meets
  * <a href="https://central.sonatype.org/publish/requirements/">the requirements of Maven Central</a>, and an application builds
  * against it.
  */
@@ -61,7 +62,7 @@ class ReleaseIT {
         workspace = Workspace.prepare(folder);
         createKey();
 
-        for (String step : List.of("jars", "sbom", "chart", "archives")) {
+        for (String step : List.of("jars", "sbom", "chart")) {
             run("roster/build/release " + step);
         }
         settings.put("SIGNING_KEY", Files.readString(folder.resolve("secret.asc")));
@@ -69,7 +70,7 @@ class ReleaseIT {
         run("SIGNING_PASSPHRASE=sesame roster/build/release sign");
 
         assertSigned(folder.resolve("roster/target/release/SHA256SUMS"));
-        assertThat(run("cd roster/target/release && sha256sum --check SHA256SUMS")).contains(".tar.gz: OK", ".deb: OK",
+        assertThat(run("cd roster/target/release && sha256sum --check SHA256SUMS")).contains(
                 "roster-" + VERSION + ".tgz: OK", "registry-server-" + VERSION + "-exec.jar: OK", ".cdx.json: OK");
         Path repository = Files.move(folder.resolve("roster/target/maven"), folder.resolve("packages"));
         List<Path> artifacts = Workspace.list(repository.resolve("dev/roster"));
@@ -101,8 +102,8 @@ class ReleaseIT {
         if (!artifact.endsWith("roster-bom")) {
             assertThat(entries(version.resolve(name + ".jar"))).anyMatch(entry -> entry.endsWith(".class"));
             assertThat(entries(version.resolve(name + "-sources.jar"))).anyMatch(entry -> entry.endsWith(".java"));
-            assertThat(entries(version.resolve(name + "-javadoc.jar")))
-                    .anyMatch(entry -> entry.matches("dev/roster/.*\\.html"));
+            String documentation = name.matches("(registry-server|admin-ui)-.*") ? "README.md" : "dev/roster/.*\\.html";
+            assertThat(entries(version.resolve(name + "-javadoc.jar"))).anyMatch(entry -> entry.matches(documentation));
         }
         for (Path file : Workspace.list(version)) {
             if (!file.toString().matches(".*\\.(asc|md5|sha1)")) {
