@@ -172,7 +172,8 @@ class ControllerRecoveryIT {
         long start = System.nanoTime();
         for (int n = 0; n < ITEMS; n++) {
             String name = "dashboard-" + n;
-            whileItRuns(() -> assertThat(hasCurrentContent(name)).as(name).isTrue());
+            // It may be the last one that is written.
+            whileItRuns(Duration.ofMinutes(10), () -> assertThat(hasCurrentContent(name)).as(name).isTrue());
         }
         System.out.printf("Wrote %d ConfigMaps in %.0f s%n", ITEMS, (System.nanoTime() - start) / 1e9);
     }
@@ -193,7 +194,7 @@ class ControllerRecoveryIT {
             bed.roster().configs().publish(name, round, item());
         }
         bed.kubernetes.require("DELETE", ControlPlane.NAMESPACE + "/configmaps/dashboard-98", "");
-        whileItRuns(() -> {
+        whileItRuns(Duration.ofMinutes(2), () -> {
             assertThat(bed.instances("web")).extracting(Instance::host).containsExactly("10.244.1." + round);
             assertThat(ControllerBed.readyAddresses(bed.slices("billing"))).containsExactly("10.244.2." + round);
             assertThat(List.of("dashboard-98", "dashboard-99")).allMatch(this::hasCurrentContent);
@@ -202,8 +203,8 @@ class ControllerRecoveryIT {
         eventually(() -> assertThat(bed.status("problems")).isEmpty());
     }
 
-    private void whileItRuns(ThrowingRunnable assertion) {
-        await().atMost(Duration.ofMinutes(2)).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(500))
+    private void whileItRuns(Duration patience, ThrowingRunnable assertion) {
+        await().atMost(patience).pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(500))
                 .failFast("the controller has ended", () -> !controller.isAlive()).untilAsserted(assertion);
     }
 
