@@ -37,7 +37,7 @@ changed_since() {
   stamp=$1
   shift
   [ -f "$stamp" ] || return 0
-  [ -n "$(find "$@" -name target -prune -o \( -path '*/src/main' -o -path '*/src/main/*' -o -name pom.xml \) \
+  [ -n "$(find "$@" -name target -prune -o \( -path '*/src/main' -o -path '*/src/main/*' -o -name pom.xml -o -name jvm.options \) \
     -newer "$stamp" -print | head -n 1)" ]
 }
 
@@ -61,7 +61,8 @@ maven() {
   say "building $2 with the JDK at $jdk (the first time Maven also fetches libraries: some minutes)"
   build_log=$root/$state/build-$1.log
   shift 2
-  JAVA_HOME=$jdk ./mvnw -B -ntp -Dquick "$@" >"$build_log" 2>&1 &
+  # JVM options in the environment are meant for the server.
+  JAVA_HOME=$jdk env -u JDK_JAVA_OPTIONS -u JAVA_TOOL_OPTIONS ./mvnw -B -ntp -Dquick "$@" >"$build_log" 2>&1 &
   build_pid=$!
   trap 'kill "$build_pid" 2>/dev/null; exit 130' INT
   trap 'kill "$build_pid" 2>/dev/null; exit 143' TERM HUP

@@ -50,7 +50,12 @@ jar_command() {
     backup | backups | restore | force-new-cluster | config | audit | doctor)
       exec_distribution -jar "$server_jar" "$@"
       ;;
-    agent) exec_short -Xmx384m -jar "$server_jar" "$@" ;;
+    agent)
+      case "${JDK_JAVA_OPTIONS-} ${JAVA_TOOL_OPTIONS-}" in
+        *-Xm[sx]* | *-XX:MaxRAM*) exec_short -jar "$server_jar" "$@" ;;
+        *) exec_short -Xmx384m -jar "$server_jar" "$@" ;;
+      esac
+      ;;
     *) exec_short -jar "$server_jar" "$@" ;;
   esac
 }

@@ -71,5 +71,9 @@ exec_tool() {
 
 # exec_short ARGUMENT…: becomes a JVM that ends after a moment, before its own code is worth optimizing.
 exec_short() {
-  exec "$jdk/bin/java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$@"
+  case "${JDK_JAVA_OPTIONS-} ${JAVA_TOOL_OPTIONS-}" in
+    *-XX:+Use*GC*) ;;
+    *) set -- -XX:+UseSerialGC "$@" ;;
+  esac
+  exec "$jdk/bin/java" -XX:TieredStopAtLevel=1 "$@"
 }

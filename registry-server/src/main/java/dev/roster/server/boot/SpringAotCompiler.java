@@ -127,7 +127,7 @@ public final class SpringAotCompiler extends ContextAotProcessor {
         });
     }
 
-    /** Most members never serve a page. A start without Spring AOT, as in most tests, still checks every controller. */
+    /** Most members never serve a page. The server's unit tests run without Spring AOT, and check every controller. */
     private static void deferConsole(ConfigurableListableBeanFactory beans) {
         for (String name : beans.getBeanDefinitionNames()) {
             if (name.startsWith("dev.roster.console.")

@@ -6,45 +6,58 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32;
 
 /**
- * An AOT cache, and beside it a file with its checksum and the kind of its training. The JVM itself trusts the content
- * of a cache, and crashes on a damaged one.
+ * An AOT cache, and beside it a file that says what it was made for: its checksum, the JVM and jar, and the kind of
+ * training. The JVM itself trusts the content of a cache, and crashes on a damaged one.
  */
-record AotCache(Path file) {
+record AotCache(Path jar) {
     private static final int BUFFER_BYTES = 256 * 1024;
 
-    boolean exists() {
-        return Files.exists(file);
+    Path file() {
+        return jar.resolveSibling("start-up.aot");
     }
 
-    /** Whether the file is as it was written. False if it or its checksum cannot be read. */
-    boolean isIntact() {
+    boolean exists() {
+        return Files.exists(file());
+    }
+
+    /** Returns why this JVM cannot use the cache, as the end of a sentence about its file. */
+    Optional<String> defect() {
         try {
-            return Files.readAllLines(summary()).contains(checksum(file));
+            List<String> summary = Files.readAllLines(summary());
+            if (!summary.contains(checksum(file()))) {
+                return Optional.of("is damaged");
+            }
+            return summary.contains(program())
+                    ? Optional.empty()
+                    : Optional.of("was made for another Java, or for jars with other modification times");
         } catch (IOException e) {
-            return false;
+            return Optional.of("cannot be verified (" + e + ")");
         }
     }
 
     boolean wasTrained(Training training) throws IOException {
-        return isIntact() && Files.readAllLines(summary()).contains(training.name());
+        return defect().isEmpty() && Files.readAllLines(summary()).contains(training.name());
     }
 
     /** Moves a new cache here. A JVM that uses the previous one keeps it. */
     void replaceBy(Path trained, Training training) throws IOException {
-        Files.writeString(summary(), checksum(trained) + "\n" + training.name() + "\n");
-        Files.move(trained, file, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    void delete() throws IOException {
-        Files.deleteIfExists(file);
-        Files.deleteIfExists(summary());
+        Files.write(summary(), List.of(checksum(trained), program(), training.name()));
+        Files.move(trained, file(), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private Path summary() {
-        return file.resolveSibling("start-up.crc32");
+        return jar.resolveSibling("start-up.crc32");
+    }
+
+    private String program() throws IOException {
+        return System.getProperty("java.vm.vendor") + " " + System.getProperty("java.vm.version") + " "
+                + Files.getLastModifiedTime(jar).to(TimeUnit.SECONDS);
     }
 
     private static String checksum(Path file) throws IOException {

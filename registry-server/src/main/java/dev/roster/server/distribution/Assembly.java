@@ -106,13 +106,7 @@ public final class Assembly {
     }
 
     private static boolean generateBeans(Distribution server) throws IOException {
-        long size = Files.size(server.jar());
-        boolean succeeded = java("-cp", server.jar().toString(), "dev.roster.server.boot.SpringAotCompiler");
-        if (Files.size(server.jar()) != size) {
-            // It does not fit the changed jar.
-            server.cache().delete();
-        }
-        return succeeded;
+        return java("-cp", server.jar().toString(), "dev.roster.server.boot.SpringAotCompiler");
     }
 
     private static void moveLibraries(Distribution server, Path destination) throws IOException {

@@ -37,7 +37,7 @@ record Distribution(Path jar) {
     }
 
     AotCache cache() {
-        return new AotCache(home().resolve("start-up.aot"));
+        return new AotCache(jar);
     }
 
     /** Returns the options with which every launcher starts it. */

@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -40,6 +41,8 @@ public record JvmTuning(List<String> options, boolean linux, int processors, lon
     private static final String OWN_HEAP_LAYOUT = "-(Xms|Xmn|XX:(InitialHeapSize|InitialRAMPercentage|MinHeapSize"
             + "|NewSize|MaxNewSize|NewRatio))";
 
+    private static final Pattern FLAGS_FILE_ENTRY = Pattern.compile("[^-]|-[A-WYZ]\\w+$");
+
     /** Restarts the server of a distribution with tuned options. Returns if this JVM is to go on. */
     public static void apply() {
         try {
@@ -64,7 +67,12 @@ public record JvmTuning(List<String> options, boolean linux, int processors, lon
             }
         }
         Runtime runtime = Runtime.getRuntime();
-        return new JvmTuning(ManagementFactory.getRuntimeMXBean().getInputArguments(),
+        List<String> options = new ArrayList<>();
+        for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
+            // The entries of a flags file come without their prefix.
+            options.add(FLAGS_FILE_ENTRY.matcher(option).lookingAt() ? "-XX:" + option : option);
+        }
+        return new JvmTuning(options,
                 "Linux".equals(System.getProperty("os.name")), runtime.availableProcessors(), runtime.maxMemory(),
                 oldSpace, System.getProperty("java.vm.compressedOopsMode") != null);
     }
@@ -82,7 +90,7 @@ public record JvmTuning(List<String> options, boolean linux, int processors, lon
         }
         // Loading the server's classes would otherwise start three collections of the whole heap.
         List<String> flags = new ArrayList<>(List.of("MetaspaceSize=192m"));
-        if (linux) {
+        if (linux && !has("-XX:[+-]UseLargePages$")) {
             // They save page faults and TLB misses, above all in a virtual machine.
             flags.add("+UseTransparentHugePages");
         }
@@ -100,7 +108,9 @@ public record JvmTuning(List<String> options, boolean linux, int processors, lon
     }
 
     private List<String> cacheOptions(AotCache cache, Consumer<String> notices) {
-        if (!cache.exists() || !compressedPointers || has(OWN_SHARING)) {
+        boolean compactHeaders = options.lastIndexOf("-XX:+UseCompactObjectHeaders") > options
+                .lastIndexOf("-XX:-UseCompactObjectHeaders");
+        if (!cache.exists() || !compressedPointers || !compactHeaders || has(OWN_SHARING)) {
             return List.of();
         }
         boolean fits = oldSpaceBytes >= MIN_OLD_SPACE;
@@ -109,9 +119,10 @@ public record JvmTuning(List<String> options, boolean linux, int processors, lon
                     + "24 MiB for the old generation.");
             return List.of();
         }
-        if (!cache.isIntact()) {
-            notices.accept("Starting without the AOT cache, because " + cache.file()
-                    + " is damaged or unreadable. Install Roster again to start faster.");
+        Optional<String> defect = cache.defect();
+        if (defect.isPresent()) {
+            notices.accept("Starting without the AOT cache, because " + cache.file() + " " + defect.get()
+                    + ". Install or build Roster again to start faster.");
             return List.of();
         }
         String option = "-XX:AOTCache=" + cache.file();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ class JvmTuningTest {
 
     @BeforeEach
     void train(@TempDir Path home) throws IOException {
-        cache = new AotCache(home.resolve("start-up.aot"));
+        cache = new AotCache(Files.createFile(home.resolve("roster.jar")));
         cache.replaceBy(Files.writeString(home.resolve("trained"), "classes"), Training.QUICK);
         withCache = "-XX:AOTCache=" + cache.file();
     }
@@ -55,8 +56,9 @@ class JvmTuningTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"-Xshare:off", "-XX:SharedArchiveFile=own.jsa", "-XX:AOTMode=record", "-XX:AOTCache=own"})
-    void classSharingOfTheUserReplacesTheCache(String option) {
+    @ValueSource(strings = {"-Xshare:off", "-XX:SharedArchiveFile=own.jsa", "-XX:AOTMode=record", "-XX:AOTCache=own",
+            "-XX:-UseCompactObjectHeaders"})
+    void anOptionThatConflictsWithTheCacheReplacesIt(String option) {
         assertThat(choose(2, 512, option)).isNotEmpty().doesNotContain(withCache);
     }
 
@@ -82,8 +84,18 @@ class JvmTuningTest {
         assertThat(notices).singleElement().asString().contains("damaged");
     }
 
+    @Test
+    void aCacheOfOtherJarsIsLeftOutAndTrainedAgain() throws IOException {
+        assertThat(cache.wasTrained(Training.QUICK)).isTrue();
+
+        Files.setLastModifiedTime(cache.jar(), FileTime.fromMillis(0));
+
+        assertThat(choose(2, 512)).doesNotContain(withCache);
+        assertThat(cache.wasTrained(Training.QUICK)).isFalse();
+    }
+
     private List<String> choose(int processors, long oldSpaceMib, String... options) {
-        return new JvmTuning(Stream.concat(Stream.of("-XX:Flags=jvm.flags"), Stream.of(options)).toList(), true,
+        return new JvmTuning(Stream.concat(Stream.of("-XX:+UseCompactObjectHeaders", "-XX:Flags=jvm.flags"), Stream.of(options)).toList(), true,
                 processors, 600 * MIB, oldSpaceMib * MIB, true).choose(cache, notices::add);
     }
 }
