@@ -779,7 +779,7 @@
                         <trimStackTrace>false</trimStackTrace>
                         <groups>${roster.it.tags}</groups>
                         <systemPropertyVariables>
-                            <!-- Servers that tests start are unpacked here once, and start in half the time. -->
+                            <!-- Tests run the distribution, which is assembled here once. -->
                             <roster.server.unpack-to>${maven.multiModuleProjectDirectory}/registry-server/target/unpacked</roster.server.unpack-to>
                         </systemPropertyVariables>
                     </configuration>
@@ -890,7 +890,7 @@
                 <version>${maven-compiler-plugin.version}</version>
                 <configuration>
                     <parameters>true</parameters>
-                    <fork>true</fork>
+                    <fork>${roster.compiler.fork}</fork>
                     <showWarnings>true</showWarnings>
                     <failOnWarning>${roster.fail-on-warning}</failOnWarning>
                     <compilerArgs>
@@ -921,16 +921,6 @@
                         <arg>${roster.errorprone}</arg>
                     </compilerArgs>
                     <annotationProcessorPaths>
-                        <path>
-                            <groupId>com.google.errorprone</groupId>
-                            <artifactId>error_prone_core</artifactId>
-                            <version>${errorprone.version}</version>
-                        </path>
-                        <path>
-                            <groupId>com.uber.nullaway</groupId>
-                            <artifactId>nullaway</artifactId>
-                            <version>${nullaway.version}</version>
-                        </path>
                         <path>
                             <groupId>org.springframework.boot</groupId>
                             <artifactId>spring-boot-configuration-processor</artifactId>
@@ -1243,11 +1233,61 @@
             <properties>
                 <skipTests>true</skipTests>
                 <maven.test.skip>true</maven.test.skip>
-                <enforcer.skip>true</enforcer.skip>
-                <formatter.skip>true</formatter.skip>
-                <mdep.analyze.skip>true</mdep.analyze.skip>
                 <roster.errorprone>-XDroster.quick=true</roster.errorprone>
+                <!-- One warm compiler for all modules, if Maven's own JDK is new enough. -->
+                <roster.compiler.fork>false</roster.compiler.fork>
             </properties>
+            <!-- Maven would download a plugin that is merely skipped, and for some all libraries of the tests. -->
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-enforcer-plugin</artifactId>
+                        <executions>
+                            <execution><id>rules</id><phase>none</phase></execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>net.revelc.code.formatter</groupId>
+                        <artifactId>formatter-maven-plugin</artifactId>
+                        <executions>
+                            <execution><id>check</id><phase>none</phase></execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-dependency-plugin</artifactId>
+                        <executions>
+                            <execution><id>declared</id><phase>none</phase></execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <executions>
+                            <execution><id>default-testCompile</id><phase>none</phase></execution>
+                        </executions>
+                    </plugin>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-surefire-plugin</artifactId>
+                        <executions>
+                            <execution><id>default-test</id><phase>none</phase></execution>
+                        </executions>
+                    </plugin>
+                </plugins>
+                <pluginManagement>
+                    <plugins>
+                        <plugin>
+                            <groupId>org.apache.maven.plugins</groupId>
+                            <artifactId>maven-failsafe-plugin</artifactId>
+                            <executions>
+                                <execution><id>default</id><phase>none</phase></execution>
+                            </executions>
+                        </plugin>
+                    </plugins>
+                </pluginManagement>
+            </build>
         </profile>
         <profile>
             <id>checked</id>
@@ -1258,7 +1298,30 @@
             </activation>
             <properties>
                 <roster.errorprone>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/protobuf/.* -Xep:NullAway:ERROR -Xep:RequireExplicitNullMarking:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true</roster.errorprone>
+                <roster.compiler.fork>true</roster.compiler.fork>
             </properties>
+            <build>
+                <plugins>
+                    <plugin>
+                        <groupId>org.apache.maven.plugins</groupId>
+                        <artifactId>maven-compiler-plugin</artifactId>
+                        <configuration>
+                            <annotationProcessorPaths combine.children="append">
+                                <path>
+                                    <groupId>com.google.errorprone</groupId>
+                                    <artifactId>error_prone_core</artifactId>
+                                    <version>${errorprone.version}</version>
+                                </path>
+                                <path>
+                                    <groupId>com.uber.nullaway</groupId>
+                                    <artifactId>nullaway</artifactId>
+                                    <version>${nullaway.version}</version>
+                                </path>
+                            </annotationProcessorPaths>
+                        </configuration>
+                    </plugin>
+                </plugins>
+            </build>
         </profile>
     </profiles>
 </project>

@@ -25,8 +25,8 @@ Run and build:
   stop                          stop everything that this script started
   certificates FOLDER HOST…     create an authority, and one certificate for these members (docs/operating/tls.md)
   build                         build the server, if its sources changed, and a cache that makes starts faster
-  install [FOLDER]              put starters, client and test kit into Maven's local repository, or into one in a folder
-                                (docs/start/packages.md)
+  install [--starter] [FOLDER]  put starters, client and test kit into Maven's local repository, or into one in a folder
+                                (docs/start/packages.md); --starter is faster, without Spring Boot 3.5, sources and Javadoc
   package [FOLDER]              build an archive and a .deb with a Java run time and systemd units (docs/operating/install.md)
 
 Operate:

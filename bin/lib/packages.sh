@@ -4,8 +4,13 @@
 # Maven adds the modules that these need.
 package_modules=roster-bom,registry-client-starter,registry-client-starter-boot3,registry-test
 
-# install_packages [FOLDER]: into the local repository of Maven, or into a repository in a folder.
+# install_packages [--starter] [FOLDER]: into the local repository of Maven, or into a repository in a folder.
 install_packages() {
+  only_starter=false
+  if [ "${1-}" = --starter ]; then
+    only_starter=true
+    shift
+  fi
   case $#:${1-} in
     0:)
       destination="Maven's local repository"
@@ -16,12 +21,16 @@ install_packages() {
       { mkdir -p "$destination" 2>/dev/null && [ -w "$destination" ]; } || fail "cannot write into the folder $destination"
       set -- -Dmaven.install.skip "-DaltDeploymentRepository=roster::$(file_url "$destination")" deploy
       ;;
-    *) usage_error "install takes a folder or nothing, not '$*'" ;;
+    *) usage_error "install takes --starter, then a folder, or neither, not '$*'" ;;
   esac
   find_jdk
   lock_build
   : >"$state/built-packages.started"
-  maven packages "the packages for $destination" -Ppackages -pl "$package_modules" -am "$@"
+  if "$only_starter"; then
+    maven packages "the starter and the server for $destination" -pl roster-bom,registry-client-starter -am "$@"
+  else
+    maven packages "the packages for $destination" -Ppackages -pl "$package_modules" -am "$@"
+  fi
   # The server was built too, so 'start' need not. A stamp that still holds stays: a newer one has the server unpacked again.
   # shellcheck disable=SC2086
   if changed_since "$state/built-server" $server_sources; then
@@ -29,7 +38,7 @@ install_packages() {
   fi
   unlock_build
   say "$destination now has version $(project_version) of these packages, in the group dev.roster:"
-  cat <<'TEXT'
+  { if "$only_starter"; then grep -v boot3; else cat; fi; } <<'TEXT'
   roster-bom                     the versions of the others
   registry-client-starter        for Spring Boot 4.0 to 4.2
   registry-client-starter-boot3  for Spring Boot 3.5
