@@ -281,12 +281,12 @@ public final class ImportedItems {
                 .toList();
     }
 
-    /** Sets what is told when an item changes, by the client's thread for listeners. It must not block. */
+    /** Sets the listener of item changes, which the client's listener thread calls. It must not block. */
     public void onChange(Runnable listener) {
         onChange = listener;
     }
 
-    /** Sets what is told when {@link #reports} may say something else, by any thread. It must not block. */
+    /** Sets the listener that any thread calls when {@link #reports} may have changed. It must not block. */
     public void onReport(Runnable listener) {
         onReport = listener;
     }
