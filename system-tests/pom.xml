@@ -509,6 +509,20 @@
                 </exclusion>
             </exclusions>
         </dependency>
+        <!-- Only to be built before FeatureFlagsIT. -->
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>storefront-sample</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
         <!-- Tells which classes a process executes; no test is compiled with it. -->
         <dependency>
             <groupId>org.jacoco</groupId>
@@ -861,19 +875,6 @@
                 <dependency>
                     <groupId>dev.roster</groupId>
                     <artifactId>openfeature</artifactId>
-                    <version>${project.version}</version>
-                    <type>pom</type>
-                    <scope>test</scope>
-                    <exclusions>
-                        <exclusion>
-                            <groupId>*</groupId>
-                            <artifactId>*</artifactId>
-                        </exclusion>
-                    </exclusions>
-                </dependency>
-                <dependency>
-                    <groupId>dev.roster</groupId>
-                    <artifactId>storefront-sample</artifactId>
                     <version>${project.version}</version>
                     <type>pom</type>
                     <scope>test</scope>

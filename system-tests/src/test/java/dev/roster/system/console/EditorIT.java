@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The code editor, key by key. In the tables, {@code ¶} is a line end and {@code ^} is the cursor. */
-@Tag("long")
+@Tag("e2e")
 class EditorIT {
     private static final String METADATA = """
             {"properties": [
@@ -82,6 +82,7 @@ class EditorIT {
         assertThat(seen).isEmpty();
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             YAML       | a:^                  | Enter b                 | a:¶  b
@@ -144,6 +145,7 @@ class EditorIT {
         assertText(after);
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
             YAML       ; web.include: ["health"^         ; ]
@@ -161,6 +163,7 @@ class EditorIT {
         assertThat(page.locator(".cm-tooltip-autocomplete").count()).isZero();
     }
 
+    @Tag("long")
     @Test
     void sendsOneCheckAtATimeAndThenOnlyTheNewestText() {
         publish(ConfigFormat.YAML, "a: 1");
@@ -187,6 +190,7 @@ class EditorIT {
         }
     }
 
+    @Tag("long")
     @Test
     void describesAPropertyUnderThePointerAndAtTheCursor() {
         openWithMetadata(ConfigFormat.YAML, "server:\n  port: 1\n  maxHeader: 2\n");
@@ -198,6 +202,7 @@ class EditorIT {
         assertThat(page.locator("#line-notes")).containsText("Deprecated. Use server.port instead.");
     }
 
+    @Tag("long")
     @Test
     void tabPassesThroughUntilTheUserEditsAndThenNeedsEscape() {
         open(ConfigFormat.YAML, "a: 1");
@@ -213,6 +218,7 @@ class EditorIT {
         assertText("  a: 1");
     }
 
+    @Tag("long")
     @Test
     void foldsAndGoesToALineWithoutSendingTheForm() {
         open(ConfigFormat.YAML, "a:\n- hidden\n- too\nb: 1\n");
@@ -250,6 +256,7 @@ class EditorIT {
         assertThat(stored()).isEqualTo(stored.replace("a.rs1=rs1", "a.b=b"));
     }
 
+    @Tag("long")
     @Test
     void aSecretIsReplacedWithinItsQuotes() {
         open(ConfigFormat.YAML, "password: \"{secret}hunter2\"\n");
@@ -260,6 +267,7 @@ class EditorIT {
         assertText("password: \"{secret}other\"¶");
     }
 
+    @Tag("long")
     @Test
     void keepsLineEndsAndUnsavedText() {
         open(ConfigFormat.YAML, "a: 1\r\nb: 2\r\n");
@@ -273,6 +281,7 @@ class EditorIT {
         assertThat(stored()).isEqualTo("a: 10\r\nb: 2\r\n");
     }
 
+    @Tag("long")
     @Test
     void publishesAMegabyteAndPrintsWhatThatCostsTheServer() {
         String text = IntStream.range(0, 10_000).mapToObj(i -> "setting" + i + ": " + "value ".repeat(14) + i + "\n")
@@ -292,6 +301,7 @@ class EditorIT {
         assertThat(stored()).isEqualTo(text);
     }
 
+    @Tag("long")
     @Test
     void sendsNoTextThatIsTooLarge() {
         open(ConfigFormat.TEXT, "a");
@@ -304,6 +314,7 @@ class EditorIT {
         console.write("a");
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
             YAML       ; a: b#c # d¶e: |¶  f: 1¶g: [1, h]  ; a e g ; `b#c   f: 1 h` ; 1    ; # d
@@ -327,6 +338,7 @@ class EditorIT {
                 .contains("colours.js").doesNotContain("codemirror", "editor");
     }
 
+    @Tag("long")
     @Test
     void isAccessibleInBothThemesWidthsAndLanguages() {
         openWithMetadata(ConfigFormat.YAML, """

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The pages in {@code docs/start} work as they stand, with the packages that {@code bin/roster install} publishes. */
-@Tag("long")
+@Tag("e2e")
+@Tag("matrix")
 class QuickstartIT {
     private static final List<String> LIBRARIES = List.of("registry-api", "registry-client", "registry-client-starter",
             "registry-client-starter-boot3", "registry-test");
@@ -42,18 +43,21 @@ class QuickstartIT {
             newcomer.follow("docs/start/quickstart.md");
         }
 
-        assertPackages(workspace.localRepository());
+        assertThat(Workspace.list(workspace.localRepository().resolve("dev/roster")))
+                .as("only what the quickstart needs").noneMatch(artifact -> artifact.toString().endsWith("boot3"));
     }
 
+    @Tag("long")
     @Test
-    @EnabledIfSystemProperty(named = Workspace.GRADLE, matches = ".+", disabledReason = "needs Gradle: docs/operating/tools.md")
     void worksWithGradle() throws Exception {
+        Workspace.gradle();
         try (Newcomer newcomer = new Newcomer(Workspace.prepare(folder))) {
             newcomer.saveFiles("docs/start/quickstart.md", "java", "yaml");
             newcomer.follow("docs/start/gradle.md");
         }
     }
 
+    @Tag("long")
     @Test
     @EnabledIfSystemProperty(named = Workspace.LONG_WAY, matches = "true", disabledReason = "builds the packages a second time")
     void packagesWorkFromAFolder() throws Exception {

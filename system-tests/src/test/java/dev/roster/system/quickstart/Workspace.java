@@ -2,6 +2,7 @@ package dev.roster.system.quickstart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.system.Tools;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,7 +20,6 @@ import java.util.stream.Stream;
  */
 record Workspace(Path folder) {
     static final String LONG_WAY = "roster.quickstart.clone";
-    static final String GRADLE = "roster.gradle.home";
     private static final String COLD = "roster.quickstart.cold";
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Pattern NOT_COPIED = Pattern
@@ -43,6 +43,10 @@ record Workspace(Path folder) {
         return workspace;
     }
 
+    static Path gradle() {
+        return Tools.requireFromConda("gradle", "gradle");
+    }
+
     Path localRepository() {
         return folder.resolve("repository");
     }
@@ -63,7 +67,7 @@ record Workspace(Path folder) {
         }
         if (command.startsWith("gradle")) {
             environment.put("PATH",
-                    Path.of(System.getProperty(GRADLE), "bin") + File.pathSeparator + System.getenv("PATH"));
+                    gradle().getParent() + File.pathSeparator + System.getenv("PATH"));
             environment.put("JAVA_HOME", System.getProperty("java.home"));
             // A daemon would outlive the test.
             environment.put("GRADLE_OPTS", "-Dorg.gradle.daemon=false -Dmaven.repo.local=" + localRepository());

@@ -16,7 +16,9 @@ import dev.roster.client.RosterRejectedException;
 import dev.roster.system.starter.CallChain.Responses;
 import dev.roster.test.RosterCluster;
 import dev.roster.test.RosterProcess;
+import dev.roster.test.RosterProcess;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -66,7 +68,7 @@ class CanaryIT {
     void start(BootLine started) throws Exception {
         System.out.println("seed " + SEED);
         cluster = RosterCluster.start();
-        chain = new CallChain(cluster.awaitLeader(), "default", started, directory,
+        chain = new CallChain(memberWithPassword(), "default", started, directory,
                 "--logging.level.org.apache.catalina=off",
                 "--roster.calls.ejection-time=1h", "--roster.client.addresses="
                         + cluster.addresses().stream().map(URI::toString).collect(Collectors.joining(",")));
@@ -75,6 +77,13 @@ class CanaryIT {
         itemVersion = cluster.client().configs().create(ITEM, new PublishRequest(ConfigFormat.YAML, "rules: []", null))
                 .version();
         assertThat(chain.load(200, "/orders").failed()).isZero();
+    }
+
+    /** The member that created the admin need not be the leader. */
+    private RosterProcess memberWithPassword() {
+        return cluster.members().stream()
+                .filter(member -> Files.exists(member.dataDirectory().resolve("admin-password"))).findFirst()
+                .orElseThrow();
     }
 
     @AfterParameterizedClassInvocation

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Feature flags in real applications, beside OpenFeature's own OFREP providers and flagd's evaluator. */
-@Tag("long")
+@Tag("e2e")
 class FeatureFlagsIT {
     private static final ConditionFactory SOON = await().atMost(Application.PATIENCE).ignoreExceptions();
     private static final Pattern LEFT_OUT = Pattern.compile("jdbc|jpa|hibernate|Hikari");
@@ -69,6 +69,7 @@ class FeatureFlagsIT {
         server.close();
     }
 
+    @Tag("long")
     @Test
     void allProvidersAgree() throws Exception {
         assumeTrue(Files.isDirectory(Path.of("openfeature/node_modules")),
@@ -100,6 +101,7 @@ class FeatureFlagsIT {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @EnumSource
     void followsChangesAndOutlastsTheServer(BootLine line) throws Exception {
@@ -146,6 +148,7 @@ class FeatureFlagsIT {
         }
     }
 
+    @Tag("long")
     @Test
     void thePagesWorkInABrowser() {
         Map<String, Object> many = new TreeMap<>();
