@@ -141,7 +141,7 @@
                                 </goals>
                                 <configuration>
                                     <executable>${roster.java}</executable>
-                                    <commandlineArgs>@${maven.multiModuleProjectDirectory}/registry-server/jvm.options -cp %classpath dev.roster.benchmarks.${benchmark} ${benchmark.args}</commandlineArgs>
+                                    <commandlineArgs>@${maven.multiModuleProjectDirectory}/registry-server/jvm.options -Droster.server.unpack-to=${maven.multiModuleProjectDirectory}/registry-server/target/unpacked -Droster.server.training=cluster -cp %classpath dev.roster.benchmarks.${benchmark} ${benchmark.args}</commandlineArgs>
                                 </configuration>
                             </execution>
                         </executions>

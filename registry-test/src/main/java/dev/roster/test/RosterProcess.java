@@ -148,18 +148,13 @@ public final class RosterProcess implements AutoCloseable {
 
     /** Stops the server in an orderly way (SIGTERM) and waits for its end; after 30 s it is killed. */
     public void stop() {
-        stop(STOP_TIMEOUT);
-    }
-
-    /** Stops the server as {@link #stop()} does, with another patience. */
-    void stop(Duration patience) {
         Process running = process;
         if (running == null || !running.isAlive()) {
             return;
         }
         resume();
         server(running).destroy();
-        if (!waitFor(patience)) {
+        if (!waitFor(STOP_TIMEOUT)) {
             kill();
         }
     }

@@ -9,16 +9,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Settings of a {@link RosterProcess}. Used by one thread. */
 public final class RosterProcessBuilder {
-    private static final List<String> REQUIRED_OPTIONS = List.of(
-            "--add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED",
-            "--add-opens=java.base/java.util=ALL-UNNAMED",
-            "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
-
     /** A quick start matters more to tests than speed later on; options that are given come after these. */
     private static final List<String> QUICK_START_OPTIONS = quickStartOptions();
 
@@ -29,7 +23,6 @@ public final class RosterProcessBuilder {
     @Nullable
     Path dataDirectory;
     private @Nullable Path serverJar;
-    private @Nullable ServerProgram program;
     Duration startTimeout = Duration.ofMinutes(2);
 
     RosterProcessBuilder() {}
@@ -89,12 +82,6 @@ public final class RosterProcessBuilder {
         return this;
     }
 
-    /** Sets what to run in place of a server jar. */
-    RosterProcessBuilder program(ServerProgram value) {
-        program = value;
-        return this;
-    }
-
     /** Sets where the server keeps its data; it is not deleted then. Default a temporary directory. */
     public RosterProcessBuilder dataDirectory(Path value) {
         dataDirectory = value;
@@ -119,11 +106,12 @@ public final class RosterProcessBuilder {
     List<String> command(int port, int clusterPort, Path data, List<String> further) {
         List<String> command = new ArrayList<>(wrapper);
         Path java = JavaFinder.ofThisMachine().find();
-        ServerProgram running = program == null ? findProgram(java) : program;
+        ServerProgram running = ServerProgram.find(serverJar == null ? ServerJar.find() : serverJar, java);
         command.add(java.toString());
-        command.addAll(REQUIRED_OPTIONS);
         command.addAll(running.jvmOptions());
         command.addAll(jvmOptions);
+        // Or the server would take this library for an extension, and start without Spring AOT.
+        command.add("-Droster.test-kit=" + ownLocation());
         command.add("-cp");
         command.add(running.jar() + System.getProperty("path.separator") + ownLocation());
         command.add(Supervised.class.getName());
@@ -134,11 +122,6 @@ public final class RosterProcessBuilder {
         properties.forEach((name, value) -> command.add("--" + name + "=" + value));
         further.forEach(property -> command.add("--" + property));
         return command;
-    }
-
-    private ServerProgram findProgram(Path java) {
-        List<String> options = Stream.concat(REQUIRED_OPTIONS.stream(), QUICK_START_OPTIONS.stream()).toList();
-        return ServerProgram.find(serverJar == null ? ServerJar.find() : serverJar, java, options, ownLocation());
     }
 
     private static Path ownLocation() {

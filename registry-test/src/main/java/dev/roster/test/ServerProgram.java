@@ -1,11 +1,12 @@
 package dev.roster.test;
 
-import dev.roster.api.security.Role;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryNotEmptyException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,9 +17,9 @@ import java.util.zip.CRC32;
 import java.util.zip.ZipFile;
 
 /**
- * What a process of the server runs: its executable jar as it is or, where the system property {@value #DIRECTORY} names a
- * directory, that jar unpacked below it with a cache of the classes that one server has loaded and linked (JEP 514). The first
- * process after a build makes it, which takes as long as four starts; every later one starts in half the time.
+ * What a process of the server runs: its executable jar or, if the system property {@value #DIRECTORY} names a directory,
+ * the distribution that this jar assembles there, with Spring AOT and an AOT cache. The first process after a build
+ * waits about a minute for that; every later one starts in a third of the time.
  *
  * @param jar the jar that goes first on the class path
  * @param mainClass the class to run
@@ -27,48 +28,82 @@ import java.util.zip.ZipFile;
 record ServerProgram(Path jar, String mainClass, List<String> jvmOptions) {
     static final String DIRECTORY = "roster.server.unpack-to";
 
-    private static final String MAIN_CLASS = "dev.roster.server.boot.RosterServer";
-    private static final String CACHE = "start-up.aot";
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    /** How the cache is trained: {@code quick}, or {@code cluster} as in a release. */
+    private static final String TRAINING = "roster.server.training";
+
+    private static final String MAIN_CLASS = "dev.roster.server.boot.ServerMain";
+    private static final String ASSEMBLY = "BOOT-INF/classes/dev/roster/server/distribution/Assembly.class";
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    /** What the manifest of a jar cannot say, or says only to {@code java -jar}. */
+    private static final List<String> JAR_OPTIONS = List.of(
+            "--add-opens=java.base/java.util.concurrent.atomic=ALL-UNNAMED",
+            "--add-opens=java.base/java.util=ALL-UNNAMED",
+            "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow");
 
     /**
-     * Returns what there is to run. Who asks while the cache is being made waits for it, as that takes less than starts without it.
+     * Returns what there is to run, and waits while it is being assembled.
      *
-     * @param packed the executable jar
+     * @param jar an executable jar, or an unpacked one
      * @param java the program {@code java} of the JDK that will run it
-     * @param options those that its JVM gets
-     * @param helper what else is on its class path, after the jar
      */
-    static synchronized ServerProgram find(Path packed, Path java, List<String> options, Path helper) {
-        if (isUnpacked(packed)) {
-            return new ServerProgram(packed, MAIN_CLASS, List.of());
+    static synchronized ServerProgram find(Path jar, Path java) {
+        if (!has(jar, "BOOT-INF/") && has(jar, "dev/roster/server/boot/")) {
+            return unpacked(jar);
         }
         String directory = System.getProperty(DIRECTORY);
-        if (directory == null || directory.isBlank()) {
-            return new ServerProgram(packed, "org.springframework.boot.loader.launch.JarLauncher", List.of());
+        if (directory == null || directory.isBlank() || !has(jar, ASSEMBLY)) {
+            return new ServerProgram(jar, "org.springframework.boot.loader.launch.JarLauncher", JAR_OPTIONS);
         }
         try {
-            // Another build of the jar is another program, and so is another JDK.
-            Path home = Path.of(directory, "%08x-%08x".formatted(checksum(packed), java.hashCode()));
-            if (!Files.exists(home)) {
-                Files.createDirectories(home.getParent());
-                new Unpacking(java, options, packed, helper).into(home);
-            }
-            Path cache = home.resolve(CACHE);
-            return new ServerProgram(home.resolve(packed.getFileName()), MAIN_CLASS,
-                    Files.exists(cache) ? List.of("-XX:AOTCache=" + cache) : List.of());
+            return unpacked(assemble(jar, java, Files.createDirectories(Path.of(directory).toAbsolutePath())));
         } catch (IOException e) {
-            throw new UncheckedIOException("the server can't be unpacked to " + directory, e);
+            throw new UncheckedIOException("the server can't be assembled in " + directory, e);
         }
     }
 
-    private static boolean isUnpacked(Path jar) {
+    private static ServerProgram unpacked(Path jar) {
+        Path flags = jar.resolveSibling("jvm.flags");
+        return Files.exists(flags)
+                ? new ServerProgram(jar, MAIN_CLASS,
+                        List.of("@" + jar.resolveSibling("jvm.options"), "-XX:Flags=" + flags))
+                : new ServerProgram(jar, "dev.roster.server.boot.RosterServer", JAR_OPTIONS);
+    }
+
+    private static boolean has(Path jar, String entry) {
         try (ZipFile zip = new ZipFile(jar.toFile())) {
-            return zip.getEntry(MAIN_CLASS.replace('.', '/') + ".class") != null;
+            return zip.stream().anyMatch(one -> one.getName().startsWith(entry));
         } catch (IOException e) {
             // The start reports what is wrong with the file.
             return false;
         }
+    }
+
+    /** Returns the unpacked jar. Other JVMs of the same build wait for the one that came first. */
+    private static Path assemble(Path packed, Path java, Path directory) throws IOException {
+        String training = System.getProperty(TRAINING, "quick");
+        // Another build of the jar is another program, and so is another JDK.
+        Path home = directory.resolve("%08x-%08x-%s".formatted(checksum(packed), java.hashCode(), training));
+        Path jar = home.resolve(packed.getFileName());
+        try (FileChannel lock = FileChannel.open(directory.resolve("lock"), CREATE, WRITE)) {
+            lock.lock();
+            // In place, because the cache would not follow a move when the class path has a second entry.
+            Path done = home.resolve("assembled");
+            if (!Files.exists(done)) {
+                if (Files.exists(home)) {
+                    FileTree.delete(home);
+                }
+                Path log = directory.resolve("assembly.log");
+                if (!succeeds(java, log, packed, "assemble", home.toString())) {
+                    throw new IOException(Files.readString(log));
+                }
+                if (!succeeds(java, log, jar, "optimize", "--spring-aot", "--train=" + training)) {
+                    System.err.println("Roster's server will start more slowly: " + Files.readString(log));
+                }
+                Files.createFile(done);
+            }
+        }
+        return jar;
     }
 
     /** A build that can be repeated gives all files one time, so that this takes what is in them. */
@@ -81,68 +116,18 @@ record ServerProgram(Path jar, String mainClass, List<String> jvmOptions) {
         return checksum.getValue();
     }
 
-    private record Unpacking(Path java, List<String> options, Path packed, Path helper) {
-
-        /** Several processes may do so at the same time: the first one that is done wins. */
-        void into(Path home) throws IOException {
-            Path draft = Files.createTempDirectory(home.getParent(), "draft-");
-            try {
-                into(home, draft);
-            } finally {
-                FileTree.delete(draft);
-            }
-        }
-
-        private void into(Path home, Path draft) throws IOException {
-            Path program = draft.resolve("program");
-            run(draft, List.of(java.toString(), "-Djarmode=tools", "-jar", packed.toString(), "extract",
-                    "--destination", program.toString()));
-            // A JVM checks that a cache is of the very class path that it is given, names and times included.
-            try {
-                Files.move(program, home);
-            } catch (FileAlreadyExistsException | DirectoryNotEmptyException e) {
-                return;
-            }
-            Path jar = home.resolve(packed.getFileName());
-            Path seen = draft.resolve("seen");
-            train(new ServerProgram(jar, MAIN_CLASS,
-                    List.of("-XX:AOTMode=record", "-XX:AOTConfiguration=" + seen)));
-            if (!Files.exists(seen)) {
-                // Where a process cannot be asked to end, it tells nothing.
-                return;
-            }
-            Path cache = draft.resolve(CACHE);
-            List<String> making = new ArrayList<>(List.of(java.toString()));
-            making.addAll(options);
-            making.addAll(List.of("-XX:AOTMode=create", "-XX:AOTConfiguration=" + seen, "-XX:AOTCache=" + cache, "-cp",
-                    jar + System.getProperty("path.separator") + helper));
-            run(draft, making);
-            Files.move(cache, home.resolve(CACHE));
-        }
-
-        /** Lets a server do what all do: become ready, and answer a first request. */
-        private static void train(ServerProgram program) {
-            try (RosterProcess trainee = RosterProcess.builder().program(program).build()) {
-                trainee.start().awaitReady().issueToken(Role.READER);
-                // At its end it writes what it has seen.
-                trainee.stop(LIMIT);
-            }
-        }
-
-        private static void run(Path directory, List<String> command) throws IOException {
-            Path output = directory.resolve("output");
-            Process process = new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                    .redirectOutput(output.toFile()).start();
-            try {
-                if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS) || process.exitValue() != 0) {
-                    process.destroyForcibly();
-                    throw new IOException(command + " has failed: " + Files.readString(output));
-                }
-            } catch (InterruptedException e) {
-                process.destroyForcibly();
-                Thread.currentThread().interrupt();
-                throw new IOException(command + " was interrupted", e);
-            }
+    private static boolean succeeds(Path java, Path log, Path jar, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(
+                List.of(java.toString(), "-XX:TieredStopAtLevel=1", "-jar", jar.toString()));
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+        try {
+            return process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS) && process.exitValue() == 0;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException(command + " was interrupted", e);
+        } finally {
+            process.destroy();
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.roster.system;
 
+import dev.roster.test.JavaCommand;
 import dev.roster.test.RosterProcess;
 import dev.roster.test.RosterProcessBuilder;
 import java.io.IOException;
@@ -19,9 +20,8 @@ public final class ImageMemory {
     /** Returns a builder with the options of docker/Dockerfile. */
     public static RosterProcessBuilder member() {
         return RosterProcess.builder().untunedJvm().startTimeout(Duration.ofMinutes(5)).jvmOptions(
-                "-XX:MaxRAM=" + LIMIT_MIB + "m", "-XX:MaxRAMPercentage=60",
-                "-XX:MaxGCPauseMillis=50", "-XX:+ExitOnOutOfMemoryError", "-XX:+UseCompactObjectHeaders",
-                "-XX:Flags=" + Path.of("../registry-server/few-cores.flags").toAbsolutePath());
+                "-XX:MaxRAM=" + LIMIT_MIB + "m",
+                "-XX:Flags=" + JavaCommand.distribution().resolveSibling("container.flags"));
     }
 
     /** Returns the largest resident size that the running process has had. */

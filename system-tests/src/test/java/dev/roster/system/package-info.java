@@ -4,8 +4,8 @@
  * <p>These tests have their own module because they need the packaged jars of several others, and heavy libraries that
  * should stay off the server's test class path. It is built last, and runs two classes at a time.
  *
- * <p>Servers start from {@code registry-server/target/unpacked} with a class cache, which saves up to half of each
- * start. All JVMs of the build use the first compiler tier and the serial collector, since they end before more would
+ * <p>Servers are the distribution with Spring AOT and an AOT cache, assembled once in
+ * {@code registry-server/target/unpacked}. All JVMs of the build use the first compiler tier and the serial collector, since they end before more would
  * pay. A test that measures asks for {@code untunedJvm()}.
  *
  * <p>The modules below {@code system-tests} hold applications on each line of Spring Boot, and the class paths of other

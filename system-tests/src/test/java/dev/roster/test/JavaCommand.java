@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -17,13 +18,32 @@ public final class JavaCommand {
 
     private JavaCommand() {}
 
+    /** Returns the command of a {@link RosterProcess} up to its first setting. */
+    public static List<String> ofServer() {
+        return RosterProcess.builder().command(0, 0, Path.of(""), List.of()).stream()
+                .takeWhile(word -> !word.startsWith("--server.port=")).toList();
+    }
+
+    /** Returns the jar of the distribution that tests run. */
+    public static Path distribution() {
+        return ServerProgram.find(ServerJar.find(), JavaFinder.ofThisMachine().find()).jar();
+    }
+
     /**
-     * Returns the command of a {@link RosterProcess} up to its first setting: the same jar and the same class cache.
+     * Returns the Dockerfile's entry point, on the distribution that tests run. It differs in the full JDK, the
+     * supervisor, and the first compiler tier.
      */
-    public static List<String> ofServer() throws IOException {
-        return RosterProcess.builder().jvmOptions(serverOptions().toArray(String[]::new))
-                .command(0, 0, Path.of(""), List.of()).stream()
-                .takeWhile(word -> !word.startsWith("--server.port=")).distinct().toList();
+    public static List<String> ofImage() throws IOException {
+        Path jar = distribution();
+        String line = Files.readAllLines(Path.of("..", "docker", "Dockerfile")).stream()
+                .filter(one -> one.startsWith("ENTRYPOINT ")).toList().getLast();
+        List<String> command = new ArrayList<>(
+                List.of(JavaFinder.ofThisMachine().find().toString(), "-XX:TieredStopAtLevel=1"));
+        Pattern.compile("\"([^\"]*)\"").matcher(line).results().map(word -> word.group(1)).skip(1)
+                .takeWhile(word -> !word.equals("-jar"))
+                .forEach(word -> command.add(word.replace("/opt/roster", jar.getParent().toString())));
+        command.addAll(ofServer().stream().dropWhile(word -> !word.startsWith("-Droster.test-kit=")).toList());
+        return command;
     }
 
     /** Returns the command of another server's executable jar. It has no class cache, which costs four starts. */

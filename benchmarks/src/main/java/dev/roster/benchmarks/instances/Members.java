@@ -2,7 +2,6 @@ package dev.roster.benchmarks.instances;
 
 import dev.roster.api.security.Role;
 import dev.roster.api.security.TokenRequest;
-import dev.roster.benchmarks.server.LaunchedServer;
 import dev.roster.test.RosterCluster;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
@@ -21,8 +20,7 @@ final class Members implements AutoCloseable {
     private static final Pattern INSTANCES = Pattern.compile("\"instances\":(\\d+)");
     private static final Pattern CURSOR = Pattern.compile("\"nextCursor\":\"([^\"]+)");
 
-    final RosterCluster cluster = RosterCluster.start(3, member -> member.untunedJvm()
-            .jvmOptions(LaunchedServer.jvmOptions().toArray(String[]::new)).jvmOptions("-Xmx3g")
+    final RosterCluster cluster = RosterCluster.start(3, member -> member.untunedJvm().jvmOptions("-Xmx3g")
             .startTimeout(Duration.ofMinutes(5)));
 
     private final String token = cluster.client().security()

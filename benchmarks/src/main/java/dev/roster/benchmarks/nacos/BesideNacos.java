@@ -9,7 +9,6 @@ import dev.roster.benchmarks.measure.RatioTable.Asked;
 import dev.roster.benchmarks.measure.RatioTable;
 import dev.roster.benchmarks.measure.WaitingClients;
 import dev.roster.benchmarks.measure.WorkDirectory;
-import dev.roster.benchmarks.server.LaunchedServer;
 import dev.roster.test.RosterProcess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -154,7 +153,6 @@ public final class BesideNacos {
     private static void run(Path directory, NacosProcess nacos, Duration warmUp, RatioTable table) throws Exception {
         int port = NacosProcess.freePorts();
         try (RosterProcess roster = RosterProcess.builder().untunedJvm()
-                .jvmOptions(LaunchedServer.jvmOptions().toArray(String[]::new))
                 .property("roster.protocol.anonymous-role", "editor")
                 .property("roster.protocol.enabled", "nacos")
                 .property("roster.protocol.nacos.port", Integer.toString(port))

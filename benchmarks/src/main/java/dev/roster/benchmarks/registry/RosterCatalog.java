@@ -1,12 +1,10 @@
 package dev.roster.benchmarks.registry;
 
-import dev.roster.benchmarks.server.LaunchedServer;
 import dev.roster.test.RosterCluster;
 import dev.roster.test.RosterProcess;
 import dev.roster.test.RosterProcessBuilder;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -19,11 +17,7 @@ final class RosterCatalog implements Catalog {
     private final Runnable end;
 
     RosterCatalog(int size) {
-        this(size, member -> member.untunedJvm().jvmOptions(LaunchedServer.jvmOptions().toArray(String[]::new)));
-    }
-
-    RosterCatalog(int size, UnaryOperator<RosterProcessBuilder> jvm) {
-        Consumer<RosterProcessBuilder> settings = member -> jvm.apply(member).property("roster.security.enabled",
+        Consumer<RosterProcessBuilder> settings = member -> member.untunedJvm().property("roster.security.enabled",
                 "false");
         if (size == 1) {
             RosterProcessBuilder builder = RosterProcess.builder();

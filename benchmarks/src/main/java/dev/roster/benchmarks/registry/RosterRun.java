@@ -2,7 +2,6 @@ package dev.roster.benchmarks.registry;
 
 import dev.roster.benchmarks.measure.ProcessorUse;
 import dev.roster.benchmarks.registry.Comparison.Measured;
-import dev.roster.benchmarks.server.LaunchedServer;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -32,8 +31,7 @@ final class RosterRun {
     }
 
     static void measure(Settings settings, Comparison figures) throws Exception {
-        LaunchedServer server = LaunchedServer.prepare(settings.directory());
-        try (RosterCatalog catalog = new RosterCatalog(MEMBERS, server::configure)) {
+        try (RosterCatalog catalog = new RosterCatalog(MEMBERS)) {
             RosterRun run = new RosterRun(settings, figures, catalog);
             run.run.fill();
             if (settings.lookups()) {

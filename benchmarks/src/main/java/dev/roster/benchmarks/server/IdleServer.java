@@ -5,22 +5,20 @@ import dev.roster.benchmarks.measure.HttpCalls;
 import dev.roster.benchmarks.measure.Ports;
 import dev.roster.benchmarks.measure.ResidentMemory;
 import dev.roster.benchmarks.measure.WorkDirectory;
+import dev.roster.test.RosterProcess;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletionException;
 
 /**
- * How long after the command an empty server is ready, and how much memory it has when it has been idle for ten seconds. It is started as
- * {@code bin/roster} does it, with security on: without a cache of classes, and with the one that {@code bin/roster build} and the image
- * make. Its JVM gets the options of this one, which are those of {@code jvm.options}. The time is the median of several starts.
+ * How long after the command an empty server is ready, and how much memory it has when it has been idle for ten seconds. It is the
+ * distribution with security on, without and with its AOT cache. The time is the median of several starts.
  *
  * <p>Arguments: starts (3), directory (a temporary one).
  */
@@ -48,15 +46,15 @@ public final class IdleServer {
     }
 
     static void print(PrintStream out, int starts, Path directory) throws IOException, InterruptedException {
-        print(out, starts, directory, LaunchedServer.prepare(directory));
-    }
-
-    static void print(PrintStream out, int starts, Path directory, LaunchedServer server)
-            throws IOException, InterruptedException {
         IdleServer benchmark = new IdleServer(directory, starts);
         Figures etcd = benchmark.ofEtcd();
-        Figures plain = benchmark.ofRoster(server.options(), server.jar());
-        Figures cached = benchmark.ofRoster(server.optionsWithCache(), server.jar());
+        // The first start waits for the distribution to be assembled.
+        try (RosterProcess first = RosterProcess.builder().build()) {
+            first.start();
+        }
+        // A class sharing option of one's own replaces the cache.
+        Figures plain = benchmark.ofRoster("-Xshare:auto");
+        Figures cached = benchmark.ofRoster();
 
         out.println("| Server | Ready after | to etcd | Resident memory | to etcd |");
         out.println("| --- | ---: | ---: | ---: | ---: |");
@@ -83,22 +81,15 @@ public final class IdleServer {
         return new Figures(median(seconds), megabytes);
     }
 
-    private Figures ofRoster(List<String> options, Path jar) throws IOException, InterruptedException {
+    private Figures ofRoster(String... options) throws IOException, InterruptedException {
         double[] seconds = new double[starts];
         double megabytes = 0;
         for (int i = 0; i < starts; i++) {
-            int port = Ports.free();
-            List<String> arguments = new ArrayList<>(options);
-            arguments.addAll(List.of("-jar", jar.toString()));
-            arguments.add("--server.port=" + port);
-            arguments.add("--roster.data-dir=" + Files.createTempDirectory(directory, "roster"));
-            long began = System.nanoTime();
-            Process server = java(arguments);
-            try {
-                seconds[i] = awaitReady(port, "/actuator/health/readiness", began);
-                megabytes = i == 0 ? idleMemory(server.toHandle()) : megabytes;
-            } finally {
-                server.destroyForcibly().waitFor();
+            try (RosterProcess server = RosterProcess.builder().untunedJvm().jvmOptions(options)
+                    .dataDirectory(Files.createTempDirectory(directory, "roster")).build()) {
+                long began = System.nanoTime();
+                seconds[i] = awaitReady(server.start().address().getPort(), "/actuator/health/readiness", began);
+                megabytes = i == 0 ? idleMemory(ProcessHandle.of(server.pid()).orElseThrow()) : megabytes;
             }
         }
         return new Figures(median(seconds), megabytes);
@@ -124,14 +115,6 @@ public final class IdleServer {
     private static double idleMemory(ProcessHandle server) throws IOException, InterruptedException {
         Thread.sleep(IDLE);
         return ResidentMemory.megabytes(server);
-    }
-
-    private Process java(List<String> arguments) throws IOException {
-        List<String> command = new ArrayList<>();
-        command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(arguments);
-        return new ProcessBuilder(command).directory(directory.toFile()).redirectErrorStream(true)
-                .redirectOutput(directory.resolve("output").toFile()).start();
     }
 
     private static double median(double[] values) {

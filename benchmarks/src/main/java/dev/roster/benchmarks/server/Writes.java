@@ -64,17 +64,16 @@ public final class Writes {
         Duration warmUp = Duration.ofSeconds(args.length > 1 ? Long.parseLong(args[1]) : 40);
         int rounds = args.length > 2 ? Integer.parseInt(args[2]) : 3;
         try (WorkDirectory work = WorkDirectory.of(new String[0], 0, "writes")) {
-            LaunchedServer server = LaunchedServer.prepare(work.path());
             System.out.println("| Members | Operation | Ratio to etcd, 1 / 16 / 64 clients | Roster, per second |");
             System.out.println("| ---: | --- | ---: | ---: |");
             for (String size : (args.length > 0 ? args[0] : "1,3").split(",", -1)) {
-                new Writes(Integer.parseInt(size), warmUp, rounds).run(work.path(), server);
+                new Writes(Integer.parseInt(size), warmUp, rounds).run(work.path());
             }
             System.out.println();
             BesideZooKeeper.run(work.path(), warmUp,
                     new RatioTable(System.out, "ZooKeeper", "znodes", 1, rounds, 1024));
             System.out.println();
-            IdleServer.print(System.out, rounds, Files.createTempDirectory(work.path(), "start"), server);
+            IdleServer.print(System.out, rounds, Files.createTempDirectory(work.path(), "start"));
         }
         if (args.length > 3) {
             BesideNacos.main(new String[]{args[3]});
@@ -82,12 +81,12 @@ public final class Writes {
         System.exit(0);
     }
 
-    private void run(Path directory, LaunchedServer server) throws IOException, InterruptedException {
+    private void run(Path directory) throws IOException, InterruptedException {
         List<Integer> ports = new ArrayList<>();
         try (EtcdGroup theirs = EtcdGroup.start(directory, members);
                 RosterCluster ours = RosterCluster.start(members, member -> {
                     ports.add(FreePorts.next());
-                    server.configure(member)
+                    member.untunedJvm()
                             .property("roster.protocol.enabled", "etcd")
                             .property("roster.protocol.anonymous-role", "editor")
                             .property("roster.protocol.etcd.port", ports.getLast().toString());

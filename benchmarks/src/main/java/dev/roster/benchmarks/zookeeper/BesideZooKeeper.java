@@ -3,7 +3,6 @@ package dev.roster.benchmarks.zookeeper;
 import dev.roster.benchmarks.measure.RatioTable;
 import dev.roster.benchmarks.measure.WaitingClients;
 import dev.roster.benchmarks.measure.WorkDirectory;
-import dev.roster.benchmarks.server.LaunchedServer;
 import dev.roster.test.FreePorts;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
@@ -41,7 +40,6 @@ public final class BesideZooKeeper {
         int ourPort = FreePorts.next();
         Process rival = startZooKeeper(Files.createDirectories(directory.resolve("zookeeper")), theirPort);
         try (RosterProcess roster = RosterProcess.builder().untunedJvm()
-                .jvmOptions(LaunchedServer.jvmOptions().toArray(String[]::new))
                 .property("roster.protocol.anonymous-role", "editor")
                 .property("roster.protocol.enabled", "zookeeper")
                 .property("roster.protocol.zookeeper.port", Integer.toString(ourPort))

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.system.chart.Containers.Container;
 import dev.roster.system.chart.Containers.Mount;
-import dev.roster.system.operations.ServerCommand;
+import dev.roster.test.JavaCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -26,14 +26,13 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * The commands of the chart's pods, run directly against one server, each with what the chart gives to its pod. It needs
+ * The commands of the chart's pods, run directly against one server, each with the image's options and what the
+ * chart gives to its pod, its memory limit included. It needs
  * no root, so unlike on the {@link TestBed} the paths of volumes are replaced, and the server listens on loopback.
  */
 @ResourceLock(KubernetesApi.RESOURCE)
 @Tag("e2e")
 class ChartCommandsIT {
-
-    private static final Path JVM_OPTIONS = Path.of("..", "registry-server", "jvm.options").toAbsolutePath();
 
     /** Of this process alone, so that the chart's ports are free whatever else runs here. */
     private static final String ADDRESS = "127.%d.%d.10".formatted(64 + ProcessHandle.current().pid() / 250 % 128,
@@ -79,7 +78,8 @@ class ChartCommandsIT {
         }
 
         assertThat(containers.claim("backups")).isDirectoryContaining("glob:**.backup");
-        assertThat(containers.logOf("demo-roster-0")).content().contains("\"environment\":\"told by a secret\"");
+        assertThat(containers.logOf("demo-roster-0")).content().contains("\"environment\":\"told by a secret\"",
+                "Starting AOT-processed").doesNotContain("AOT cache");
     }
 
     private String run(Containers containers, Chart chart, String container)
@@ -97,11 +97,10 @@ class ChartCommandsIT {
     }
 
     private Process start(Container container) throws IOException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "@" + JVM_OPTIONS,
-                "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-Xmx512m",
-                "-Djdk.net.hosts.file=" + directory.resolve("hosts"), local("-Djava.io.tmpdir=/tmp", container),
-                "-jar", ServerCommand.jar()));
+        List<String> command = new ArrayList<>(JavaCommand.ofImage());
+        command.addAll(1, container.limits());
+        command.addAll(1, List.of("-Djdk.net.hosts.file=" + directory.resolve("hosts"),
+                local("-Djava.io.tmpdir=/tmp", container)));
         container.arguments().forEach(argument -> command.add(local(argument, container)));
         ProcessBuilder process = container.process(command);
         process.environment().replaceAll((_, value) -> value.equals("0.0.0.0") ? ADDRESS : local(value, container));

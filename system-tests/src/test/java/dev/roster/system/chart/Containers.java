@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.springframework.util.unit.DataSize;
 
 /** Resolves what a pod gives to its first container: arguments, variables, and volumes as folders of this machine. */
 final class Containers {
@@ -33,9 +35,18 @@ final class Containers {
     /** A volume in a folder of this machine, and its path in the container. */
     record Mount(Path folder, String path, boolean readOnly) {}
 
-    /** @param folder belongs to the pod */
+    /**
+     * @param folder belongs to the pod
+     * @param limits JVM options that stand in for its resource limits; nothing enforces them
+     */
     record Container(Path folder, Path log, List<Mount> mounts, Map<String, String> environment,
-            List<String> arguments) {
+            List<String> arguments, List<String> limits) {
+
+        /** Returns the whole command for an image's entry point. */
+        List<String> command(List<String> entryPoint) {
+            return Stream.of(entryPoint.subList(0, 1), limits, entryPoint.subList(1, entryPoint.size()), arguments)
+                    .flatMap(List::stream).toList();
+        }
 
         /** Returns a process with this container's variables and log, not started yet. */
         ProcessBuilder process(List<String> command) {
@@ -90,7 +101,17 @@ final class Containers {
         }
         List<String> arguments = container.texts("args").stream()
                 .map(argument -> expand(argument, environment)).toList();
-        return new Container(root, logOf(name), mounts, environment, arguments);
+        return new Container(root, logOf(name), mounts, environment, arguments, limitsOf(container));
+    }
+
+    /** Under a real limit the JVM also chooses its collector by it, which {@code -XX:MaxRAM} alone does not cause. */
+    private static List<String> limitsOf(Manifest container) {
+        if (container.find("resources.limits.memory") == null) {
+            return List.of();
+        }
+        DataSize memory = DataSize.parse(container.text("resources.limits.memory").replace('i', 'B'));
+        String limit = "-XX:MaxRAM=" + memory.toBytes();
+        return memory.toMegabytes() < 1792 ? List.of(limit, "-XX:+UseSerialGC") : List.of(limit);
     }
 
     private static String expand(String text, Map<String, String> environment) {

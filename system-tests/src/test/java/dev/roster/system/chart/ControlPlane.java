@@ -1,7 +1,6 @@
 package dev.roster.system.chart;
 
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import dev.roster.system.Tools;
 import java.io.IOException;
@@ -67,18 +66,9 @@ final class ControlPlane implements AutoCloseable {
 
     /** Skips the test if they are missing, except in CI, where it fails. */
     private static Path programsOf(KubernetesVersion version) {
-        String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
-        Path folder = Path.of(home, ".cache", "roster", "kubernetes-" + version.number, "bin");
-        for (String program : List.of("kube-apiserver", "kube-controller-manager", "helm")) {
-            if (!Files.isExecutable(folder.resolve(program))) {
-                String problem = folder.resolve(program) + " is missing: 'bin/install-tools long' installs it";
-                if ("true".equals(System.getenv("CI"))) {
-                    throw new AssertionError(problem);
-                }
-                abort("SKIPPED: " + problem);
-            }
-        }
-        return folder;
+        String folder = "kubernetes-" + version.number;
+        Tools.requireFromConda(folder, "helm");
+        return Tools.requireFromConda(folder, "kube-apiserver").getParent();
     }
 
     int port() {

@@ -9,8 +9,8 @@ import java.util.Optional;
 
 /**
  * The images that a {@link TestBed} can pull: the chart's default, which has the server of this build, one for each
- * release, tagged with its commit, the controller, and the samples with any tag. An image is only the command of a JVM; the project's
- * Dockerfiles are not used.
+ * release, tagged with its commit, the controller, and the samples with any tag. An image is only the command of a JVM, unless a
+ * test {@linkplain TestBed#load loads} a built one.
  */
 final class Images {
 
@@ -21,7 +21,7 @@ final class Images {
     /** Returns the entry point of an image, or nothing if there is no such image. */
     static Optional<List<String>> entryPoint(String image) throws IOException {
         if (image.equals(REPOSITORY + System.getProperty("roster.version"))) {
-            return Optional.of(JavaCommand.ofServer());
+            return Optional.of(JavaCommand.ofImage());
         }
         if (image.equals("roster-controller:" + System.getProperty("roster.version"))) {
             return Optional.of(JavaCommand.ofController(SampleProcess.jar("kubernetes-controller")));

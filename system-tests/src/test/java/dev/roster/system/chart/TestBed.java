@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.roster.system.chart.PodNetwork.Response;
 import dev.roster.system.chart.PodNetwork.Sandbox;
+import dev.roster.system.image.BuiltImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
@@ -42,10 +44,9 @@ import tools.jackson.databind.json.JsonMapper;
  * <p>It differs from Kubernetes in these ways:
  *
  * <ul>
- * <li>There is no scheduler, network policy or resource limit. Volumes are folders, and {@link Images},
+ * <li>There is no scheduler or network policy, and memory limits only size the JVM. Volumes are folders, and {@link Images},
  * {@link ContainerRuntime} and {@link ServiceProxy} are stand-ins.
- * <li>To save CPU time, JVMs use only C1 and the serial collector, and servers use the class cache of the other system
- * tests.
+ * <li>To save CPU time, the JVMs of those images use only C1.
  * <li>All pods are on one bridge. A vanished node drops all packets, while the address of a deleted pod fails in ARP.
  * <li>A vanished pod leaves the Service when its readiness probe has failed, and DNS at once. Kubernetes takes 40 to 50
  * s for the first, and does the second only when the pod is deleted by force. Its volume keeps writes that were not
@@ -73,6 +74,7 @@ final class TestBed implements AutoCloseable {
     private final List<Sandbox> released = new ArrayList<>();
     private final List<Process> others = new CopyOnWriteArrayList<>();
     private final List<Pod> workloads = new CopyOnWriteArrayList<>();
+    private final Map<String, BuiltImage> images = new ConcurrentHashMap<>();
     private final ContainerRuntime runtime;
     private final ServiceProxy proxy;
     private final Random random;
@@ -173,11 +175,15 @@ final class TestBed implements AutoCloseable {
         }
     }
 
+    /** From now on pods get this image in place of the stand-in of that name. */
+    void load(String name, BuiltImage image) {
+        images.put(name, image);
+    }
+
     /** Starts the container of a member, a job or an application in its sandbox. */
     Pod run(Manifest template, Sandbox sandbox, String uid) throws IOException {
-        String image = template.text("spec.containers.0.image");
         ProcessBuilder process = runtime.prepare(template, containers.create(template, sandbox.pod(), uid),
-                Images.entryPoint(image).orElseThrow(() -> new IOException("there is no image " + image)), sandbox);
+                images.get(template.text("spec.containers.0.image")), sandbox);
         Pod pod = new Pod(template, process, sandbox, network, this::log);
         if (pod.name().matches("demo-roster-\\d+")) {
             history.add(pod);

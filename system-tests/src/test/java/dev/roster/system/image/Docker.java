@@ -54,7 +54,10 @@ final class Docker {
     }
 
     private static Finished start(List<String> command) throws IOException {
-        var process = new ProcessBuilder(command).directory(PROJECT.toFile()).redirectErrorStream(true).start();
+        var builder = new ProcessBuilder(command).directory(PROJECT.toFile()).redirectErrorStream(true);
+        // The legacy builder cannot skip the stages that a local base makes needless.
+        builder.environment().put("DOCKER_BUILDKIT", "1");
+        var process = builder.start();
         try {
             process.getOutputStream().close();
             var output = new String(process.getInputStream().readAllBytes(), UTF_8).strip();

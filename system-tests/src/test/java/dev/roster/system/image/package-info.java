@@ -1,5 +1,5 @@
 /**
- * The container image, built and run by a real Docker engine. Knows the image's contract (ports, user, volume, environment)
+ * The container image, built by Buildah or by a Docker engine. Knows the image's contract (ports, user, volume, environment)
  * and talks to the server in it by HTTP alone.
  */
 @NullMarked

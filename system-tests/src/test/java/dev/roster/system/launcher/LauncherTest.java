@@ -86,7 +86,8 @@ class LauncherTest {
 
         server.awaitOutput("started with");
 
-        assertThat(server.output()).contains("/.roster/server/jvm.options", "/.roster/server/jvm.flags", "--roster.data-dir=data",
+        assertThat(server.output()).contains("/.roster/server/jvm.options", "/.roster/server/jvm.flags",
+                "--roster.data-dir=data",
                 "--server.port=7999");
     }
 

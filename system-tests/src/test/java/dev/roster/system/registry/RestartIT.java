@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A server that is killed, and stopped, and started again: who is heard lives on, and nothing is left where it does not belong. */
 @Tag("long")
 class RestartIT {
-    private static final Path OPTIONS = Path.of("..", "registry-server", "jvm.options").toAbsolutePath().normalize();
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
     /** Less than a start takes. */
@@ -44,7 +43,7 @@ class RestartIT {
 
     @BeforeEach
     void start() {
-        server = RosterProcess.builder().jvmOptions("@" + OPTIONS, "-Djava.io.tmpdir=" + system).build().start()
+        server = RosterProcess.builder().jvmOptions("-Djava.io.tmpdir=" + system).build().start()
                 .awaitReady();
         api = new HttpApi(server.issueToken(Role.ADMIN));
     }
