@@ -95,7 +95,10 @@ class JvmTuningTest {
     }
 
     private List<String> choose(int processors, long oldSpaceMib, String... options) {
-        return new JvmTuning(Stream.concat(Stream.of("-XX:+UseCompactObjectHeaders", "-XX:Flags=jvm.flags"), Stream.of(options)).toList(), true,
+        return new JvmTuning(
+                Stream.concat(Stream.of("-XX:+UseCompactObjectHeaders", "-XX:Flags=jvm.flags"), Stream.of(options))
+                        .toList(),
+                true,
                 processors, 600 * MIB, oldSpaceMib * MIB, true).choose(cache, notices::add);
     }
 }
