@@ -65,7 +65,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- merge (fromYaml $labels) ($controller.podLabels | default dict) | toYaml | nindent 8 }}
+        {{- mergeOverwrite (fromYaml $labels) ($controller.podLabels | default dict) (include "roster.controllerSelectorLabels" . | fromYaml) | toYaml | nindent 8 }}
       {{- with $controller.podAnnotations }}
       annotations:
         {{- toYaml . | nindent 8 }}
