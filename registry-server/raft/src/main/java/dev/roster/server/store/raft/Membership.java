@@ -220,7 +220,8 @@ final class Membership {
                 LOG.info("{} is committed; the members are {}", change, raft.getCluster().getMembers());
                 return CompletableFuture.completedFuture(null);
             }
-            return raft.getRole() == RaftServer.Role.LEADER
+            // A leader that steps down fails its requests while it is still the member's role.
+            return leader.isRunning()
                     ? refused(Reason.BUSY, "another change is in progress, or the leader is new; try again")
                     : refused(Reason.LEADER_CHANGED,
                             "the leader has changed; check the member list, the change may have been applied");

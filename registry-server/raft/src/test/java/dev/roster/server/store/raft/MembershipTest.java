@@ -300,7 +300,18 @@ class MembershipTest {
     }
 
     private void add(String member) throws Exception {
-        change(leader(), new AddLearner(member));
+        // An attempt whose leader is replaced may have succeeded, so an operator repeats it until the member exists.
+        await(member + " is added").atMost(LONG).until(() -> {
+            try {
+                return hasBeenMade(leader(), new AddLearner(member));
+            } catch (ExecutionException e) {
+                Reason reason = e.getCause() instanceof MembershipRefusedException refused ? refused.reason() : null;
+                if (reason != Reason.EXISTS && reason != Reason.LEADER_CHANGED) {
+                    throw e;
+                }
+                return reason == Reason.EXISTS;
+            }
+        });
         group.enlarge(member);
         start(member);
     }
