@@ -13,9 +13,6 @@ import java.util.Objects;
 record ApplyOptions(Map<String, String> files, String set, boolean prune, boolean strict, boolean adopt,
         Map<String, String> secrets) {
 
-    /** The set of {@code roster.deployment.manifest}, with which the Helm chart declares the controller's access. */
-    static final String DEPLOYMENT_SET = "deployment";
-
     private static final String DEFAULT_SET = "default";
     private static final NameForm SET = NameForm.ofLowerCase(".-", 63);
     /** Limit (Manifests): Files in one run. */

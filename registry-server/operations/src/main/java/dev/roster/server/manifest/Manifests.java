@@ -74,7 +74,7 @@ public final class Manifests {
     }
 
     /**
-     * Exports what the caller administers, except the objects that the deployment declares itself.
+     * Exports what the caller administers, except the objects that the Helm chart declares.
      *
      * @param only the one namespace to export; null for all, with users and groups
      */
@@ -85,8 +85,7 @@ public final class Manifests {
         return inTurn(() -> {
             CurrentState current = current(caller);
             SortedMap<ObjectId, Object> forms = current.forms();
-            forms.keySet().removeIf(id -> id.section() != Section.NAMESPACES
-                    && ApplyOptions.DEPLOYMENT_SET.equals(current.owners().get(id)));
+            forms.keySet().removeIf(id -> id.isDeclaredByTheChart(current.owners().get(id)));
             if (only != null) {
                 List<String> known = forms.keySet().stream().map(ObjectId::ns).filter(ns -> !ns.isEmpty()).distinct()
                         .toList();

@@ -5,6 +5,7 @@ import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Grantee;
 import dev.roster.server.store.Key;
 import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Identifies an object that manifests can declare.
@@ -16,6 +17,13 @@ record ObjectId(Section section, String ns, String name) implements Comparable<O
 
     private static final Comparator<ObjectId> ORDER = Comparator.comparing(ObjectId::section)
             .thenComparing(ObjectId::ns).thenComparing(ObjectId::name);
+
+    /** Whether this is the Kubernetes controller's application or its grants, in the set of the deployment's manifest. */
+    boolean isDeclaredByTheChart(@Nullable String owner) {
+        return "deployment".equals(owner)
+                && (equals(new ObjectId(Section.APPLICATIONS, "default", "kubernetes-controller"))
+                        || (section == Section.GRANTS && name.equals("application:default:kubernetes-controller")));
+    }
 
     static ObjectId of(Grantee holder) {
         String name = holder.name();

@@ -121,8 +121,8 @@ final class Plan implements SectionMapper.Context {
         String owner = current.owners().get(id);
         boolean foreign = before != null && id.section() != Section.USERS && id.section() != Section.NAMESPACES
                 && !options.set().equals(owner);
-        // A member would fail to apply the deployment's manifest once its objects were another set's.
-        boolean deployed = foreign && ApplyOptions.DEPLOYMENT_SET.equals(owner);
+        // A member would fail to apply the chart's manifest once its objects were another set's.
+        boolean deployed = foreign && id.isDeclaredByTheChart(owner);
         boolean adopted = foreign && options.adopt() && !deployed;
         unowned += foreign && !adopted && !deployed ? 1 : 0;
         List<String> details = ExportedForm.differences(before, desired.form());
@@ -136,7 +136,7 @@ final class Plan implements SectionMapper.Context {
         }
         requireRightToChange(id);
         if (deployed) {
-            throw value.mistake(id + " is declared by the Helm chart or roster.deployment.manifest; change it there,"
+            throw value.mistake(id + " is declared by the Helm chart; change it there,"
                     + " and remove it from the files");
         }
         if (foreign && owner != null) {
