@@ -85,11 +85,9 @@ final class ServiceImporter {
         String wanted = serviceNames.apply(name);
         Optional<Service> current = target.services().find(wanted);
         Optional<ServiceInstances> source = Names.matches(patterns, name) ? read(name) : Optional.empty();
-        // Kubernetes deletes the slices with their owner.
-        target.services().byIndex(SOURCE, name).stream()
-                .filter(service -> source.isEmpty() || !service.getMetadata().getName().equals(wanted))
-                .forEach(context::delete);
         if (source.isEmpty()) {
+            // Kubernetes deletes the slices with their owner.
+            target.services().byIndex(SOURCE, name).forEach(context::delete);
             watches.remove(name);
             return;
         }
@@ -109,6 +107,9 @@ final class ServiceImporter {
         Service service = current.map(existing -> update(existing, name, imported))
                 .orElseGet(() -> create(wanted, name, imported));
         writeSlices(service, name, imported);
+        // A former name keeps working until its replacement does.
+        target.services().byIndex(SOURCE, name).stream().filter(one -> !one.getMetadata().getName().equals(wanted))
+                .forEach(context::delete);
         if (imported.usesDns()) {
             queue.recheckAfter(name, DNS_REFRESH);
         }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 /** Publishes the controller's state on both sides, so that each shows an outage of the other. Neither stores a repeat. */
 final class StatusReporter {
     private static final String ROSTER = "Roster";
+    private static final String REPORT = "Status report to ";
     private static final String ROSTER_SINCE = "rosterUnreachableSince";
 
     private final Clients clients;
@@ -40,7 +41,7 @@ final class StatusReporter {
         attempt(problems, ROSTER, () -> clients.roster().api().tell(ApiCall.get("/identity")));
         if (problems.since(ROSTER).isEmpty()) {
             leadership.syncs().forEach(sync -> attempt(sync.context().problems(),
-                    "Status report to " + sync.context().roster().namespace(), () -> reportToRoster(sync)));
+                    REPORT + sync.context().roster().namespace(), () -> reportToRoster(sync)));
         }
         attempt(problems, "Status ConfigMap", () -> {
             if (leadership.isLeading()) {
@@ -59,8 +60,11 @@ final class StatusReporter {
             return;
         }
         RosterClient roster = sync.context().roster();
+        // A namespace that rejects the controller gets no report, so the others have to say it.
         Stream<String> current = Stream.concat(problems.list().stream(),
-                leadership.isLeading() ? sync.context().problems().list().stream() : Stream.empty());
+                leadership.syncs().stream().filter(_ -> leadership.isLeading())
+                        .flatMap(one -> one.context().problems().list().stream()
+                                .filter(problem -> one.equals(sync) || problem.startsWith(REPORT))));
         roster.api().tell(ApiCall
                 .put("/namespaces/{namespace}/controllers/{cluster}", roster.namespace(), settings.cluster())
                 .body(new ControllerReport(replica, getClass().getPackage().getImplementationVersion(), unreachable,
