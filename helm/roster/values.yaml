@@ -349,7 +349,7 @@ controller:
   # map of string to string: more labels of its pods. The chart's own labels win.
   podLabels: {}
   podMonitor:
-    # boolean: whether the Prometheus operator scrapes it, as the job 'roster-controller', even without serviceMonitor.enabled.
+    # boolean: whether the Prometheus operator scrapes it, as the job 'roster-controller'. The alert RosterControllerDown needs that.
     enabled: false
     # map of string to string: labels by which your Prometheus finds the PodMonitor; empty means serviceMonitor.labels.
     labels: {}

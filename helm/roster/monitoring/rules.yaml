@@ -277,7 +277,7 @@ groups:
         expr: |-
           max without (instance, pod) (
             roster_controller_leader{job="roster-controller"} * roster_controller_connected{job="roster-controller"}
-            or up{job="roster-controller"} * 0) == 0
+            or roster_controller_leader{job="roster-controller"} or up{job="roster-controller"} * 0) == 0
         for: 5m
         labels: {severity: critical}
         annotations:

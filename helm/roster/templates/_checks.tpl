@@ -51,7 +51,7 @@
 {{- fail (printf "persistence.size is %s, but the volumes have %s and cannot shrink: set persistence.size=%s" $wanted.size $size $size) -}}
 {{- else if ge $growth 1.0 -}}
 {{- $patch := dict "spec" (dict "resources" (dict "requests" (dict "storage" $wanted.size))) | toJson -}}
-{{- fail (printf "persistence.size cannot change from %s to %s by an upgrade alone. Run these commands, which keep the pods running, and repeat the upgrade ('Enlarge the volumes' in helm/README.md):\n  %s patch pvc %s -p '%s'\n  %s" $size $wanted.size $kubectl (join " " $claims) $patch $recreate) -}}
+{{- fail (printf "persistence.size cannot change from %s to %s by an upgrade alone. Run these commands, which keep the pods running, and repeat the upgrade with the same chart version and no other change ('Enlarge the volumes' in helm/README.md):\n  %s patch pvc %s -p '%s'\n  %s" $size $wanted.size $kubectl (join " " $claims) $patch $recreate) -}}
 {{- end -}}
 {{- $class := .spec.storageClassName | default "" -}}
 {{- if and $wanted.storageClass (ne $wanted.storageClass $class) -}}

@@ -144,7 +144,7 @@ spec:
         - name: trust
           {{- toYaml .source | nindent 10 }}
         {{- end }}
-{{- if or ($controller.podMonitor).enabled (.Values.serviceMonitor).enabled }}
+{{- if ($controller.podMonitor).enabled }}
 ---
 apiVersion: monitoring.coreos.com/v1
 kind: PodMonitor

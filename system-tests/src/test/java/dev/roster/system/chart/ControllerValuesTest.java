@@ -50,7 +50,7 @@ class ControllerValuesTest {
     void isScrapedWithTheServerAndKeepsItsSelectorLabels() {
         Chart chart = Chart.render("""
                 serviceMonitor: {enabled: true, userSecret: a, labels: {release: kps}}
-                controller: {enabled: true, podLabels: {team: shop, app.kubernetes.io/name: other}}""");
+                controller: {enabled: true, podMonitor: {enabled: true}, podLabels: {team: shop, app.kubernetes.io/name: other}}""");
         Manifest monitor = chart.only("PodMonitor", "demo-roster-controller");
 
         assertThat(monitor.text("metadata.labels.release")).isEqualTo("kps");
