@@ -29,6 +29,9 @@ final class Witness implements AutoCloseable {
     /** Of a publication, after which the next member is tried. */
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+    /** Shared, so that a second witness of a cluster does not take the names of the first. */
+    private static final AtomicLong SENT = new AtomicLong();
+
     private final TestBed bed;
     private final ScheduledExecutorService loop = Executors.newSingleThreadScheduledExecutor();
     private final List<String> acknowledged = new CopyOnWriteArrayList<>();
@@ -36,7 +39,6 @@ final class Witness implements AutoCloseable {
     private final AtomicLong longestGap = new AtomicLong();
     private String authorization = "Basic " + Base64.getEncoder().encodeToString(("admin:" + PASSWORD).getBytes(UTF_8));
     private boolean hasSecret;
-    private int sent;
 
     /** Begins; the first member has to be ready. */
     Witness(TestBed bed) {
@@ -60,7 +62,7 @@ final class Witness implements AutoCloseable {
     }
 
     private void publish() {
-        String item = "item-" + sent++;
+        String item = "item-" + SENT.getAndIncrement();
         if (bed.endpoints().stream().anyMatch(address -> publish(address, item))) {
             acknowledged.add(item);
             long now = System.nanoTime();
