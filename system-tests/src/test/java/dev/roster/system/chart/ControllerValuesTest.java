@@ -48,7 +48,8 @@ class ControllerValuesTest {
 
     @Test
     void isScrapedWithTheServerAndKeepsItsSelectorLabels() {
-        Chart chart = Chart.render("""
+        Chart chart = Chart
+                .render("""
                 serviceMonitor: {enabled: true, userSecret: a, labels: {release: kps}}
                 controller: {enabled: true, podMonitor: {enabled: true}, podLabels: {team: shop, app.kubernetes.io/name: other}}""");
         Manifest monitor = chart.only("PodMonitor", "demo-roster-controller");
