@@ -133,7 +133,8 @@ interface EdgeRules {
     default void belowTheEdgesNobodyKnowsSpring() {
         check(noClasses()
                 .that(not(resideInAnyPackage(in("web.."), in("api.."), in("protocol.."), in("boot.."), in("lifecycle"),
-                        in("cli"), in("doctor"), in("trust"), in("settings"), in("config.spring"), in("identity"))))
+                        in("cli"), in("doctor"), in("trust"), in("settings"), in("distribution"), in("config.spring"),
+                        in("identity"))))
                 .should().dependOnClassesThat().resideInAPackage("org.springframework..")
                 .because("core and features are plain objects, made by the composition root and by tests alike;"
                         + " what applications make of configuration is asked of Spring Boot in one place"));

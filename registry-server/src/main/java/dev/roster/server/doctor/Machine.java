@@ -1,7 +1,7 @@
 package dev.roster.server.doctor;
 
 import dev.roster.server.settings.MemberCapacity;
-import dev.roster.server.lifecycle.ProcessMemory;
+import dev.roster.server.settings.ProcessMemory;
 import java.time.LocalDate;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

@@ -1,8 +1,8 @@
 package dev.roster.server.doctor;
 
-import dev.roster.server.lifecycle.ProcessMemory;
 import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.settings.MemberCapacity;
+import dev.roster.server.settings.ProcessMemory;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.raft.AtomixReplicator;
 import java.time.Duration;

@@ -216,15 +216,19 @@ class ApplyCommandTest extends ServerTest {
     }
 
     @Test
-    void leavesTheObjectsOfTheDeploymentAlone() throws IOException {
-        String controller = """
-                namespaces: {NS: {applications: {controller: }, grants: {'application:NS:controller': [reader]}}}""";
-        apply(0, controller, "--set=deployment");
+    void leavesTheControllerToTheChartAndAdoptsTheDeploymentsOtherObjects() throws IOException {
+        String declared = """
+                namespaces:
+                  default: {applications: {kubernetes-controller: }}
+                  NS: {applications: {own: }, grants: {'application:default:kubernetes-controller': [reader]}}""";
+        apply(0, declared, "--set=deployment");
 
-        assertThat(export()).contains("NS").doesNotContain("controller");
-        assertThat(apply(0, controller, "--adopt")).contains("No changes").doesNotContain("--adopt");
-        assertThat(apply(1, controller.replace("reader", "admin"), "--adopt")).contains("declared by the Helm chart");
-        assertThat(apply(0, "namespaces: {NS: }", "--strict")).contains("No changes", "(of the set 'deployment')");
+        assertThat(export()).contains("own").doesNotContain("controller");
+        assertThat(apply(0, declared, "--adopt")).contains("NS/own", "Applied 1 change,");
+        assertThat(apply(1, declared.replace("reader", "admin"), "--adopt")).contains("declared by the Helm chart");
+        assertThat(apply(0, "namespaces: {NS: {applications: {own: }}}", "--strict")).contains("No changes",
+                "(of the set 'deployment')");
+        assertThat(apply(0, "groups: {}", "--set=deployment", "--prune")).contains("default/kubernetes-controller");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.roster.server.lifecycle;
+package dev.roster.server.settings;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
