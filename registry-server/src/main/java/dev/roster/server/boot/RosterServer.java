@@ -6,6 +6,7 @@ import dev.roster.server.lifecycle.DnsCache;
 import dev.roster.server.lifecycle.JsonLogs;
 import dev.roster.server.lifecycle.ProtectedMode;
 import dev.roster.server.lifecycle.StartupMemoryTrim;
+import dev.roster.server.lifecycle.StopDelay;
 import dev.roster.server.settings.CertificateProperties;
 import dev.roster.server.settings.KubernetesProperties;
 import dev.roster.server.settings.LdapProperties;
@@ -57,6 +58,7 @@ public class RosterServer {
 
     /** Returns a builder for programs that embed the server and add settings. */
     public static SpringApplicationBuilder builder() {
-        return new SpringApplicationBuilder(RosterServer.class).properties("spring.config.name=roster");
+        return new SpringApplicationBuilder(RosterServer.class).properties("spring.config.name=roster")
+                .listeners(new StopDelay());
     }
 }

@@ -10,9 +10,9 @@ import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
-/** Waits for {@code roster.deployment.stop-delay} before any other step of the shutdown. Listed in {@code spring.factories}. */
+/** Waits for {@code roster.deployment.stop-delay} before any other step of the shutdown. */
 @Order(Ordered.HIGHEST_PRECEDENCE)
-final class StopDelay implements ApplicationListener<ContextClosedEvent> {
+public final class StopDelay implements ApplicationListener<ContextClosedEvent> {
 
     @Override
     public void onApplicationEvent(ContextClosedEvent event) {
