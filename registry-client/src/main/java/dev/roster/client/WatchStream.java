@@ -1,10 +1,6 @@
 package dev.roster.client;
 
-import dev.roster.api.logging.InstanceLogLevels;
-import dev.roster.api.watch.WatchChange;
-import dev.roster.api.watch.WatchProgress;
 import dev.roster.api.watch.WatchRequest;
-import dev.roster.api.watch.WatchSnapshot;
 import dev.roster.client.ServerEvents.Event;
 import dev.roster.client.StreamOpener.Opening;
 import dev.roster.client.Transport.Attempt;
@@ -65,6 +61,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     private final Dispatcher dispatcher;
     private final F followed;
     private final Acknowledgements acknowledgements;
+    private final WatchEvents events;
     private final boolean named;
     private final boolean anonymous;
     private final Backoff backoff;
@@ -102,6 +99,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
         this.dispatcher = dispatcher;
         this.followed = followed.apply(this);
         this.acknowledgements = new Acknowledgements(transport, credentials, scheduler);
+        this.events = new WatchEvents(this.followed, floor, dispatcher, acknowledgements);
         this.named = settings.subscriber != null;
         this.anonymous = settings.anonymous;
         this.subscriber = Objects.requireNonNullElse(settings.subscriber, UUID.randomUUID().toString());
@@ -299,7 +297,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
             reopenIfOutdated();
             for (Optional<Event> event = stream.next(); event.isPresent() && !closed; event = stream.next()) {
                 if (!told) {
-                    if (revisionOf(event.get()) < opening.atLeast()) {
+                    if (WatchEvents.revisionOf(event.get()) < opening.atLeast()) {
                         stream.hangUp();
                         broken(stream, "the member is behind revision " + opening.atLeast(), true, true);
                         return null;
@@ -308,13 +306,13 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
                     connected(stream.address());
                 }
                 if (logLevels != null && event.get().type().equals("log-levels")) {
-                    receive(event.get(), logLevels);
+                    events.receive(event.get(), logLevels);
                 } else if (event.get().type().equals("move")) {
                     Opening next = move(stream.address(), event.get(), logLevels);
                     if (next != null) {
                         return next;
                     }
-                } else if (!apply(event.get())) {
+                } else if (!events.apply(event.get())) {
                     return null;
                 }
                 dispatcher.awaitRoom();
@@ -362,69 +360,6 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     /** Tells whether the stream was hung up on purpose. */
     private boolean isOutdated() {
         return closed || streamVersion != followed.version() || !streamSubscriber.equals(subscriber);
-    }
-
-    private static long revisionOf(Event event) {
-        return event.type().equals("snapshot")
-                ? Json.read(event.data(), WatchProgress.class).revision()
-                : Long.MAX_VALUE;
-    }
-
-    /** Returns false if the stream is of no further use, because a snapshot is due. */
-    private boolean apply(Event event) {
-        switch (event.type()) {
-            case "snapshot" -> {
-                WatchSnapshot snapshot = Json.read(event.data(), WatchSnapshot.class);
-                floor.observe(snapshot.revision());
-                followed.apply(snapshot);
-                if (!snapshot.services().isEmpty()) {
-                    acknowledgeAfterListeners(snapshot.revision());
-                }
-            }
-            case "change" -> {
-                WatchChange change = Json.read(event.data(), WatchChange.class);
-                if (change.keysOmitted() != null) {
-                    floor.observe(change.revision());
-                    followed.forgetRevision();
-                    return false;
-                }
-                if (change.revision() > followed.revision()) {
-                    floor.observe(change.revision());
-                    followed.apply(change);
-                }
-                // Whoever waits for acknowledgements waits for services: of configuration alone they would be a herd.
-                if (!change.services().isEmpty() || !change.instances().isEmpty()) {
-                    acknowledgeAfterListeners(change.revision());
-                }
-            }
-            case "progress" -> {
-                long revision = Json.read(event.data(), WatchProgress.class).revision();
-                if (revision > followed.revision()) {
-                    followed.progress(revision);
-                    floor.observe(revision);
-                }
-                acknowledgements.tellWhatIsTaken();
-            }
-            default -> LOG.debug("Ignored an event of type {}", event.type());
-        }
-        return true;
-    }
-
-    /** An event that a newer server has made unreadable must not stop services and configuration. */
-    private void receive(Event event, LogLevelReceiver receiver) {
-        try {
-            InstanceLogLevels levels = Json.read(event.data(), InstanceLogLevels.class);
-            // So that no later stream comes from a member that lacks these levels, which would end them.
-            floor.observe(levels.revision());
-            receiver.receive(levels);
-        } catch (JacksonException e) {
-            LOG.warn("Temporary log levels cannot be read: {}", e.getOriginalMessage());
-        }
-    }
-
-    /** The listeners of what was applied wait to be called: the program acts by it when they have been. */
-    private void acknowledgeAfterListeners(long revision) {
-        dispatcher.dispatch(acknowledgements.taking(revision));
     }
 
     private void connected(URI address) {
