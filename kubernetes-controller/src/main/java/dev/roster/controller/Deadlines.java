@@ -7,7 +7,7 @@ import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 
 /**
- * Interrupts work that takes too long. The timeouts of the HTTP clients end with a response's headers, so a connection
+ * Interrupts work that takes too long. The timeouts of the Kubernetes client end with a response's headers, so a connection
  * that goes silent after them would block its thread for ever.
  */
 final class Deadlines {

@@ -69,6 +69,7 @@ final class ClientRuntime {
         addresses.untilConnected(settings.untilConnected);
         HttpClient http = settings.httpClient;
         Transport transport = new Transport(http == null ? newHttpClient(settings) : http, settings.requestTimeout,
+                settings.silence,
                 floor);
         requests = new Requests(transport, addresses, floor, clock, random, settings.pause);
         credentials = new RenewedCredentials(settings.credentials);

@@ -10,6 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodySubscriber;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -29,11 +30,14 @@ final class Transport {
 
     private final HttpClient http;
     private final Duration requestTimeout;
+    private final Duration silence;
     private final RevisionFloor floor;
 
-    Transport(HttpClient http, Duration requestTimeout, RevisionFloor floor) {
+    /** A download may pause for {@code silence}, and any other body for the timeout of its request. */
+    Transport(HttpClient http, Duration requestTimeout, Duration silence, RevisionFloor floor) {
         this.http = http;
         this.requestTimeout = requestTimeout;
+        this.silence = silence;
         this.floor = floor;
     }
 
@@ -73,14 +77,29 @@ final class Transport {
 
     /** Sends a call and waits for the answer. */
     Attempt send(URI address, Call call, Supplier<Credentials> credentials) throws InterruptedException {
-        HttpRequest request = request(address, call, credentials).timeout(requestTimeout.plus(call.patience())).build();
         try {
-            HttpResponse<String> response = http.send(request,
-                    HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
-            revision(response).ifPresent(floor::observe);
-            return judge(address, credentials, response, response.body());
+            HttpResponse<InputStream> response = respond(address, call, credentials);
+            return judge(address, credentials, response, text(response));
         } catch (IOException e) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
             return failure(address, e);
+        }
+    }
+
+    private HttpResponse<InputStream> respond(URI address, Call call, Supplier<Credentials> credentials)
+            throws IOException, InterruptedException {
+        Duration timeout = requestTimeout.plus(call.patience());
+        HttpResponse<InputStream> response = http.send(request(address, call, credentials).timeout(timeout).build(),
+                head -> new ResponseBody(timeout));
+        revision(response).ifPresent(floor::observe);
+        return response;
+    }
+
+    private static String text(HttpResponse<InputStream> response) throws IOException {
+        try (InputStream body = response.body()) {
+            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
         }
     }
 
@@ -92,9 +111,7 @@ final class Transport {
     /** Sends a call and returns the response without interpreting it. */
     ApiResponse exchange(URI address, Call call, Supplier<Credentials> credentials, int maxBytes)
             throws IOException, InterruptedException {
-        HttpRequest request = request(address, call, credentials).timeout(requestTimeout.plus(call.patience())).build();
-        HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
-        revision(response).ifPresent(floor::observe);
+        HttpResponse<InputStream> response = respond(address, call, credentials);
         try (InputStream body = response.body()) {
             String text = new String(body.readNBytes(maxBytes), StandardCharsets.UTF_8);
             return new ApiResponse(response.statusCode(), response.headers(), text, body.read() >= 0);
@@ -110,7 +127,7 @@ final class Transport {
             throws InterruptedException {
         HttpRequest request = request(address, call, credentials).timeout(timeout).build();
         try {
-            HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> response = http.send(request, head -> body(request, head, timeout));
             if (response.statusCode() == 200 && isForeign(response)) {
                 response.body().close();
                 return new Opened(foreign(address, response), InputStream.nullInputStream(), null);
@@ -119,15 +136,26 @@ final class Transport {
                 return new Opened(new Attempt.Answered(""), response.body(),
                         response.headers().firstValue("Roster-Watch").orElse(null));
             }
-            try (InputStream body = response.body()) {
-                return new Opened(
-                        judge(address, credentials, response, new String(body.readAllBytes(), StandardCharsets.UTF_8)),
-                        InputStream.nullInputStream(), null);
-            }
+            return new Opened(judge(address, credentials, response, text(response)), InputStream.nullInputStream(),
+                    null);
         } catch (IOException e) {
             return new Opened(new Attempt.Failed(Diagnosis.of(address, e), false, true, false, null, e),
                     InputStream.nullInputStream(), null);
         }
+    }
+
+    /** {@link WatchConnection} times a stream of events itself, and closes it from other threads. */
+    private BodySubscriber<InputStream> body(HttpRequest request, HttpResponse.ResponseInfo head, Duration timeout) {
+        if (head.statusCode() != 200) {
+            return new ResponseBody(timeout);
+        }
+        return asksForEvents(request)
+                ? HttpResponse.BodySubscribers.ofInputStream()
+                : new ResponseBody(timeout.compareTo(silence) > 0 ? timeout : silence);
+    }
+
+    private static boolean asksForEvents(HttpRequest request) {
+        return request.headers().firstValue("Accept").orElse("").startsWith(EVENTS);
     }
 
     /**
@@ -193,8 +221,7 @@ final class Transport {
     private static boolean isForeign(HttpResponse<?> response) {
         String type = contentType(response);
         return type.startsWith("text/html")
-                || (response.request().headers().firstValue("Accept").orElse("").startsWith(EVENTS)
-                        && !type.startsWith(EVENTS));
+                || (asksForEvents(response.request()) && !type.startsWith(EVENTS));
     }
 
     private static Attempt foreign(URI address, HttpResponse<?> response) {

@@ -13,8 +13,10 @@ import dev.roster.api.security.Role;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.client.StubServer.Answer;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -23,10 +25,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Calls against scripted servers: what is repeated, where, and what comes out. */
@@ -66,6 +70,36 @@ class CallsTest {
 
     private RosterClientBuilder builder() {
         return RosterClient.builder().pause(pauses::add).retryFor(Duration.ofSeconds(3));
+    }
+
+    @Test
+    @Timeout(60)
+    void asksAnotherMemberWhenAResponseStopsAfterItsHeaders() {
+        AtomicInteger requests = new AtomicInteger();
+        Answer stallsFirst = (server, exchange, body) -> (requests.getAndIncrement() == 0
+                ? Answer.stalled(200)
+                : Answer.json(200, ITEM)).give(server, exchange, body);
+        one.otherwise(stallsFirst);
+        other.otherwise(stallsFirst);
+
+        try (RosterClient impatient = builder()
+                .addresses(List.of(URI.create(one.address()), URI.create(other.address())))
+                .requestTimeout(Duration.ofSeconds(1)).retryFor(Duration.ofSeconds(30)).build()) {
+            assertThat(impatient.configs().find("orders")).isPresent();
+        }
+        assertThat(List.of(one.asked(), other.asked())).noneMatch(List::isEmpty);
+    }
+
+    @Test
+    @Timeout(60)
+    void aDownloadThatStopsFails() {
+        one.otherwise(Answer.stalled(200));
+
+        try (RosterClient impatient = builder().address(one.address()).silence(Duration.ofSeconds(1)).build()) {
+            assertThatThrownBy(
+                    () -> impatient.api().download(ApiCall.get("/cluster/backup"), OutputStream.nullOutputStream()))
+                    .isInstanceOf(HttpTimeoutException.class).hasMessage("the response stopped for 5000 ms");
+        }
     }
 
     @Test
@@ -204,7 +238,8 @@ class CallsTest {
     void exchangeDoesNotRepeatAWriteWhoseResponseIsLost() {
         one.next(Answer.broken());
         other.next(Answer.broken());
-        try (RosterClient both = builder().address(one.address()).address(other.address()).build()) {
+        try (RosterClient both = builder()
+                .addresses(List.of(URI.create(one.address()), URI.create(other.address()))).build()) {
             assertThatThrownBy(() -> both.api().exchange(ApiCall.post("/tokens"), 4))
                     .isInstanceOf(RosterOutcomeUnknownException.class);
         }

@@ -64,6 +64,15 @@ final class StubServer implements AutoCloseable {
                     headers);
         }
 
+        /** Sends the headers and one byte of the body, and then nothing. */
+        static Answer stalled(int status) {
+            return (server, exchange, request) -> {
+                exchange.sendResponseHeaders(status, 100);
+                exchange.getResponseBody().write('{');
+                exchange.getResponseBody().flush();
+            };
+        }
+
         /** Breaks the connection off without an answer. */
         static Answer broken() {
             return (server, exchange, request) -> {
