@@ -181,6 +181,18 @@ class MembershipTest {
         assertThat(voters(leader())).hasSize(2).doesNotContain(leader);
     }
 
+    /** The change is in its log, and is committed if it wins the next election. */
+    @Test
+    void aLeaderThatStepsDownReportsAPendingChangeAsUncertain() throws Exception {
+        String leader = leader();
+        change(leader, new AddLearner("m4"));
+        stop(members.keySet().stream().filter(member -> !member.equals(leader)).toArray(String[]::new));
+
+        assertThat(members.get(leader).change(new AddLearner("m5"))).failsWithin(LONG).withThrowableThat()
+                .havingRootCause().isInstanceOfSatisfying(MembershipRefusedException.class,
+                        refused -> assertThat(refused.reason()).isEqualTo(Reason.LEADER_CHANGED));
+    }
+
     @Test
     void aMemberIsReplacedByAnother() throws Exception {
         String lost = members.keySet().stream().filter(member -> !member.equals(leader())).findFirst().orElseThrow();
