@@ -33,6 +33,7 @@
 {{- if and .Release.IsUpgrade (lookup "v1" "Pod" .Release.Namespace $surplus) -}}
 {{- fail (printf "replicaCount cannot change to %d while the StatefulSet is deleted and %s runs: upgrade with the previous replicaCount first" $replicas $surplus) -}}
 {{- end -}}
+{{- include "roster.checkMajority" (dict "root" . "replicas" $replicas) -}}
 {{- end -}}
 {{- end -}}
 

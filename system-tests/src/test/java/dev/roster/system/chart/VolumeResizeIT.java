@@ -51,6 +51,10 @@ class VolumeResizeIT {
         runTheCommandsInTheErrorOf("persistence.size=20.1Gi");
         assertThatThrownBy(() -> upgrade("persistence.size=20.1Gi,replicaCount=1"))
                 .hasMessageContaining("upgrade with the previous replicaCount first");
+        reportReady(0, "False");
+        assertThatThrownBy(() -> upgrade("persistence.size=20.1Gi,image.tag=next"))
+                .hasMessageContaining("would lose its majority");
+        reportReady(0, "True");
         upgrade("persistence.size=20.1Gi");
         runTheCommandsInTheErrorOf("persistence.annotations.backup=daily");
         upgrade("persistence.annotations.backup=daily");
@@ -82,10 +86,15 @@ class VolumeResizeIT {
     private void reportRunning(int ordinal) {
         String pod = TestBed.podName(ordinal);
         await().atMost(TestBed.PATIENCE).until(() -> kubernetes.find("Pod", pod).isPresent());
-        kubernetes.require("PATCH", ControlPlane.NAMESPACE + "/pods/" + pod + "/status", """
-                {"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "True"}]}}""");
+        reportReady(ordinal, "True");
         kubernetes.require("PATCH", CLAIMS + "/data-" + pod + "/status", """
                 {"status": {"phase": "Bound", "capacity": {"storage": "8Gi"}}}""");
+    }
+
+    private void reportReady(int ordinal, String status) {
+        kubernetes.require("PATCH", ControlPlane.NAMESPACE + "/pods/" + TestBed.podName(ordinal) + "/status", """
+                {"status": {"phase": "Running", "conditions": [{"type": "Ready", "status": "%s"}]}}"""
+                .formatted(status));
     }
 
     private List<String> pods() {
