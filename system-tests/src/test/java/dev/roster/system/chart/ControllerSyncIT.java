@@ -107,7 +107,12 @@ class ControllerSyncIT {
                 """
                 {"metadata": {"name": "former", "labels": {"roster.dev/controller": "east"},
                   "annotations": {"roster.dev/source": "3ds-gateway", "roster.dev/name": "former"}}, "spec": {"ports": [{"port": 1}]}}""");
-        bed.registerMachine("3ds-gateway", "10.244.7.2");
+        bed.kubernetes.require("POST", ControllerBed.SERVICES, """
+                {"metadata": {"name": "gateway-3ds"}, "spec": {"ports": [{"port": 1}]}}""");
+        awaitProblem("of 3ds-gateway, ");
+        assertThat(bed.kubernetes.find("Service", "former")).as("while its new name is taken").isPresent();
+
+        bed.kubernetes.require("DELETE", ControllerBed.SERVICES + "/gateway-3ds", "");
         awaitAddresses("gateway-3ds", "10.244.7.2");
         bed.registerMachine("3ds-gateway", "10.244.7.3");
         awaitAddresses("gateway-3ds", "10.244.7.2", "10.244.7.3");

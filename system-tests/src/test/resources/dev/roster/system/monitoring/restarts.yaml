@@ -88,3 +88,14 @@ tests:
       - expr: count(ALERTS{alertname="RosterControllerDown", alertstate="firing"})
         eval_time: 20m
         exp_samples: [{labels: "{}", value: 1}]
+
+  - name: a controller of 0.2.0, which does not say whether it reaches Roster, is down only without a leader
+    interval: 1m
+    input_series:
+      - {series: 'up{job="roster-controller", instance="a"}', values: 1x30}
+      - {series: 'roster_controller_leader{job="roster-controller", instance="a"}', values: 1x10 0x19}
+    promql_expr_test:
+      - {expr: 'ALERTS{alertname="RosterControllerDown"}', eval_time: 10m, exp_samples: []}
+      - expr: count(ALERTS{alertname="RosterControllerDown", alertstate="firing"})
+        eval_time: 20m
+        exp_samples: [{labels: "{}", value: 1}]
