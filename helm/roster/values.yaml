@@ -329,6 +329,9 @@ controller:
   # writes there. It gets only the rights that these entries need. Empty means that it exports from the release's namespace to
   # Roster's 'default'.
   namespaces: {}
+  # list of strings: Roster namespaces that it no longer exports to. It keeps its grants there and removes its instances. 'helm upgrade'
+  # finds them itself; Argo CD, a rollback and the upgrade from 0.2.0 do not.
+  formerNamespaces: []
   # string: this cluster's name in Roster, unique among all clusters; empty means kubernetes. It marks what the controller owns, so keep it.
   cluster: ""
   # list of strings: the addresses of a Roster elsewhere; empty means this release. Needs cluster and tokenSecret.

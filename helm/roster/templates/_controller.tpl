@@ -18,6 +18,7 @@
 {{- /* The controller lists a former namespace in its status until it has removed its instances there. */ -}}
 {{- $status := lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-controller" (include "roster.fullname" .)) -}}
 {{- $names := regexFindAll "[a-z0-9-]+" (($status.data).rosterNamespaces | default "") -1 -}}
+{{- $names = concat $names (.Values.controller.formerNamespaces | default list) -}}
 {{- range include "roster.controllerNamespaces" . | fromJson -}}
 {{- $names = append $names .rosterNamespace -}}
 {{- end -}}

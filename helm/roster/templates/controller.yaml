@@ -20,6 +20,7 @@
 {{- if $trust }}{{ $_ := set $roster "caFile" "/etc/roster/trust/ca.crt" }}{{ end }}
 {{- $kubernetes := dict "addresses" (list "https://kubernetes.default.svc") "tokenFile" "/etc/roster/kubernetes/token" "caFile" "/etc/roster/kubernetes/ca.crt" }}
 {{- $settings := dict "cluster" $cluster "namespace" .Release.Namespace "name" $name "audience" $audience "listen" "http://0.0.0.0:7402" "roster" $roster "kubernetes" $kubernetes "namespaces" $namespaces }}
+{{- with $controller.formerNamespaces }}{{ $_ := set $settings "formerNamespaces" . }}{{ end }}
 apiVersion: v1
 kind: ServiceAccount
 metadata:

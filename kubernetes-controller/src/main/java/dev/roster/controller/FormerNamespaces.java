@@ -6,6 +6,7 @@ import dev.roster.client.RosterClient;
 import dev.roster.client.RosterRejectedException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -34,18 +35,24 @@ final class FormerNamespaces {
     /** Takes the entry of the status ConfigMap, and returns what it should be. */
     synchronized String update(String stored) {
         Set<String> namespaces = new TreeSet<>(Stream.of(stored.split("\\s+")).filter(Names::isLabel).toList());
+        namespaces.addAll(Objects.requireNonNullElse(settings.formerNamespaces(), List.of()));
+        setPending(namespaces);
+        namespaces.addAll(settings.rosterNamespaces());
+        return String.join(" ", namespaces);
+    }
+
+    /** Also removes from the argument what needs no cleaning. */
+    private synchronized void setPending(Set<String> namespaces) {
         cleaned.retainAll(namespaces);
         namespaces.removeAll(cleaned);
         namespaces.removeAll(settings.rosterNamespaces());
         pending.stream().filter(one -> !namespaces.contains(one)).forEach(one -> problems.resolve(subject(one)));
         pending = List.copyOf(namespaces);
-        namespaces.addAll(settings.rosterNamespaces());
-        return String.join(" ", namespaces);
     }
 
     void clean(boolean leading) {
         if (!leading) {
-            update("");
+            setPending(new HashSet<>());
         }
         for (String namespace : pending()) {
             problems.attempt(subject(namespace), () -> deadlines.run(subject(namespace), () -> clean(namespace)));
@@ -65,8 +72,9 @@ final class FormerNamespaces {
                             .filter(instance -> ExportedEndpoint.isOwned(instance, settings.cluster()))
                             .forEach(instance -> client.registry().deregister(service, instance.id())));
         } catch (RosterRejectedException e) {
-            throw new SyncException("grant access there, or remove them yourself and delete the name from " + KEY
-                    + " in ConfigMap " + settings.name() + " (" + e.problem().detail() + ")");
+            throw new SyncException(
+                    "add it to controller.formerNamespaces, or grant access there if the controller has its own token ("
+                            + e.problem().detail() + ")");
         }
         synchronized (this) {
             cleaned.add(namespace);

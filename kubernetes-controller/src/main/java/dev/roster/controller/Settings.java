@@ -19,9 +19,10 @@ import tools.jackson.databind.json.JsonMapper;
  * @param audience what Roster expects in the tokens of service accounts
  * @param listen where it serves its probe and metrics, such as {@code http://0.0.0.0:7402}
  * @param namespaces by the name of a Kubernetes namespace
+ * @param formerNamespaces Roster namespaces from which it removes its instances
  */
 record Settings(String cluster, String namespace, String name, String audience, URI listen, Connection roster,
-        Connection kubernetes, Map<String, Selection> namespaces) {
+        Connection kubernetes, Map<String, Selection> namespaces, @Nullable List<String> formerNamespaces) {
 
     static final String VARIABLE = "ROSTER_CONTROLLER_SETTINGS";
 
@@ -35,6 +36,9 @@ record Settings(String cluster, String namespace, String name, String audience, 
         require("kubernetes", kubernetes);
         require("namespaces", namespaces);
         namespaces.keySet().forEach(key -> requireLabel("namespaces", key));
+        if (formerNamespaces != null) {
+            formerNamespaces.forEach(former -> requireLabel("formerNamespaces", former));
+        }
     }
 
     /** How to reach a server. The token file is read again when it changes. */

@@ -181,6 +181,20 @@ class ControllerFaultsIT {
             assertThat(bed.status("rosterNamespaces")).isEqualTo("prod");
             assertThat(bed.status("problems")).isEmpty();
         });
+        aNamespaceRejectsTheController(prod);
+    }
+
+    /** Its report says nothing there. Then it leaves that namespace, which the status has lost, as with 0.2.0. */
+    private void aNamespaceRejectsTheController(RosterClient prod) throws IOException {
+        bed.leader().destroy();
+        bed.start("f", Map.of("namespaces", Map.of("infra", Map.of("rosterNamespace", "default"), "default",
+                Map.of("rosterNamespace", "closed")), "formerNamespaces", List.of("prod")));
+        bed.kubernetes.require("PATCH", ControlPlane.NAMESPACE + "/configmaps/" + ControllerBed.NAME,
+                "{\"data\": {\"rosterNamespaces\": null}}");
+        eventually(() -> {
+            assertThat(bed.report().problems()).anyMatch(text -> text.startsWith("Status report to closed"));
+            assertThat(prod.registry().find("web").stream().flatMap(web -> web.instances().stream())).isEmpty();
+        });
     }
 
     private void replaceLeader(String replica) throws IOException {

@@ -47,6 +47,15 @@ class ControllerValuesTest {
     }
 
     @Test
+    void isGivenAFormerNamespaceThatTheChartCannotLookUp() {
+        Chart chart = Chart.render("controller: {enabled: true, formerNamespaces: [staging]}");
+
+        assertThat(chart.environment().get("ROSTER_DEPLOYMENT_MANIFEST")).contains("\"staging\":{\"grants\"");
+        assertThat(chart.pod("controller").text("spec.containers.0.env.0.value"))
+                .contains("\"formerNamespaces\":[\"staging\"]");
+    }
+
+    @Test
     void isScrapedWithTheServerAndKeepsItsSelectorLabels() {
         Chart chart = Chart
                 .render("""
