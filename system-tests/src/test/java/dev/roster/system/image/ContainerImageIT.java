@@ -42,7 +42,7 @@ class ContainerImageIT {
     private String container;
 
     @BeforeAll
-    static void buildImage() {
+    static void buildImage() throws IOException {
         if (!Docker.answers()) {
             System.err.println("""
 
@@ -57,7 +57,7 @@ class ContainerImageIT {
             Docker.command(List.of("docker/build-local-base", LOCAL_BASE));
         }
         var from = local ? "BASE=" + LOCAL_BASE : "JDK=" + USUAL_JDK;
-        Docker.run("build", "--quiet", "--file", "docker/Dockerfile", "--build-arg", from, "--tag", IMAGE, ".");
+        Docker.build("--quiet", "--file", "docker/Dockerfile", "--build-arg", from, "--tag", IMAGE, ".");
     }
 
     @BeforeEach

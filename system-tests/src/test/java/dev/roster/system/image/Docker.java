@@ -39,6 +39,14 @@ final class Docker {
         return command(command);
     }
 
+    /** Builds with BuildKit. Newer clients need the plugin buildx for that, and Debian's has it built in. */
+    static void build(String... arguments) throws IOException {
+        boolean plugin = start(List.of("docker", "buildx", "version")).code() == 0;
+        var command = new ArrayList<>(List.of(plugin ? "docker" : "/usr/bin/docker", "build"));
+        command.addAll(List.of(arguments));
+        command(command);
+    }
+
     /** Runs any command in the project's folder in the same way. */
     static String command(List<String> command) {
         try {
