@@ -6,18 +6,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /** Prints the admin password file, for the image, which has no other program. The caller could read it anyway. */
 @Command(name = "admin-password", description = "Prints the password that this member generated for the first admin.", footer = "%nExample: bin/roster admin-password --roster.data-dir=/var/lib/roster")
 final class AdminPasswordCommand implements Callable<String> {
 
-    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", defaultValue = "${env:ROSTER_DATADIR:-data}", description = "The member's data directory. Default: ROSTER_DATADIR or data.")
-    private Path directory = Path.of("data");
+    @Mixin
+    private final DataDirectoryOption directory = new DataDirectoryOption();
 
     @Override
     public String call() throws IOException, Refused {
-        Path file = directory.resolve("admin-password");
+        Path file = directory.path.resolve("admin-password");
         if (!Files.isRegularFile(file)) {
             throw new Refused("There is no file " + file
                     + ". Another member created the admin, or the password was given or changed.");

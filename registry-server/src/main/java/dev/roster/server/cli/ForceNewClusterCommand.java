@@ -19,6 +19,7 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
@@ -43,8 +44,8 @@ public final class ForceNewClusterCommand implements Callable<String> {
      */
     private static final long REVISIONS_AHEAD = 1_000_000;
 
-    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", description = "The member's data directory. Default: data.")
-    private Path configured = Path.of("data");
+    @Mixin
+    private final DataDirectoryOption configured = new DataDirectoryOption();
 
     @Option(names = "--confirm", paramLabel = CONFIRMATION, description = "Create the new cluster; without it nothing is changed.")
     private @Nullable String confirmation;
@@ -65,7 +66,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
 
     @Override
     public String call() throws IOException, OperatorCommand.Refused {
-        try (DataDirectory data = StoppedMember.open(configured)) {
+        try (DataDirectory data = StoppedMember.open(configured.path)) {
             Path built = data.path().resolve(BUILT);
             if (isUnfinished(data.path())) {
                 putInPlace(data.path(), built);

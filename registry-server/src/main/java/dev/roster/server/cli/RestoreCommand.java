@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Seeds an empty data directory with a backup. Changes nothing unless the file is intact and the directory empty. */
@@ -31,8 +31,8 @@ final class RestoreCommand implements Callable<String> {
     @SuppressWarnings("NullAway.Init")
     private Path file;
 
-    @Option(names = "--roster.data-dir", paramLabel = "FOLDER", description = "The member's data directory. Default: data.")
-    private Path configured = Path.of("data");
+    @Mixin
+    private final DataDirectoryOption configured = new DataDirectoryOption();
 
     @Override
     public String call() throws IOException, OperatorCommand.Refused {
@@ -40,7 +40,7 @@ final class RestoreCommand implements Callable<String> {
             throw new OperatorCommand.Refused("There is no file " + file + ".");
         }
         BackupFile backup = BackupFile.check(file);
-        try (DataDirectory data = DataDirectory.open(configured)) {
+        try (DataDirectory data = DataDirectory.open(configured.path)) {
             refuseContents(data.path());
             Path seed = data.path().resolve(RestoreSeed.FILE);
             Path written = data.path().resolve(RestoreSeed.FILE + ".tmp");

@@ -48,6 +48,14 @@ class ImageFilesIT {
     }
 
     @Test
+    void commandsUseTheDataDirectoryOfTheServer() throws Exception {
+        try (JavaProcess command = run("force-new-cluster")) {
+            assertThat(command.awaitExit()).isEqualTo(1);
+            assertThat(command.output()).contains("/var/lib/roster").doesNotContain("roster/data");
+        }
+    }
+
+    @Test
     void hasAllThatAMemberNeeds() throws Exception {
         try (JavaProcess command = run("join-token", "zugehörig")) {
             assertThat(command.awaitExit()).as(command::output).isZero();
