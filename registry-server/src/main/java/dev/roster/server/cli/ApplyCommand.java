@@ -7,6 +7,7 @@ import dev.roster.api.manifest.ManifestChange;
 import dev.roster.server.cli.OperatorCommand.Refused;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,7 +65,12 @@ final class ApplyCommand implements Callable<String>, IExitCodeGenerator {
     @Option(names = "--wait", paramLabel = "SECONDS", description = "How long to retry while the server is starting, upgrading or unavailable.")
     private int wait;
 
+    private final PrintStream err;
     private boolean drift;
+
+    ApplyCommand(PrintStream err) {
+        this.err = err;
+    }
 
     @Override
     public String call() throws IOException, Refused, InterruptedException {
@@ -97,6 +103,7 @@ final class ApplyCommand implements Callable<String>, IExitCodeGenerator {
                 if (permanent || System.nanoTime() - start >= Duration.ofSeconds(wait).toNanos()) {
                     throw explained(e);
                 }
+                err.println("roster: trying again in " + PAUSE.toSeconds() + " s: " + explained(e).getMessage());
                 Thread.sleep(PAUSE);
             }
         }

@@ -6,6 +6,7 @@ import dev.roster.server.backup.BackupFile.UnusableBackupException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -43,6 +44,8 @@ import tools.jackson.core.JacksonException;
 @Command(name = "bin/roster")
 public final class OperatorCommand {
     private static final int WIDTH = 120;
+    private static final List<String> HELP = List.of("help", "--help", "-h");
+    private static final List<String> VERSION = List.of("version", "--version");
 
     private final PrintStream out;
     private final PrintStream err;
@@ -90,16 +93,38 @@ public final class OperatorCommand {
         this.startCheck = startCheck;
     }
 
-    /** Tells whether these arguments name a command, and are not settings of the server. */
+    /** Tells whether these arguments name or misspell a command, or ask for help, and are not settings of the server. */
     public static boolean isNamedBy(String[] args) {
+        if (args.length == 0) {
+            return false;
+        }
         // Settings are recognized by their first character, so that a starting server does not load picocli.
-        return args.length > 0 && !args[0].startsWith("-")
-                && new OperatorCommand(System.out, System.err).commands().getSubcommands().containsKey(args[0]);
+        return HELP.contains(args[0]) || VERSION.contains(args[0]) || (!args[0].startsWith("-") && NearestName
+                .among(new OperatorCommand(System.out, System.err).commands().getSubcommands().keySet(), args[0])
+                .isPresent());
     }
 
     /** Runs the command; returns the exit code. */
     public int run(String[] args) {
-        return commands().execute(wordFirst(args));
+        CommandLine commands = commands();
+        String first = args.length == 0 ? "help" : args[0];
+        if (VERSION.contains(first)) {
+            out.println("Roster " + getClass().getPackage().getImplementationVersion() + ", Java " + Runtime.version());
+            return 0;
+        }
+        if (HELP.contains(first)) {
+            out.println(
+                    "Without a command, this starts a member; its options look like --name=value. 'agent' starts the agent.");
+            out.print(commands.getHelp().commandList());
+            out.println("'COMMAND --help' lists the options of a command.");
+            return 0;
+        }
+        if (!commands.getSubcommands().containsKey(first)) {
+            err.println("roster: unknown command '" + first + "'" + nearest(commands, first)
+                    + "; 'help' lists the commands");
+            return 2;
+        }
+        return commands.execute(wordFirst(args));
     }
 
     /** Returns all commands, ready to read arguments. */
@@ -118,7 +143,7 @@ public final class OperatorCommand {
                 .addSubcommand(new JoinTokenCommand(random)).addSubcommand(new MasterKeyCommand(random))
                 .addSubcommand(new SecretsCommand()).addSubcommand(new AuditCommand())
                 .addSubcommand(new AccessCommand()).addSubcommand(new AppCommand())
-                .addSubcommand(new ApplyCommand()).addSubcommand(new ExportCommand(out))
+                .addSubcommand(new ApplyCommand(err)).addSubcommand(new ExportCommand(out))
                 .addSubcommand(new TakeOverCommand(out)).addSubcommand(new RenderCommand(out))
                 .addSubcommand(new ShrinkCommand(out)).addSubcommand(new ReadyCommand())
                 .addSubcommand(new AdminPasswordCommand())
@@ -168,6 +193,8 @@ public final class OperatorCommand {
         err.println("roster: " + switch (e) {
             case Refused refused -> refused.getMessage();
             case UnusableBackupException unusable -> unusable.getMessage() + " " + unusable.action();
+            case AccessDeniedException denied -> "The user of this process has no permission for " + denied.getFile()
+                    + ". Change its owner or mode; the image runs as user 7400.";
             case IOException failed -> failed.getClass().getSimpleName() + ": " + failed.getMessage();
             default -> throw e;
         });

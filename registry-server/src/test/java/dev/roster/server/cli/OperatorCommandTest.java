@@ -56,9 +56,20 @@ class OperatorCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"sing", "Backup", "-h", "--help", "--backup=x", ""})
+    @ValueSource(strings = {"sing", "agent", "start", "server", "serve", "run", "--backup=x", ""})
     void leavesOtherArgumentsToTheServer(String first) {
         assertThat(OperatorCommand.isNamedBy(new String[]{first, "x"})).isFalse();
+    }
+
+    /** The image has no launcher that would catch these, and a server would fill the volume. */
+    @ParameterizedTest
+    @CsvSource({"restor, 2, (did you mean 'restore'?)", "Backup, 2, unknown command 'Backup'",
+            "help, 0, force-new-cluster",
+            "-h, 0, force-new-cluster", "--help, 0, force-new-cluster", "version, 0, Java", "--version, 0, Java"})
+    void startsNoServerForAMisspeltCommandOrAQuestion(String first, int code, String text) {
+        assertThat(OperatorCommand.isNamedBy(new String[]{first, "x"})).isTrue();
+        assertThat(run(first)).isEqualTo(code);
+        assertThat(said()).contains(text);
     }
 
     @ParameterizedTest

@@ -47,6 +47,16 @@ class PodCommandsTest {
         }
     }
 
+    @Test
+    void applySaysWhyItWaits() throws IOException {
+        Path file = Files.writeString(folder.resolve("shop.yaml"), "namespaces: {}");
+
+        assertThat(run("apply " + file + " --wait=5 --token-file=" + Files.writeString(folder.resolve("token"), "a")
+                + " --url=http://127.0.0.1:" + FreePorts.next())).isEqualTo(1);
+
+        assertThat(said.toString(UTF_8)).contains("trying again in 7 s: No server responds");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             ready --url=roster                                                   | --url=roster is not a server URL
