@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.api.manifest.ApplyRequest;
+import dev.roster.server.backup.Restoration;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.FirstAdminTask;
@@ -13,7 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
@@ -27,25 +28,28 @@ class ManifestConfiguration {
 
     private static final String PROPERTY = "roster.deployment.manifest";
 
-    /** Waits for the first admin, who is only created while there is no other user. */
+    /** Runs once, and after each restore. Waits for the first admin, who is only created while there is no other user. */
     @Bean
     @ConditionalOnProperty(PROPERTY)
     Job deploymentManifestJob(DeploymentProperties deployment, Manifests manifests, RestoreSeed seed,
+            Restoration restoration,
             Optional<FirstAdminTask> firstAdmin) {
         Caller caller = new Caller("(deployment)", Role.ADMIN, Caller.Means.NONE, "", null);
         String text = Objects.requireNonNullElse(deployment.manifest(), "");
         ApplyRequest request = new ApplyRequest(Map.of(PROPERTY, text), "deployment", true, false, null);
-        AtomicBoolean done = new AtomicBoolean(text.isBlank());
+        AtomicLong appliedAfter = new AtomicLong(-1);
         return Job.every("deployment-manifest", Duration.ofSeconds(5), () -> {
             try {
+                long restored = restoration.lastRevision();
                 manifests.apply(caller, request);
-                done.set(true);
+                appliedAfter.set(restored);
             } catch (ProblemException e) {
                 throw new IllegalStateException(PROPERTY + ": " + e.report().detail() + e.report().violations().stream()
                         .map(one -> "\n" + (one.line() == null ? "" : "line " + one.line() + ": ") + one.expected())
                         .collect(Collectors.joining()), e);
             }
         }).leaderOnly().onlyIf(
-                () -> !done.get() && seed.isSettled() && firstAdmin.map(FirstAdminTask::isSettled).orElse(true));
+                () -> !text.isBlank() && appliedAfter.get() != restoration.lastRevision() && seed.isSettled()
+                        && firstAdmin.map(FirstAdminTask::isSettled).orElse(true));
     }
 }

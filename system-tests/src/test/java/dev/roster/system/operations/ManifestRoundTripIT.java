@@ -2,9 +2,11 @@ package dev.roster.system.operations;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.api.security.Application;
 import dev.roster.client.ApiCall;
 import dev.roster.test.RosterProcess;
 import dev.roster.test.RosterProcessBuilder;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,20 +52,27 @@ class ManifestRoundTripIT {
     }
 
     @Test
-    void aMemberAppliesAndPrunesTheManifestOfItsDeployment() {
+    void aMemberAppliesAndPrunesTheManifestOfItsDeploymentAlsoAfterARestore() throws IOException {
+        String manifest = "roster.deployment.manifest={users: [eve], namespaces: {default: {applications: {%s: {}}}}}";
+        ByteArrayOutputStream backup = new ByteArrayOutputStream();
         try (RosterProcess server = server().build()) {
-            for (String application : List.of("first", "second")) {
-                server.start("roster.deployment.manifest={users: [eve], namespaces: {default: {applications: {"
-                        + application + ": {}}}}}").awaitReady();
-                Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions()
-                        .untilAsserted(() -> assertThat(server.client().api()
-                                .list(ApiCall.get("/namespaces/default/applications"),
-                                        dev.roster.api.security.Application.class)
-                                .items())
-                                .map(one -> one.name()).containsExactly(application));
-                server.stop();
-            }
+            awaitOnlyApplication(server.start(manifest.formatted("first")).awaitReady(), "first");
+            server.client().api().download(ApiCall.get("/cluster/backup"), backup);
+            server.stop();
+            awaitOnlyApplication(server.start(manifest.formatted("second")).awaitReady(), "second");
+
+            server.client().api().tell(
+                    ApiCall.post("/cluster/restore").query("confirm", "replace-everything").body(backup.toByteArray()));
+
+            awaitOnlyApplication(server, "second");
         }
+    }
+
+    private static void awaitOnlyApplication(RosterProcess server, String name) {
+        Awaitility.await().atMost(Duration.ofMinutes(1)).ignoreExceptions()
+                .untilAsserted(() -> assertThat(server.client().api()
+                        .list(ApiCall.get("/namespaces/default/applications"), Application.class).items())
+                        .map(Application::name).containsExactly(name));
     }
 
     private static RosterProcessBuilder server() {

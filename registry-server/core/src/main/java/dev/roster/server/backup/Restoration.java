@@ -136,6 +136,11 @@ public final class Restoration {
      */
     record Holding(Optional<String> last, boolean isEmpty) {}
 
+    /** Returns the revision of the last restore that this member has applied, or 0. */
+    public long lastRevision() {
+        return store.view().find(DONE).map(done -> done.modified().value()).orElse(0L);
+    }
+
     /** Reads the restore state linearizably. */
     Holding look() {
         ReadView view = Outcome.await(store.linearizableView());
