@@ -6,6 +6,7 @@ import dev.roster.server.config.changeset.SealedDrafts;
 import dev.roster.server.config.git.SealedSources;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.KeyWrapping;
+import dev.roster.server.config.secret.MasterKeyCheck;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
 import dev.roster.server.settings.DataDirectory;
@@ -49,6 +50,12 @@ class SecretsConfiguration {
     KeyRotation keyRotation(Store store, SecretVault vault, Wrapping wrapping, InstantSource clock) {
         return new KeyRotation(store, vault, wrapping.keys(),
                 List.of(new SealedVersions(), new SealedDrafts(), new SealedSources()), clock);
+    }
+
+    @Bean
+    Job masterKeyCheckJob(Store store, SecretVault vault) {
+        return Job.every("master-key-check", Duration.ofSeconds(10), new MasterKeyCheck(store, vault)::run)
+                .shutdown(Job.Shutdown.INTERRUPT);
     }
 
     @Bean

@@ -66,6 +66,20 @@ class SecretVaultTest {
         assertThat(vault.mark(OTHER_PLACE, format, elsewhere)).isEqualTo(marked);
     }
 
+    @Test
+    void aMemberNoticesThatItLacksTheMasterKeyOfStoredSecrets() {
+        byte[] other = new byte[32];
+        other[0] = 1;
+        MasterKeyCheck stranger = new MasterKeyCheck(local.store,
+                vault(new LocalKeyWrapping(() -> List.of(new MasterKey(other)), () -> {}, new SecureRandom())));
+        assertThat(stranger.problems()).isEmpty();
+
+        seal(DocumentFormat.YAML, "a: '{secret}hunter2'");
+
+        assertThat(stranger.problems()).singleElement().asString().contains("master key " + MASTER.id() + " is needed");
+        assertThat(new MasterKeyCheck(local.store, vault).problems()).isEmpty();
+    }
+
     static Stream<Arguments> documents() {
         return Stream.of(
                 Arguments.of(DocumentFormat.YAML, "a: 1\ndb:\n  password: \"{secret}hunter2\" # why\nz: 2\n",

@@ -1,0 +1,56 @@
+package dev.roster.server.config.secret;
+
+import dev.roster.server.store.Store;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs when this member lacks a master key that stored secrets need, before an application asks for one. The member stays
+ * ready, because discovery and other configuration work without it. Not thread-safe.
+ */
+public final class MasterKeyCheck {
+    private static final Logger log = LoggerFactory.getLogger(MasterKeyCheck.class);
+
+    private final Store store;
+    private final DataKeys keys;
+    private List<String> reported = List.of();
+
+    public MasterKeyCheck(Store store, SecretVault vault) {
+        this.store = store;
+        this.keys = vault.keys();
+    }
+
+    /** Logs the problems if they have changed. */
+    public void run() {
+        List<String> problems = problems();
+        if (!problems.equals(reported)) {
+            if (problems.isEmpty()) {
+                log.info("This member can decrypt secrets again");
+            }
+            problems.forEach(problem -> log.error(
+                    "This member cannot decrypt secrets: {}. Add that key to its master keys; see docs/operating/encryption-keys.md",
+                    problem));
+            reported = problems;
+        }
+    }
+
+    /** Tries one data key of each master key. They are cached, so a key management service is not asked again. */
+    List<String> problems() {
+        Set<String> tried = new HashSet<>();
+        return keys.all(store.view()).stream().filter(key -> tried.add(key.wrapped().masterKey()))
+                .flatMap(key -> problem(key).stream()).toList();
+    }
+
+    private Optional<String> problem(DataKey key) {
+        try {
+            var _ = keys.bytes(key.namespace(), key.id());
+            return Optional.empty();
+        } catch (MasterKeyUnavailableException e) {
+            return Optional.ofNullable(e.getMessage());
+        }
+    }
+}
