@@ -19,6 +19,7 @@
 {{- fail (printf "the members are stopped: the StatefulSet has 0 replicas. Start them before you upgrade, as many as there were: kubectl -n %s scale statefulset %s --replicas=%d" .Release.Namespace (include "roster.fullname" .) $replicas) -}}
 {{- end -}}
 {{- include "roster.checkVolumes" (dict "root" . "running" $running) -}}
+{{- include "roster.checkMasterKey" (dict "root" . "running" $running) -}}
 {{- if gt $replicas $before -}}
 {{- include "roster.checkMore" (dict "root" . "before" $before) -}}
 {{- else if and (lt $replicas $before) $running.status (not ($running.status).readyReplicas) -}}
@@ -55,13 +56,28 @@
 {{- fail (printf "persistence.size cannot change from %s to %s by an upgrade alone. Run these commands, which keep the pods running, and repeat the upgrade with the same chart version and no other change ('Enlarge the volumes' in helm/README.md):\n  %s patch pvc %s -p '%s'\n  %s" $size $wanted.size $kubectl (join " " $claims) $patch $recreate) -}}
 {{- end -}}
 {{- $class := .spec.storageClassName | default "" -}}
-{{- if and $wanted.storageClass (ne $wanted.storageClass $class) -}}
+{{- if and $wanted.storageClass (ne (trimPrefix "-" $wanted.storageClass) $class) -}}
 {{- fail (printf "persistence.storageClass cannot change from '%s' to '%s', since volumes keep their class: set it back, or restore a backup into a new release" $class $wanted.storageClass) -}}
 {{- end -}}
 {{- $annotations := .metadata.annotations | default dict -}}
 {{- range $key, $value := $wanted.annotations -}}
 {{- if ne $value (get $annotations $key) -}}
 {{- fail (printf "persistence.annotations cannot change by an upgrade alone. Run these commands, which keep the pods running, and repeat the upgrade:\n  %s annotate --overwrite pvc %s '%s=%s'\n  %s" $kubectl (join " " $claims) $key $value $recreate) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Rejects an upgrade that has lost secrets.masterKeySecret, and would give members another key. Called with a dict of root and running. */}}
+{{- define "roster.checkMasterKey" -}}
+{{- $root := .root -}}
+{{- $made := include "roster.masterKeySecret" $root -}}
+{{- range dig "spec" "template" "spec" "volumes" list .running -}}
+{{- $used := (.secret).secretName -}}
+{{- if and (eq .name "secrets") (include "roster.makesMasterKey" $root) (ne $used $made) -}}
+{{- $keys := (lookup "v1" "Secret" $root.Release.Namespace $used).data -}}
+{{- if and $keys (not (deepEqual $keys (lookup "v1" "Secret" $root.Release.Namespace $made).data)) -}}
+{{- fail (printf "secrets.masterKeySecret is empty, but the members use the master key in the secret %s, and could not decrypt secrets with another: set secrets.masterKeySecret=%s" $used $used) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -118,6 +134,13 @@
 {{- end -}}
 {{- if eq (empty $backup.tokenSecret) (empty $backup.userSecret) -}}
 {{- fail "backup needs one of tokenSecret and userSecret, with the credentials of an admin (helm/README.md)" -}}
+{{- end -}}
+{{- end -}}
+{{- $settings := include "roster.settings" . | fromJson -}}
+{{- range $property := list "server.port" "management.server.port" -}}
+{{- $port := get $settings (replace "." "" $property) -}}
+{{- if not (has $port (list "" "7400" "?")) -}}
+{{- fail (printf "%s is %s in properties or extraEnv, but probes and services use port 7400 of the pods: remove it, and set service.port for clients" $property $port) -}}
 {{- end -}}
 {{- end -}}
 {{- range $name, $_ := .Values.secretProperties -}}

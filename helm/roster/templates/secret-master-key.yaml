@@ -1,6 +1,7 @@
-{{- $own := include "roster.namesOwnSecret" (dict "root" . "given" (.Values.secrets).masterKeySecret "suffix" "master-key") }}
+{{- /* Also rendered when members use another secret, since Helm 3 cannot roll back to a secret that the release has dropped. */}}
+{{- $name := printf "%s-master-key" (include "roster.fullname" .) }}
+{{- $own := include "roster.namesOwnSecret" (dict "root" . "given" $name "suffix" "master-key") }}
 {{- if or $own (include "roster.makesMasterKey" .) }}
-{{- $name := include "roster.masterKeySecret" . }}
 {{- $kept := lookup "v1" "Secret" .Release.Namespace $name }}
 # Without this key nobody can read the secrets of configuration, nor those in backups. So nothing can replace it (immutable), also where
 # the chart is rendered without a look at what is there, and it stays when the release is uninstalled.

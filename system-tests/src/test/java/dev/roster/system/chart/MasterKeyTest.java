@@ -3,6 +3,7 @@ package dev.roster.system.chart;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -69,6 +70,26 @@ class MasterKeyTest {
 
         assertThat(secret.map("metadata.annotations")).isEqualTo(Map.of("helm.sh/resource-policy", "keep"));
         assertThat(secret.get("immutable")).isEqualTo(true);
+    }
+
+    @Test
+    void afterARotationTheOldOneStaysInTheReleaseAndNoUpgradeReturnsToItByMistake() {
+        kubernetes.put("/api/v1/namespaces/infra/secrets/demo-roster-master-key",
+                """
+                {"apiVersion": "v1", "kind": "Secret", "data": {"master-key": "QUFB"},
+                 "metadata": {"name": "demo-roster-master-key", "annotations": {"meta.helm.sh/release-name": "demo"}}}""");
+        kubernetes.put("/api/v1/namespaces/infra/secrets/mine",
+                """
+                {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "mine"}, "data": {"master-key": "QkJC"}}""");
+        kubernetes.put("/apis/apps/v1/namespaces/infra/statefulsets/demo-roster",
+                """
+                {"apiVersion": "apps/v1", "kind": "StatefulSet", "metadata": {"name": "demo-roster"},
+                 "spec": {"replicas": 3, "template": {"spec": {"volumes": [{"name": "tmp"}, {"name": "secrets", "secret": {"secretName": "mine"}}]}}}}""");
+
+        assertThat(madeKey(Chart.render("secrets: {masterKeySecret: mine}"))).isEqualTo("QUFB");
+        assertThatThrownBy(Chart::render).hasMessageContaining("set secrets.masterKeySecret=mine");
+        assertThat(secretVolume(Chart.render("secrets: {masterKeySecret: demo-roster-master-key}")))
+                .isEqualTo("demo-roster-master-key");
     }
 
     @Test
