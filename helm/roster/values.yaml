@@ -67,7 +67,7 @@ secretProperties: {}
 # list of strings: names of secrets of yours for properties that name a file. Each key is /etc/roster/files/<secret>/<key>.
 secretFiles: []
 
-# list of environment variables as in a container of Kubernetes, such as JDK_JAVA_OPTIONS.
+# list of environment variables as in a container of Kubernetes, such as JDK_JAVA_OPTIONS. They replace the chart's of the same name.
 extraEnv: []
 
 # list of EnvFromSource: config maps and secrets whose keys become environment variables of the server.
@@ -211,7 +211,7 @@ persistence:
   # see 'Enlarge the volumes' in helm/README.md.
   size: 8Gi
   # string: storage class of the volumes; empty means the cluster's default. Every write waits for a sync of this storage,
-  # so take the one with the lowest latency, not one on a network file system.
+  # so take the one with the lowest latency, not one on a network file system. "-" means volumes without a class.
   storageClass: ""
   # map of string to string: annotations of the volume claims.
   annotations: {}
@@ -262,6 +262,10 @@ service:
   externalTrafficPolicy: ""
   # list of CIDRs: who may reach a LoadBalancer; empty means everybody.
   loadBalancerSourceRanges: []
+  # string: the implementation of a LoadBalancer; empty means the cluster's default.
+  loadBalancerClass: ""
+  # integer: the nodes' port for the API and console with NodePort or LoadBalancer; 0 lets Kubernetes choose.
+  nodePort: 0
   # boolean: whether this service has the ports of 'protocols' too.
   protocolPorts: true
 
@@ -320,6 +324,8 @@ protocolService:
   externalTrafficPolicy: ""
   # list of CIDRs: as service.loadBalancerSourceRanges.
   loadBalancerSourceRanges: []
+  # string: as service.loadBalancerClass.
+  loadBalancerClass: ""
 
 # Synchronizes services (docs/guides/kubernetes-sync.md) and configuration (docs/guides/kubernetes-configmaps.md) with Kubernetes.
 controller:
@@ -401,6 +407,8 @@ backup:
   enabled: false
   # string: when, as a CronJob has it.
   schedule: "17 3 * * *"
+  # string: the schedule's time zone, such as Europe/Berlin; empty means that of the controller manager.
+  timeZone: ""
   # integer: how many verified backups are kept.
   keep: 7
   # integer, seconds: after which a backup that is not done has failed.
@@ -455,7 +463,7 @@ podDisruptionBudget:
   # boolean: whether voluntary disruptions, such as draining a node, take one member at a time.
   enabled: true
 
-# list of {topologyKey, maxSkew, whenUnsatisfiable}: over what the members are spread. ScheduleAnyway also starts all of them
+# list of TopologySpreadConstraint without labelSelector: over what the members are spread. ScheduleAnyway also starts all of them
 # on a cluster with one node; DoNotSchedule makes sure that no two share a node or zone.
 topologySpread:
   - topologyKey: kubernetes.io/hostname

@@ -13,7 +13,7 @@
 {{- $kubeletSleeps := semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version -}}
 metadata:
   labels:
-    {{- include "roster.labelsWith" (list (include "roster.labels" .) .Values.podLabels) | nindent 4 }}
+    {{- include "roster.labelsWith" (list (include "roster.labels" .) (omit (.Values.podLabels | default dict) "app.kubernetes.io/name" "app.kubernetes.io/instance")) | nindent 4 }}
     {{- if $replica }}
     {{ include "roster.replicaLabel" . }}
     {{- end }}
@@ -52,114 +52,7 @@ spec:
         {{- end }}
       {{- end }}
       env:
-        - name: SERVER_ADDRESS
-          value: 0.0.0.0
-        - name: SERVER_PORT
-          value: "7400"
-        - name: ROSTER_DATADIR
-          value: /var/lib/roster
-        {{- if and $preStop (not $kubeletSleeps) }}
-        - name: ROSTER_DEPLOYMENT_STOPDELAY
-          value: {{ $preStop }}s
-        {{- end }}
-        {{- if .Values.admin.passwordSecret }}
-        - name: ROSTER_SECURITY_ADMINPASSWORDFILE
-          value: /etc/roster/admin/password
-        {{- end }}
-        {{- if $masterKeySecret }}
-        - name: ROSTER_SECRETS_MASTERKEYFILE
-          value: /etc/roster/secrets/master-key
-        {{- end }}
-        {{- if $clientTlsSecret }}
-        - name: SERVER_SSL_CERTIFICATE
-          value: /etc/roster/tls/tls.crt
-        - name: SERVER_SSL_CERTIFICATEPRIVATEKEY
-          value: /etc/roster/tls/tls.key
-        {{- end }}
-        - name: ROSTER_CLUSTER_MEMBER
-          valueFrom:
-            fieldRef:
-              fieldPath: metadata.name
-        {{- if $clustered }}
-        {{- $voters := include "roster.members" (dict "root" . "ordinals" (until (int .Values.replicaCount))) }}
-        {{- if $replica }}
-        - name: POD_IP
-          valueFrom:
-            fieldRef:
-              fieldPath: status.podIP
-        {{- /* IPv6 needs the brackets, and IPv4 may have them. */}}
-        - name: ROSTER_CLUSTER_MEMBERS
-          value: "{{ $voters }},$(ROSTER_CLUSTER_MEMBER)=[$(POD_IP)]:7401"
-        - name: ROSTER_CLUSTER_REPLICA
-          value: "true"
-        {{- else }}
-        - name: ROSTER_CLUSTER_DEPLOYEDREVISION
-          valueFrom:
-            fieldRef:
-              fieldPath: metadata.labels['controller-revision-hash']
-        - name: ROSTER_DEPLOYMENT_PODUID
-          valueFrom:
-            fieldRef:
-              fieldPath: metadata.uid
-        - name: ROSTER_CLUSTER_MEMBERS
-          value: {{ $voters | quote }}
-        - name: ROSTER_CLUSTER_JOINSBYITSELF
-          value: "true"
-        {{- end }}
-        {{- if (.Values.readReplicas).enabled }}
-        {{- /* All pods share one certificate, which cannot name the addresses of replicas. */}}
-        - name: ROSTER_CLUSTER_TLS_SHAREDNAME
-          value: {{ include "roster.memberHost" (dict "root" . "ordinal" 0) | quote }}
-        {{- end }}
-        - name: ROSTER_CLUSTER_BINDADDRESS
-          value: 0.0.0.0
-        - name: ROSTER_CLUSTER_PORT
-          value: "7401"
-        - name: ROSTER_CLUSTER_TLS_CERTIFICATE
-          value: /etc/roster/cluster-tls/tls.crt
-        - name: ROSTER_CLUSTER_TLS_PRIVATEKEY
-          value: /etc/roster/cluster-tls/tls.key
-        - name: ROSTER_CLUSTER_TLS_CA
-          value: /etc/roster/cluster-tls/ca.crt
-        {{- end }}
-        {{- if .Values.protocols }}
-        - name: ROSTER_PROTOCOL_ENABLED
-          value: {{ keys .Values.protocols | sortAlpha | join "," | quote }}
-        {{- if not $clustered }}
-        - name: ROSTER_PROTOCOL_ADVERTISEDHOST
-          value: {{ include "roster.memberHost" (dict "root" $.root "ordinal" 0) | quote }}
-        {{- end }}
-        {{- range $name, $port := .Values.protocols }}
-        - name: ROSTER_PROTOCOL_{{ upper $name }}_PORT
-          value: {{ int $port | quote }}
-        {{- end }}
-        {{- end }}
-        {{- if eq (.Values.logFormat | default "text") "json" }}
-        - name: LOGGING_STRUCTURED_FORMAT_CONSOLE
-          value: ecs
-        {{- end }}
-        {{- with (.Values.tracing).endpoint }}
-        - name: ROSTER_TRACING_ENDPOINT
-          value: {{ . | quote }}
-        {{- end }}
-        {{- if $secretProperties }}
-        - name: SPRING_CONFIG_IMPORT
-          value: configtree:/etc/roster/properties/
-        {{- end }}
-        {{- with .Values.trustedProxies }}
-        - name: ROSTER_HTTP_TRUSTEDPROXIES
-          value: {{ join "," . | quote }}
-        {{- end }}
-        {{- if include "roster.controllerSignsIn" . }}
-        - name: ROSTER_DEPLOYMENT_MANIFEST
-          value: {{ include "roster.controllerManifest" . | quote }}
-        {{- end }}
-        {{- with include "roster.authEnv" . | trim }}
-        {{- . | nindent 8 }}
-        {{- end }}
-        {{- with .Values.extraEnv }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        {{- include "roster.envWith" (list (include "roster.memberEnv" (dict "root" . "replica" $replica "stopDelay" ($kubeletSleeps | ternary 0 $preStop))) .Values.extraEnv) | nindent 8 }}
       {{- with .Values.extraEnvFrom }}
       envFrom:
         {{- toYaml . | nindent 8 }}
@@ -333,7 +226,7 @@ spec:
     {{- range . }}
     - topologyKey: {{ .topologyKey }}
       maxSkew: {{ .maxSkew }}
-      whenUnsatisfiable: {{ .whenUnsatisfiable }}
+      {{- toYaml (omit . "topologyKey" "maxSkew") | nindent 6 }}
       labelSelector:
         {{- include "roster.roleSelector" $ | nindent 8 }}
     {{- end }}
@@ -351,6 +244,140 @@ spec:
     {{- toYaml . | nindent 4 }}
   {{- end }}
 {{- end -}}
+{{- end -}}
+
+{{/* The chart's environment variables of that pod, as a YAML list. Called with the same dict, and stopDelay in seconds. */}}
+{{- define "roster.memberEnv" -}}
+{{- $replica := .replica -}}
+{{- with .root -}}
+{{- $clustered := include "roster.clustered" . }}
+- name: SERVER_ADDRESS
+  value: 0.0.0.0
+- name: SERVER_PORT
+  value: "7400"
+- name: ROSTER_DATADIR
+  value: /var/lib/roster
+{{- with $.stopDelay }}
+- name: ROSTER_DEPLOYMENT_STOPDELAY
+  value: {{ . }}s
+{{- end }}
+{{- if .Values.admin.passwordSecret }}
+- name: ROSTER_SECURITY_ADMINPASSWORDFILE
+  value: /etc/roster/admin/password
+{{- end }}
+{{- if include "roster.masterKeySecret" . }}
+- name: ROSTER_SECRETS_MASTERKEYFILE
+  value: /etc/roster/secrets/master-key
+{{- end }}
+{{- if include "roster.clientTlsSecret" . }}
+- name: SERVER_SSL_CERTIFICATE
+  value: /etc/roster/tls/tls.crt
+- name: SERVER_SSL_CERTIFICATEPRIVATEKEY
+  value: /etc/roster/tls/tls.key
+{{- end }}
+- name: ROSTER_CLUSTER_MEMBER
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.name
+{{- if $clustered }}
+{{- $voters := include "roster.members" (dict "root" . "ordinals" (until (int .Values.replicaCount))) }}
+{{- if $replica }}
+- name: POD_IP
+  valueFrom:
+    fieldRef:
+      fieldPath: status.podIP
+{{- /* IPv6 needs the brackets, and IPv4 may have them. */}}
+- name: ROSTER_CLUSTER_MEMBERS
+  value: "{{ $voters }},$(ROSTER_CLUSTER_MEMBER)=[$(POD_IP)]:7401"
+- name: ROSTER_CLUSTER_REPLICA
+  value: "true"
+{{- else }}
+- name: ROSTER_CLUSTER_DEPLOYEDREVISION
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.labels['controller-revision-hash']
+- name: ROSTER_DEPLOYMENT_PODUID
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.uid
+- name: ROSTER_CLUSTER_MEMBERS
+  value: {{ $voters | quote }}
+- name: ROSTER_CLUSTER_JOINSBYITSELF
+  value: "true"
+{{- end }}
+{{- if (.Values.readReplicas).enabled }}
+{{- /* All pods share one certificate, which cannot name the addresses of replicas. */}}
+- name: ROSTER_CLUSTER_TLS_SHAREDNAME
+  value: {{ include "roster.memberHost" (dict "root" . "ordinal" 0) | quote }}
+{{- end }}
+- name: ROSTER_CLUSTER_BINDADDRESS
+  value: 0.0.0.0
+- name: ROSTER_CLUSTER_PORT
+  value: "7401"
+- name: ROSTER_CLUSTER_TLS_CERTIFICATE
+  value: /etc/roster/cluster-tls/tls.crt
+- name: ROSTER_CLUSTER_TLS_PRIVATEKEY
+  value: /etc/roster/cluster-tls/tls.key
+- name: ROSTER_CLUSTER_TLS_CA
+  value: /etc/roster/cluster-tls/ca.crt
+{{- end }}
+{{- if .Values.protocols }}
+- name: ROSTER_PROTOCOL_ENABLED
+  value: {{ keys .Values.protocols | sortAlpha | join "," | quote }}
+{{- if not $clustered }}
+- name: ROSTER_PROTOCOL_ADVERTISEDHOST
+  value: {{ include "roster.memberHost" (dict "root" $.root "ordinal" 0) | quote }}
+{{- end }}
+{{- range $name, $port := .Values.protocols }}
+- name: ROSTER_PROTOCOL_{{ upper $name }}_PORT
+  value: {{ int $port | quote }}
+{{- end }}
+{{- end }}
+{{- if eq (.Values.logFormat | default "text") "json" }}
+- name: LOGGING_STRUCTURED_FORMAT_CONSOLE
+  value: ecs
+{{- end }}
+{{- with (.Values.tracing).endpoint }}
+- name: ROSTER_TRACING_ENDPOINT
+  value: {{ . | quote }}
+{{- end }}
+{{- if include "roster.secretProperties" . | fromJson }}
+- name: SPRING_CONFIG_IMPORT
+  value: configtree:/etc/roster/properties/
+{{- end }}
+{{- with .Values.trustedProxies }}
+- name: ROSTER_HTTP_TRUSTEDPROXIES
+  value: {{ join "," . | quote }}
+{{- end }}
+{{- if include "roster.controllerSignsIn" . }}
+- name: ROSTER_DEPLOYMENT_MANIFEST
+  value: {{ include "roster.controllerManifest" . | quote }}
+{{- end }}
+{{- with include "roster.authEnv" . | trim }}
+{{- . | nindent 0 }}
+{{- end }}
+{{- end -}}
+{{- end -}}
+
+{{/*
+Variables without duplicates, which server-side apply rejects. Called with a list of the chart's as YAML, and the user's, which win. One
+keeps the place of the chart's, where later ones may refer to it, unless it refers to another itself.
+*/}}
+{{- define "roster.envWith" -}}
+{{- $given := dict -}}
+{{- range last . -}}{{- $_ := set $given .name . -}}{{- end -}}
+{{- $all := list -}}
+{{- range first . | fromYamlArray -}}
+{{- $replacement := get $given .name -}}
+{{- if not (contains "$(" (toJson $replacement)) -}}
+{{- $all = append $all ($replacement | default .) -}}
+{{- $_ := unset $given .name -}}
+{{- end -}}
+{{- end -}}
+{{- range last . -}}
+{{- if hasKey $given .name -}}{{- $all = append $all . -}}{{- end -}}
+{{- end -}}
+{{- toYaml $all -}}
 {{- end -}}
 
 {{/*

@@ -16,6 +16,9 @@
 {{/* The settings that the services for clients share. Called with their group of values. */}}
 {{- define "roster.serviceExposure" -}}
 type: {{ .type | default "ClusterIP" }}
+{{- with .loadBalancerClass }}
+loadBalancerClass: {{ quote . }}
+{{- end }}
 {{- with .externalTrafficPolicy }}
 externalTrafficPolicy: {{ . }}
 {{- end }}
@@ -106,11 +109,15 @@ defaults, since Argo CD reports a route as out of sync when the API server adds 
 {{- range $name := list "service" "protocolService" -}}
 {{- $service := get $.Values $name | default dict -}}
 {{- $type := $service.type | default "ClusterIP" -}}
-{{- if and $service.externalTrafficPolicy (eq $type "ClusterIP") -}}
-{{- fail (printf "%s.externalTrafficPolicy is %s, which needs %s.type NodePort or LoadBalancer" $name $service.externalTrafficPolicy $name) -}}
+{{- range $key := list "externalTrafficPolicy" "nodePort" -}}
+{{- if and (get $service $key) (eq $type "ClusterIP") -}}
+{{- fail (printf "%s.%s is %v, which needs %s.type NodePort or LoadBalancer" $name $key (get $service $key) $name) -}}
 {{- end -}}
-{{- if and $service.loadBalancerSourceRanges (ne $type "LoadBalancer") -}}
-{{- fail (printf "%s.loadBalancerSourceRanges is set, which needs %s.type LoadBalancer and not %s" $name $name $type) -}}
+{{- end -}}
+{{- range $key := list "loadBalancerSourceRanges" "loadBalancerClass" -}}
+{{- if and (get $service $key) (ne $type "LoadBalancer") -}}
+{{- fail (printf "%s.%s is set, which needs %s.type LoadBalancer and not %s" $name $key $name $type) -}}
+{{- end -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

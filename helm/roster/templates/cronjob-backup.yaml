@@ -40,6 +40,9 @@ metadata:
     {{- include "roster.labels" . | nindent 4 }}
 spec:
   schedule: {{ $backup.schedule | default "17 3 * * *" | quote }}
+  {{- with $backup.timeZone }}
+  timeZone: {{ quote . }}
+  {{- end }}
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:

@@ -20,6 +20,9 @@ spec:
     - name: http
       port: {{ .Values.service.port }}
       targetPort: http
+      {{- with .Values.service.nodePort }}
+      nodePort: {{ int . }}
+      {{- end }}
       appProtocol: {{ include "roster.appProtocol" . | quote }}
     {{- if and .Values.protocols (dig "protocolPorts" true .Values.service) }}
     {{- include "roster.protocolServicePorts" . | trim | nindent 4 }}

@@ -33,7 +33,7 @@ spec:
         accessModes:
           - ReadWriteOnce
         {{- with .Values.persistence.storageClass }}
-        storageClassName: {{ . }}
+        storageClassName: {{ trimPrefix "-" . | quote }}
         {{- end }}
         resources:
           requests:
