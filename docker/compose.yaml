@@ -17,6 +17,8 @@ x-member: &member
     dockerfile: docker/Dockerfile
     args:
       BASE: ${ROSTER_BASE:-}
+  # The heap takes 60 % of this, or without it of the whole machine.
+  mem_limit: 1g
   read_only: true
   tmpfs:
     - /tmp

@@ -76,6 +76,10 @@ final class MemberCertificates {
         Files.writeString(folder.resolve("tls.key"), "-----BEGIN PRIVATE KEY-----\n"
                 + Base64.getMimeEncoder(64, new byte[]{'\n'}).encodeToString(key.getEncoded())
                 + "\n-----END PRIVATE KEY-----\n");
+        // Whatever the umask is.
+        for (var name : List.of("ca.crt", "tls.crt", "tls.key")) {
+            Files.setPosixFilePermissions(folder.resolve(name), PosixFilePermissions.fromString("rw-r--r--"));
+        }
     }
 
     private void keytool(String... arguments) throws IOException, InterruptedException {
