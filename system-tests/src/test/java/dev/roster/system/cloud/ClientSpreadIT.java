@@ -40,6 +40,7 @@ class ClientSpreadIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);
     private static final int CLIENTS = 40;
+    private static final int MAX_BACKLOG = 3;
 
     @TempDir
     Path directory;
@@ -114,10 +115,13 @@ class ClientSpreadIT {
         }
     }
 
+    /** No faster than the clients follow: a request to move waits behind their backlog, which a slow machine would never clear. */
     private void changeUntil(RosterProcess voter, Callable<Boolean> condition) {
         await().atMost(PATIENCE).pollInSameThread().until(() -> {
-            voter.client().registry().register("orders", "i" + registered++,
-                    new InstanceRegistration("127.0.0.1", 8080, false, Duration.ofHours(1), "a", Map.of()));
+            if (seen.stream().allMatch(sizes -> sizes.getLast() + MAX_BACKLOG > registered)) {
+                voter.client().registry().register("orders", "i" + registered++,
+                        new InstanceRegistration("127.0.0.1", 8080, false, Duration.ofHours(1), "a", Map.of()));
+            }
             return condition.call();
         });
     }
