@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 import static org.assertj.core.api.Assertions.tuple;
+import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.kubernetes.DeploymentRollout;
 import dev.roster.api.kubernetes.DeploymentRollout.RolloutState;
@@ -103,14 +104,16 @@ class ControllerSyncIT {
 
     @Test
     void importsUnderAChosenNameAndDeletesTheFormerOne() {
+        bed.kubernetes.require("POST", ControllerBed.SERVICES, """
+                {"metadata": {"name": "gateway-3ds"}, "spec": {"ports": [{"port": 1}]}}""");
+        bed.registerMachine("3ds-gateway", "10.244.7.2");
+        awaitProblem("of 3ds-gateway, ");
         bed.kubernetes.require("POST", ControllerBed.SERVICES,
                 """
                 {"metadata": {"name": "former", "labels": {"roster.dev/controller": "east"},
                   "annotations": {"roster.dev/source": "3ds-gateway", "roster.dev/name": "former"}}, "spec": {"ports": [{"port": 1}]}}""");
-        bed.kubernetes.require("POST", ControllerBed.SERVICES, """
-                {"metadata": {"name": "gateway-3ds"}, "spec": {"ports": [{"port": 1}]}}""");
-        awaitProblem("of 3ds-gateway, ");
-        assertThat(bed.kubernetes.find("Service", "former")).as("while its new name is taken").isPresent();
+        await("it stays while its new name is taken").during(Duration.ofSeconds(10)).atMost(Duration.ofMinutes(1))
+                .until(() -> bed.kubernetes.find("Service", "former").isPresent());
 
         bed.kubernetes.require("DELETE", ControllerBed.SERVICES + "/gateway-3ds", "");
         awaitAddresses("gateway-3ds", "10.244.7.2");
