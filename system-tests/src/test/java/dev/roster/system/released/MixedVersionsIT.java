@@ -61,7 +61,9 @@ class MixedVersionsIT {
     @ParameterizedTest
     @ValueSource(strings = {RELEASED, TODAYS})
     void eachMemberReadsWhatAnyHasWrittenUnderTheLeader(String leader) throws Exception {
-        cluster.client().api().tell(ApiCall.put("/cluster/leader").body(Map.of("id", leader)).patient(PATIENCE));
+        if (!cluster.id(cluster.awaitLeader()).equals(leader)) {
+            cluster.client().api().tell(ApiCall.put("/cluster/leader").body(Map.of("id", leader)).patient(PATIENCE));
+        }
         await().atMost(PATIENCE).until(() -> cluster.id(cluster.awaitLeader()).equals(leader));
 
         for (String writer : List.of(RELEASED, TODAYS)) {
