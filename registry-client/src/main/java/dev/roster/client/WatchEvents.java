@@ -53,7 +53,7 @@ final class WatchEvents {
                     floor.observe(change.revision());
                     followed.apply(change);
                 }
-                // Whoever waits for acknowledgements waits for services: of configuration alone they would be a herd.
+                // Only service changes are awaited. Acknowledging configuration would only cause a burst of requests.
                 if (!change.services().isEmpty() || !change.instances().isEmpty()) {
                     acknowledgeAfterListeners(change.revision());
                 }
