@@ -36,7 +36,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
 /** Applications with the starter and the real server: they find each other and follow their configuration. */
-@Tag("core")
+@Tag("e2e")
 class StarterIT {
     private static final Duration SOON = Duration.ofSeconds(30);
 

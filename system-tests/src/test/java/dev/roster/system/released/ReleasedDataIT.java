@@ -37,7 +37,7 @@ import tools.jackson.databind.node.ObjectNode;
  * as well. {@code -Droster.released.record=true} first has the {@linkplain ReleasedServer#selected() selected} servers
  * say what they answer.
  */
-@Tag("core")
+@Tag("compat")
 @Execution(ExecutionMode.CONCURRENT)
 class ReleasedDataIT {
 

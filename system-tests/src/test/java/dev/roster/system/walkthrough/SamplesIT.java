@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The two samples beside a server: they find each other, follow their configuration, and one of them is killed. */
-@Tag("core")
+@Tag("e2e")
 class SamplesIT {
 
     @RegisterExtension

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Each program runs against ZooKeeper's own server, in this JVM, and against Roster. */
 @ExtendWith(SharedRoster.Resolver.class)
 @Timeout(2 * Clients.PATIENCE_SECONDS)
-@Tag("core")
+@Tag("compat")
 class CuratorIT {
 
     private static SharedRoster roster;
