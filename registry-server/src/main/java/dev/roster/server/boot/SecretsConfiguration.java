@@ -1,5 +1,7 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.Peers;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.SealedVersions;
 import dev.roster.server.config.changeset.SealedDrafts;
@@ -9,6 +11,7 @@ import dev.roster.server.config.secret.KeyWrapping;
 import dev.roster.server.config.secret.MasterKeyCheck;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
+import dev.roster.server.lifecycle.Capability;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
@@ -19,6 +22,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -53,8 +57,16 @@ class SecretsConfiguration {
     }
 
     @Bean
-    Job masterKeyCheckJob(Store store, SecretVault vault) {
-        return Job.every("master-key-check", Duration.ofSeconds(10), new MasterKeyCheck(store, vault)::run)
+    Capability decryption(Peers peers, ClusterView cluster, Store store, SecretVault vault) {
+        Capability decryption = new Capability(peers, cluster, Capability.Kind.MASTER_KEYS,
+                new MasterKeyCheck(store, vault)::passes);
+        decryption.open();
+        return decryption;
+    }
+
+    @Bean
+    Job masterKeyCheckJob(@Qualifier("decryption") Capability decryption) {
+        return Job.every("master-key-check", Duration.ofSeconds(10), decryption::look)
                 .shutdown(Job.Shutdown.INTERRUPT);
     }
 

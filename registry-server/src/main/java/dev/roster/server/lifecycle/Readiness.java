@@ -18,16 +18,18 @@ public final class Readiness {
     private final ClusterView cluster;
     private final BooleanSupplier hasAdmin;
     private final DeployedRevision deployed;
-    private final WriteReadiness room;
+    private final Capability room;
+    private final Capability masterKeys;
     private final BooleanSupplier servesStreams;
 
-    public Readiness(ClusterView cluster, BooleanSupplier hasAdmin, DeployedRevision deployed, WriteReadiness room,
-            BooleanSupplier servesStreams) {
+    public Readiness(ClusterView cluster, BooleanSupplier hasAdmin, DeployedRevision deployed, Capability room,
+            Capability masterKeys, BooleanSupplier servesStreams) {
         this.servesStreams = servesStreams;
         this.cluster = cluster;
         this.hasAdmin = hasAdmin;
         this.deployed = deployed;
         this.room = room;
+        this.masterKeys = masterKeys;
     }
 
     /** Up once the member has caught up and an admin exists, even if its data is stale now. */
@@ -36,15 +38,16 @@ public final class Readiness {
         return health(state.caughtUp() && isAdmitted(state));
     }
 
-    /** Up while the data is current, unless a full disk makes other members the better choice. */
+    /** Up while the data is current, unless a full disk or a missing master key makes other members the better choice. */
     public Health cluster() {
         ClusterState state = cluster.state();
-        return health(state.isReady() && isAdmitted(state) && !room.isLeftToOthers() && servesStreams.getAsBoolean());
+        return health(state.isReady() && isAdmitted(state) && !room.isLeftToOthers() && !masterKeys.isLeftToOthers()
+                && servesStreams.getAsBoolean());
     }
 
     /** Whether there is room for new data. */
     public Health writes() {
-        return room.hasRoom() ? Health.up().build() : Health.status(READ_ONLY).build();
+        return room.isPresent() ? Health.up().build() : Health.status(READ_ONLY).build();
     }
 
     /** Whether a rolling upgrade may continue with the next member. */

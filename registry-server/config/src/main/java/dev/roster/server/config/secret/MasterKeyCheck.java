@@ -8,10 +8,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Logs when this member lacks a master key that stored secrets need, before an application asks for one. The member stays
- * ready, because discovery and other configuration work without it. Not thread-safe.
- */
+/** Finds out whether this member has the master keys that stored secrets need, before an application asks. Thread-safe. */
 public final class MasterKeyCheck {
     private static final Logger log = LoggerFactory.getLogger(MasterKeyCheck.class);
 
@@ -24,8 +21,8 @@ public final class MasterKeyCheck {
         this.keys = vault.keys();
     }
 
-    /** Logs the problems if they have changed. */
-    public void run() {
+    /** Returns whether it has them all, and logs the problems if they have changed. */
+    public synchronized boolean passes() {
         List<String> problems = problems();
         if (!problems.equals(reported)) {
             if (problems.isEmpty()) {
@@ -36,6 +33,7 @@ public final class MasterKeyCheck {
                     problem));
             reported = problems;
         }
+        return problems.isEmpty();
     }
 
     /** Tries one data key of each master key. They are cached, so a key management service is not asked again. */
