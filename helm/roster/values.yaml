@@ -200,7 +200,7 @@ secrets:
   # when charts are rendered outside the cluster (Argo CD, 'helm template').
   masterKeySecret: ""
   # boolean: whether the chart renders outside the cluster although the values name no master key. For a single server that keeps its
-  # key in its volume, or a key in extraEnvFrom. Several members without a key cannot store secrets of configuration.
+  # key in its volume, or a key in extraEnvFrom: then the chart generates none. Several members without a key cannot store secrets.
   allowNoMasterKey: false
   # boolean: whether the chart generates keys even when it cannot look for existing ones in the cluster. They then differ with each
   # rendering, so this is for previews such as 'helm diff', and not for Argo CD.

@@ -19,7 +19,7 @@
 {{- fail (printf "the members are stopped: the StatefulSet has 0 replicas. Start them before you upgrade, as many as there were: kubectl -n %s scale statefulset %s --replicas=%d" .Release.Namespace (include "roster.fullname" .) $replicas) -}}
 {{- end -}}
 {{- include "roster.checkVolumes" (dict "root" . "running" $running) -}}
-{{- include "roster.checkMasterKey" (dict "root" . "running" $running) -}}
+{{- include "roster.checkMasterKey" (dict "root" . "pod" (dig "spec" "template" "spec" dict $running)) -}}
 {{- if gt $replicas $before -}}
 {{- include "roster.checkMore" (dict "root" . "before" $before) -}}
 {{- else if and (lt $replicas $before) $running.status (not ($running.status).readyReplicas) -}}
@@ -29,6 +29,8 @@
 {{- end -}}
 {{- include "roster.checkMajority" (dict "root" . "replicas" (min $before $replicas)) -}}
 {{- else -}}
+{{- $first := lookup "v1" "Pod" .Release.Namespace (printf "%s-0" (include "roster.fullname" .)) -}}
+{{- include "roster.checkMasterKey" (dict "root" . "pod" (dig "spec" dict $first)) -}}
 {{- /* The StatefulSet was deleted without its pods, to enlarge volumes. A new one would stop surplus members that still vote. */}}
 {{- $surplus := printf "%s-%d" (include "roster.fullname" .) $replicas -}}
 {{- if and .Release.IsUpgrade (lookup "v1" "Pod" .Release.Namespace $surplus) -}}
@@ -68,11 +70,22 @@
 {{- end -}}
 {{- end -}}
 
-{{/* Rejects an upgrade that has lost secrets.masterKeySecret, and would give members another key. Called with a dict of root and running. */}}
+{{/*
+Rejects an upgrade that has lost the value with the master key, and would give members a generated one. Called with a dict of root
+and pod (the spec of a running member).
+*/}}
 {{- define "roster.checkMasterKey" -}}
 {{- $root := .root -}}
 {{- $made := include "roster.masterKeySecret" $root -}}
-{{- range dig "spec" "template" "spec" "volumes" list .running -}}
+{{- if include "roster.makesMasterKey" $root -}}
+{{- range (dig "containers" list .pod | first | default dict).env -}}
+{{- $name := lower .name | replace "_" "" | replace "." "" | replace "-" "" -}}
+{{- if and (hasPrefix "rostersecretsmasterkey" $name) (ne (.value | default "") "/etc/roster/secrets/master-key") -}}
+{{- fail (printf "the values name no master key, but the members get theirs from the variable %s, and could not decrypt secrets with another: keep it in the values, or name a secret with that key in secrets.masterKeySecret" .name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- range dig "volumes" list .pod -}}
 {{- $used := (.secret).secretName -}}
 {{- if and (eq .name "secrets") (include "roster.makesMasterKey" $root) (ne $used $made) -}}
 {{- $keys := (lookup "v1" "Secret" $root.Release.Namespace $used).data -}}

@@ -159,7 +159,9 @@ with the members' certificate. A single server without a key makes one itself, i
 */}}
 {{- define "roster.makesMasterKey" -}}
 {{- $single := eq (int .Values.replicaCount) 1 -}}
+{{- $made := lookup "v1" "Secret" .Release.Namespace (printf "%s-master-key" (include "roster.fullname" .)) -}}
 {{- if include "roster.hasGivenMasterKey" . -}}
+{{- else if and (.Values.secrets).allowNoMasterKey .Values.extraEnvFrom (not $made) -}}
 {{- else if .Values.tls.existingSecret -}}
 {{- if or (lookup "v1" "Secret" .Release.Namespace .Values.tls.existingSecret) (and (not $single) (include "roster.sees" .)) -}}true{{- end -}}
 {{- else if or $single (.Values.certManager).members -}}{{- include "roster.sees" . -}}

@@ -93,6 +93,16 @@ class MasterKeyTest {
     }
 
     @Test
+    void noUpgradeReplacesAKeyFromTheEnvironmentEvenWhileTheStatefulSetIsDeleted() {
+        kubernetes.put("/api/v1/namespaces/infra/pods/demo-roster-0", """
+                {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "demo-roster-0"},
+                 "spec": {"containers": [{"env": [{"name": "ROSTER_SECRETS_MASTERKEY", "valueFrom": {}}]}]}}""");
+
+        assertThatThrownBy(Chart::render).hasMessageContaining("from the variable ROSTER_SECRETS_MASTERKEY");
+        assertThat(secretVolume(Chart.render("secrets: {masterKeySecret: mine}"))).isEqualTo("mine");
+    }
+
+    @Test
     void anOwnSecretIsUsedInstead() {
         for (var replicas : new int[]{1, 3}) {
             var chart = Chart.render("{replicaCount: " + replicas + ", secrets: {masterKeySecret: mine}}");
@@ -105,7 +115,8 @@ class MasterKeyTest {
     @ParameterizedTest
     @ValueSource(strings = {"replicaCount: 1", "properties: {roster.secrets.master-key-file: /keys/mine}",
             "extraEnv: [{name: ROSTER_SECRETS_MASTERKEY, value: mine}]", "tls: {existingSecret: not-seen-from-here}",
-            "secretProperties: {roster.secrets.master-key: {name: mine, key: key}}", "certManager: {members: true}"})
+            "secretProperties: {roster.secrets.master-key: {name: mine, key: key}}", "certManager: {members: true}",
+            "{extraEnvFrom: [{secretRef: {name: mine}}], secrets: {allowNoMasterKey: true}}"})
     void leavesTheKeyToOthers(String values) {
         var chart = Chart.render(values);
 
