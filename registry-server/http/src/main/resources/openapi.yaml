@@ -11236,6 +11236,7 @@ components:
         maxStateBytes: {type: integer, format: int64, description: The size of the state from which it rejects new data}
         streams: {type: integer, format: int64, description: Open streams of changes}
         maxStreams: {type: integer, format: int64}
+        missingMasterKeys: {type: array, items: {type: string}, description: Ids of the master keys that stored secrets need and it lacks; absent before 0.3.0}
 
     MemberResponse:
       type: object

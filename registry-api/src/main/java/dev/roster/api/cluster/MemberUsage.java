@@ -1,5 +1,6 @@
 package dev.roster.api.cluster;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,16 @@ import org.jspecify.annotations.Nullable;
  * @param maxStateBytes the size of the state from which it refuses new data
  * @param streams open streams of changes
  * @param maxStreams the number of streams from which it refuses new ones
+ * @param missingMasterKeys ids of the master keys that stored secrets need and it lacks; null before 0.3.0
  */
 public record MemberUsage(String member, @Nullable Long behind, long heapBytes, long maxHeapBytes, long diskFreeBytes,
-        boolean diskFull, long stateBytes, long maxStateBytes, long streams, long maxStreams) {}
+        boolean diskFull, long stateBytes, long maxStateBytes, long streams, long maxStreams,
+        @Nullable List<String> missingMasterKeys) {
+
+    /** Creates the usage of a member that does not report its master keys. */
+    public MemberUsage(String member, @Nullable Long behind, long heapBytes, long maxHeapBytes, long diskFreeBytes,
+            boolean diskFull, long stateBytes, long maxStateBytes, long streams, long maxStreams) {
+        this(member, behind, heapBytes, maxHeapBytes, diskFreeBytes, diskFull, stateBytes, maxStateBytes, streams,
+                maxStreams, null);
+    }
+}

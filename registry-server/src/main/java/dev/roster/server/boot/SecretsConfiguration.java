@@ -8,21 +8,20 @@ import dev.roster.server.config.changeset.SealedDrafts;
 import dev.roster.server.config.git.SealedSources;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.KeyWrapping;
-import dev.roster.server.config.secret.MasterKeyCheck;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
-import dev.roster.server.lifecycle.Capability;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
+import dev.roster.server.trust.MasterKeyCheck;
 import dev.roster.server.trust.MasterKeys;
+import dev.roster.server.trust.SharedKeyWrapping;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -31,12 +30,15 @@ import org.springframework.context.annotation.Configuration;
 class SecretsConfiguration {
 
     /** Holds the wrapping in use, so that a {@link KeyWrapping} bean is always one that an embedding program added. */
-    record Wrapping(KeyWrapping keys) {}
+    record Wrapping(SharedKeyWrapping keys) {}
 
     @Bean
     Wrapping secretsWrapping(ObjectProvider<KeyWrapping> added, RosterProperties properties, DataDirectory data,
-            SecureRandom random) {
-        return new Wrapping(added.getIfAvailable(() -> MasterKeys.of(properties, data.path(), random)));
+            SecureRandom random, Peers peers, ClusterView cluster) {
+        SharedKeyWrapping keys = new SharedKeyWrapping(
+                added.getIfAvailable(() -> MasterKeys.of(properties, data.path(), random)), peers, cluster);
+        keys.open();
+        return new Wrapping(keys);
     }
 
     @Bean
@@ -57,16 +59,14 @@ class SecretsConfiguration {
     }
 
     @Bean
-    Capability decryption(Peers peers, ClusterView cluster, Store store, SecretVault vault) {
-        Capability decryption = new Capability(peers, cluster, Capability.Kind.MASTER_KEYS,
-                new MasterKeyCheck(store, vault)::passes);
-        decryption.open();
-        return decryption;
+    MasterKeyCheck masterKeyCheck(Store store, SecretVault vault, Wrapping wrapping) {
+        return new MasterKeyCheck(() -> vault.samples(store.view()), wrapping.keys());
     }
 
     @Bean
-    Job masterKeyCheckJob(@Qualifier("decryption") Capability decryption) {
-        return Job.every("master-key-check", Duration.ofSeconds(10), decryption::look)
+    Job masterKeyCheckJob(MasterKeyCheck check, ClusterView cluster) {
+        return Job.every("master-key-check", Duration.ofSeconds(10), check::run)
+                .onlyIf(() -> cluster.state().caughtUp())
                 .shutdown(Job.Shutdown.INTERRUPT);
     }
 

@@ -7,24 +7,24 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.cluster.ReplicaGate;
 import dev.roster.server.job.Job;
-import dev.roster.server.lifecycle.Capability;
 import dev.roster.server.lifecycle.DeployedRevision;
 import dev.roster.server.lifecycle.FirstAdminTask;
 import dev.roster.server.lifecycle.InitialDataVersion;
 import dev.roster.server.lifecycle.ProtectedMode;
 import dev.roster.server.lifecycle.Readiness;
 import dev.roster.server.lifecycle.StartReport;
+import dev.roster.server.lifecycle.WriteReadiness;
 import dev.roster.server.problem.ProblemMapping;
 import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.raft.AtomixReplicator;
+import dev.roster.server.trust.MasterKeyCheck;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -73,14 +73,14 @@ class ServerConfiguration {
     }
 
     @Bean
-    Capability writeRoom(Peers peers, ClusterView cluster, AtomixReplicator replicator) {
-        Capability room = new Capability(peers, cluster, Capability.Kind.DISK_SPACE, replicator::hasRoom);
+    WriteReadiness writeRoom(Peers peers, ClusterView cluster, AtomixReplicator replicator) {
+        WriteReadiness room = new WriteReadiness(peers, cluster, replicator::hasRoom);
         room.open();
         return room;
     }
 
     @Bean
-    Job writeRoomJob(@Qualifier("writeRoom") Capability room) {
+    Job writeRoomJob(WriteReadiness room) {
         return Job.every("write-readiness", Duration.ofSeconds(3), room::look);
     }
 
@@ -96,12 +96,13 @@ class ServerConfiguration {
 
     @Bean
     Readiness readiness(ClusterView cluster, ObjectProvider<FirstAdminTask> task, RestoreSeed seed, DataDirectory data,
-            RosterProperties properties, @Qualifier("writeRoom") Capability room,
-            @Qualifier("decryption") Capability masterKeys, InitialDataVersion initial, ReplicaGate gate) {
+            RosterProperties properties, WriteReadiness room, InitialDataVersion initial, ReplicaGate gate,
+            MasterKeyCheck masterKeys) {
         FirstAdminTask firstAdmin = task.getIfAvailable();
         return new Readiness(cluster,
-                () -> initial.isSettled() && seed.isSettled() && (firstAdmin == null || firstAdmin.isSettled()),
-                new DeployedRevision(data, properties.cluster().deployedRevision()), room, masterKeys, gate::isOpen);
+                () -> initial.isSettled() && seed.isSettled() && (firstAdmin == null || firstAdmin.isSettled())
+                        && masterKeys.admits(),
+                new DeployedRevision(data, properties.cluster().deployedRevision()), room, gate::isOpen);
     }
 
     @Bean

@@ -18,13 +18,13 @@ class UsageConfiguration {
 
     @Bean(initMethod = "open")
     UsageSurvey usageSurvey(Peers peers, Store store, AtomixReplicator replicator, WatchLimits watches,
-            MeterRegistry meters) {
+            MeterRegistry meters, SecretsConfiguration.Wrapping wrapping) {
         Runtime runtime = Runtime.getRuntime();
         return new UsageSurvey(peers, () -> new Usage(store.view().revision().value(),
                 new Level(runtime.totalMemory() - runtime.freeMemory(), runtime.maxMemory()),
                 new Level(gauge(meters, "roster.store.state.size"), gauge(meters, "roster.store.state.limit")),
                 new Level(gauge(meters, "roster.watch.streams"), watches.maxStreams()),
-                gauge(meters, "roster.store.disk.usable"), !replicator.hasRoom()));
+                gauge(meters, "roster.store.disk.usable"), !replicator.hasRoom(), wrapping.keys().missing()));
     }
 
     /** Returns 0 for a metric that is disabled or not yet registered. */

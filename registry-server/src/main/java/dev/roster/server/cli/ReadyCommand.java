@@ -65,7 +65,7 @@ final class ReadyCommand implements Callable<String> {
             return switch (status) {
                 case 200 -> READY;
                 case 503 ->
-                    "is not ready: it knows no leader, has not caught up, or its disk is full. Its log says which.";
+                    "is not ready: it knows no leader, has not caught up, lacks a master key, or its disk is full. Its log says which.";
                 default -> "answers " + status + ", which Roster does not. Check the address.";
             };
         } catch (IllegalArgumentException e) {

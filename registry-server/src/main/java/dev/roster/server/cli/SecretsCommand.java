@@ -52,7 +52,8 @@ final class SecretsCommand {
             throw new OperatorCommand.Refused(last.remaining()
                     + " data keys are still wrapped by another master key: others change them at the same time. Try again.");
         }
-        return "Master key %s wraps all data keys; %d were rewrapped.".formatted(last.masterKey(), rewrapped);
+        return "Master key %s wraps all data keys; %d were rewrapped. Make sure that you have a copy of it: new backups need it."
+                .formatted(last.masterKey(), rewrapped);
     }
 
     private static String describe(InputStream answer) throws IOException {

@@ -213,12 +213,21 @@ final class MemberCheck {
 
     private void usage(URI url) throws IOException {
         try {
-            read(get(url, STATUS + "/usage"), ClusterUsage.class).members()
-                    .forEach(member -> findings.addAll(room(member)));
+            for (MemberUsage member : read(get(url, STATUS + "/usage"), ClusterUsage.class).members()) {
+                findings.addAll(room(member));
+                masterKeys(member).ifPresent(findings::add);
+            }
         } catch (RefusedException e) {
             findings.add(Finding.skipped("store-room", url + " does not report it, with " + e.getMessage(),
                     "The first servers of 0.1.0 cannot."));
         }
+    }
+
+    private static Optional<Finding> masterKeys(MemberUsage member) {
+        return Optional.ofNullable(member.missingMasterKeys()).filter(ids -> !ids.isEmpty())
+                .map(ids -> Finding.bad("master-key", member.member() + " lacks master key " + String.join(", ", ids),
+                        "every key that stored secrets need",
+                        "Add it to that member's keys (docs/operating/encryption-keys.md)."));
     }
 
     static List<Finding> room(MemberUsage member) {

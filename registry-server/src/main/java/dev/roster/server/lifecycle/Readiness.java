@@ -16,43 +16,41 @@ public final class Readiness {
     static final Status READ_ONLY = new Status("READ_ONLY");
 
     private final ClusterView cluster;
-    private final BooleanSupplier hasAdmin;
+    private final BooleanSupplier prepared;
     private final DeployedRevision deployed;
-    private final Capability room;
-    private final Capability masterKeys;
+    private final WriteReadiness room;
     private final BooleanSupplier servesStreams;
 
-    public Readiness(ClusterView cluster, BooleanSupplier hasAdmin, DeployedRevision deployed, Capability room,
-            Capability masterKeys, BooleanSupplier servesStreams) {
+    /** @param prepared whether a member that has caught up has what it needs to serve, such as an admin and its master keys */
+    public Readiness(ClusterView cluster, BooleanSupplier prepared, DeployedRevision deployed, WriteReadiness room,
+            BooleanSupplier servesStreams) {
         this.servesStreams = servesStreams;
         this.cluster = cluster;
-        this.hasAdmin = hasAdmin;
+        this.prepared = prepared;
         this.deployed = deployed;
         this.room = room;
-        this.masterKeys = masterKeys;
     }
 
-    /** Up once the member has caught up and an admin exists, even if its data is stale now. */
+    /** Up once the member has caught up and is prepared, even if its data is stale now. */
     public Health reads() {
         ClusterState state = cluster.state();
         return health(state.caughtUp() && isAdmitted(state));
     }
 
-    /** Up while the data is current, unless a full disk or a missing master key makes other members the better choice. */
+    /** Up while the data is current, unless a full disk makes other members the better choice. */
     public Health cluster() {
         ClusterState state = cluster.state();
-        return health(state.isReady() && isAdmitted(state) && !room.isLeftToOthers() && !masterKeys.isLeftToOthers()
-                && servesStreams.getAsBoolean());
+        return health(state.isReady() && isAdmitted(state) && !room.isLeftToOthers() && servesStreams.getAsBoolean());
     }
 
     /** Whether there is room for new data. */
     public Health writes() {
-        return room.isPresent() ? Health.up().build() : Health.status(READ_ONLY).build();
+        return room.hasRoom() ? Health.up().build() : Health.status(READ_ONLY).build();
     }
 
     /** Whether a rolling upgrade may continue with the next member. */
     private boolean isAdmitted(ClusterState state) {
-        return hasAdmin.getAsBoolean() && deployed.admits(state);
+        return prepared.getAsBoolean() && deployed.admits(state);
     }
 
     private static Health health(boolean up) {

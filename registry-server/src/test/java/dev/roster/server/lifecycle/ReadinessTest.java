@@ -28,10 +28,9 @@ class ReadinessTest {
     @TempDir
     private Path directory;
 
-    /** The other members by what they answer: 1 has what is asked for, 0 has not, null is away. */
+    /** The other members by what they answer: 1 takes new data, 0 does not, null is away. */
     private final Map<String, @Nullable Integer> others = new TreeMap<>();
     private boolean room = true;
-    private boolean decrypts = true;
 
     private ClusterState state(@Nullable String leader, boolean caughtUp) {
         List<ClusterMember> members = Stream.concat(Stream.of("member-1"), others.keySet().stream())
@@ -39,12 +38,8 @@ class ReadinessTest {
         return new ClusterState(null, "member-1", leader, 1, 7, members, 1, caughtUp);
     }
 
-    private Capability room(ClusterState state) {
-        return new Capability(new Answers(), () -> state, Capability.Kind.DISK_SPACE, () -> room);
-    }
-
-    private Capability keys(ClusterState state) {
-        return new Capability(new Answers(), () -> state, Capability.Kind.MASTER_KEYS, () -> decrypts);
+    private WriteReadiness room(ClusterState state) {
+        return new WriteReadiness(new Answers(), () -> state, () -> room);
     }
 
     private final class Answers implements Peers {
@@ -82,7 +77,7 @@ class ReadinessTest {
 
         try (DataDirectory data = DataDirectory.open(directory)) {
             Readiness readiness = new Readiness(() -> state, () -> admin, new DeployedRevision(data, null),
-                    room(state), keys(state), () -> true);
+                    room(state), () -> true);
 
             assertThat(readiness.cluster().getStatus().getCode()).isEqualTo(all);
             assertThat(readiness.reads().getStatus().getCode()).isEqualTo(readers);
@@ -101,7 +96,6 @@ class ReadinessTest {
 
         try (DataDirectory data = DataDirectory.open(directory)) {
             Readiness probes = new Readiness(() -> state, () -> true, new DeployedRevision(data, null), room(state),
-                    keys(state),
                     () -> true);
 
             assertThat(probes.cluster().getStatus().getCode()).isEqualTo(readiness);
@@ -115,11 +109,10 @@ class ReadinessTest {
         others.put("member-2", 1);
         others.put("member-3", 1);
         ClusterState state = state("member-2", true);
-        Capability writeRoom = room(state);
+        WriteReadiness writeRoom = room(state);
 
         try (DataDirectory data = DataDirectory.open(directory)) {
             Readiness readiness = new Readiness(() -> state, () -> true, new DeployedRevision(data, null), writeRoom,
-                    keys(state),
                     () -> true);
             room = false;
             writeRoom.look();
@@ -132,35 +125,16 @@ class ReadinessTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"1, OUT_OF_SERVICE", "0, UP"})
-    void aMemberWithoutAMasterKeyFailsItsFirstProbeIfAMajorityHasIt(int third, String first) throws IOException {
-        others.put("member-2", 1);
-        others.put("member-3", third);
-        ClusterState state = state("member-2", true);
-        decrypts = false;
-
-        try (DataDirectory data = DataDirectory.open(directory)) {
-            Readiness readiness = new Readiness(() -> state, () -> true, new DeployedRevision(data, null), room(state),
-                    keys(state), () -> true);
-            assertThat(readiness.cluster().getStatus().getCode()).isEqualTo(first);
-            assertThat(readiness.reads().getStatus().getCode()).isEqualTo("UP");
-
-            decrypts = true;
-            assertThat(readiness.cluster().getStatus().getCode()).isEqualTo("UP");
-        }
-    }
-
     @Test
     void staysWhenTheOthersAreAsFullOrAway() {
         room = false;
-        Capability alone = room(state("member-1", true));
+        WriteReadiness alone = room(state("member-1", true));
         alone.look();
         assertThat(alone.isLeftToOthers()).isFalse();
 
         others.put("member-2", 1);
         others.put("member-3", 0);
-        Capability three = room(state("member-2", true));
+        WriteReadiness three = room(state("member-2", true));
         three.look();
         assertThat(three.isLeftToOthers()).isFalse();
 

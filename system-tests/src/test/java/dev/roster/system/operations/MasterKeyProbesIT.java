@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,19 +40,30 @@ class MasterKeyProbesIT {
             files.add(secrets.file(right));
             builder.property("roster.secrets.master-key-file", files.getLast().toString());
         })) {
-            publishASecret(cluster);
+            assertThat(call(cluster, cluster.awaitLeader(), "PUT", "/api/v1/namespaces/default/configs/billing", """
+                    {"format": "yaml", "content": "password: '{secret}sesame'"}""").statusCode()).isEqualTo(201);
             RosterProcess first = cluster.members().getFirst();
 
             restart(first, files.getFirst(), wrong);
             await("its verdict").atMost(PATIENCE).failFast("it was ready", first::isReady)
-                    .until(() -> first.log().contains("This member is not ready while it cannot decrypt secrets"));
+                    .until(() -> first.log().contains("This member is not ready until it has the missing master key"));
             assertThat(first.isReady()).isFalse();
+            assertThat(call(cluster, first, "GET", "/actuator/health/readers", "").statusCode()).isEqualTo(503);
+            assertThat(call(cluster, first, "POST", "/api/v1/namespaces/default/secret-keys/rotation", "").body())
+                    .contains("secrets-unavailable", "is missing on");
+            assertThat(ServerCommand.run(directory, PATIENCE, "doctor", "--url=" + cluster.awaitLeader().address(),
+                    "--token-file=" + secrets.file(cluster.token())).output())
+                    .contains(cluster.id(first) + " lacks master key");
 
             Files.writeString(files.getFirst(), right + "\n" + wrong + "\n");
             first.awaitReady();
 
-            restart(first, files.getFirst(), wrong);
-            restart(cluster.members().get(1), files.get(1), wrong);
+            // Both still have the data key in their caches.
+            Files.writeString(files.getFirst(), wrong + "\n");
+            await("it steps aside").atMost(PATIENCE).until(() -> !first.isReady());
+            Files.writeString(files.get(1), wrong + "\n");
+            await("the second notices").atMost(PATIENCE)
+                    .until(() -> cluster.members().get(1).log().contains("cannot decrypt secrets"));
             cluster.members().forEach(RosterProcess::awaitReady);
         }
     }
@@ -62,15 +74,14 @@ class MasterKeyProbesIT {
         member.start();
     }
 
-    private static void publishASecret(RosterCluster cluster) throws IOException, InterruptedException {
-        HttpRequest request = HttpRequest
-                .newBuilder(cluster.awaitLeader().address().resolve("/api/v1/namespaces/default/configs/billing"))
+    private static HttpResponse<String> call(RosterCluster cluster, RosterProcess member, String method, String path,
+            String json) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(member.address().resolve(path))
                 .headers("Authorization", "Bearer " + cluster.token(), "Content-Type", "application/json",
                         "If-None-Match", "*")
-                .PUT(BodyPublishers.ofString("""
-                        {"format": "yaml", "content": "password: '{secret}sesame'"}""")).build();
+                .method(method, BodyPublishers.ofString(json)).build();
         try (HttpClient client = HttpClient.newHttpClient()) {
-            assertThat(client.send(request, BodyHandlers.discarding()).statusCode()).isEqualTo(201);
+            return client.send(request, BodyHandlers.ofString());
         }
     }
 }

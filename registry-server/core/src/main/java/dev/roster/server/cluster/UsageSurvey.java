@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the resource usage and limits of all members in parallel. Thread-safe. */
 public final class UsageSurvey {
@@ -62,22 +63,26 @@ public final class UsageSurvey {
      * @param streams open streams of changes
      * @param diskFreeBytes free space on the disk of its log
      * @param diskFull whether it rejects new data for lack of disk space
+     * @param missingMasterKeys ids of those that stored secrets need and it lacks; null if it is too old to report them
      */
-    public record Usage(long revision, Level heap, Level state, Level streams, long diskFreeBytes, boolean diskFull) {
+    public record Usage(long revision, Level heap, Level state, Level streams, long diskFreeBytes, boolean diskFull,
+            @Nullable List<String> missingMasterKeys) {
 
         private static final int VERSION = 1;
 
         private byte[] encode() {
             ValueWriter writer = new ValueWriter(VERSION).number(revision);
             List.of(heap, state, streams).forEach(level -> writer.number(level.used()).number(level.limit()));
-            return writer.number(diskFreeBytes).flag(diskFull).toBytes();
+            writer.number(diskFreeBytes).flag(diskFull);
+            return (missingMasterKeys == null ? writer : writer.texts(missingMasterKeys)).toBytes();
         }
 
         /** Ignores what follows the known fields, so that later versions may add some. */
         private static Usage decode(byte[] answer) {
             ValueReader reader = new ValueReader(answer, VERSION);
             return new Usage(reader.number("revision"), level(reader, "heap"), level(reader, "state"),
-                    level(reader, "streams"), reader.number("diskFreeBytes"), reader.flag("diskFull"));
+                    level(reader, "streams"), reader.number("diskFreeBytes"), reader.flag("diskFull"),
+                    reader.atEnd() ? null : reader.texts("missingMasterKeys"));
         }
 
         private static Level level(ValueReader reader, String field) {

@@ -1,7 +1,11 @@
 package dev.roster.server.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
+import dev.roster.server.cluster.UsageSurvey.Level;
+import dev.roster.server.cluster.UsageSurvey.Usage;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
 import java.time.Duration;
 import java.util.HashMap;
@@ -12,10 +16,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.roster.server.cluster.UsageSurvey.Level;
-import dev.roster.server.cluster.UsageSurvey.Usage;
 
 class UsageSurveyTest {
 
@@ -38,7 +38,8 @@ class UsageSurveyTest {
     }
 
     private static Usage usage(long revision) {
-        return new Usage(revision, new Level(1, 2), new Level(3, 4), new Level(5, 6), 1L << 40, true);
+        return new Usage(revision, new Level(1, 2), new Level(3, 4), new Level(5, 6), 1L << 40, true,
+                revision % 2 == 0 ? null : List.of("lost"));
     }
 
     private record Wire(String self, Map<String, UnaryOperator<byte[]>> answering) implements Peers {

@@ -12,6 +12,7 @@ import dev.roster.server.config.secret.SecretException.SecretUnreadableException
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.Value;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -19,8 +20,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -78,6 +81,22 @@ public final class SecretVault {
                 .description("Secrets encrypted, decrypted, or failed because of a missing master key or altered"
                         + " data")
                 .tag("outcome", outcome).register(meters);
+    }
+
+    /** A wrapped data key with its context, on which a master key can be tried. */
+    public record Sample(KeyWrapping.Wrapped wrapped, Value context) {
+
+        /** Returns the id of the master key that it needs. */
+        public String masterKey() {
+            return wrapped.masterKey();
+        }
+    }
+
+    /** Returns one stored data key of each master key in use. */
+    public List<Sample> samples(ReadView view) {
+        Set<String> seen = new HashSet<>();
+        return keys.all(view).stream().filter(key -> seen.add(key.wrapped().masterKey()))
+                .map(key -> new Sample(key.wrapped(), Value.of(key.context()))).toList();
     }
 
     /** Exposes the data keys to key rotation. */

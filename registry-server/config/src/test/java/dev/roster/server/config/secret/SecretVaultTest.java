@@ -67,17 +67,13 @@ class SecretVaultTest {
     }
 
     @Test
-    void aMemberNoticesThatItLacksTheMasterKeyOfStoredSecrets() {
-        byte[] other = new byte[32];
-        other[0] = 1;
-        MasterKeyCheck stranger = new MasterKeyCheck(local.store,
-                vault(new LocalKeyWrapping(() -> List.of(new MasterKey(other)), () -> {}, new SecureRandom())));
-        assertThat(stranger.problems()).isEmpty();
+    void hasOneSampleOfEachMasterKeyInUse() {
+        assertThat(vault.samples(local.store.view())).isEmpty();
 
         seal(DocumentFormat.YAML, "a: '{secret}hunter2'");
+        var _ = vault.seal(local.store.view(), OTHER_PLACE, DocumentFormat.YAML, "a: '{secret}hunter2'");
 
-        assertThat(stranger.problems()).singleElement().asString().contains("master key " + MASTER.id() + " is needed");
-        assertThat(new MasterKeyCheck(local.store, vault).problems()).isEmpty();
+        assertThat(vault.samples(local.store.view())).map(SecretVault.Sample::masterKey).containsExactly(MASTER.id());
     }
 
     static Stream<Arguments> documents() {

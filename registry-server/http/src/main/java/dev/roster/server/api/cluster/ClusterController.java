@@ -69,6 +69,7 @@ final class ClusterController {
     private static MemberUsage usage(String member, UsageSurvey.Usage usage, UsageSurvey.@Nullable Usage leader) {
         return new MemberUsage(member, leader == null ? null : Math.max(0, leader.revision() - usage.revision()),
                 usage.heap().used(), usage.heap().limit(), usage.diskFreeBytes(), usage.diskFull(),
-                usage.state().used(), usage.state().limit(), usage.streams().used(), usage.streams().limit());
+                usage.state().used(), usage.state().limit(), usage.streams().used(), usage.streams().limit(),
+                usage.missingMasterKeys());
     }
 }
