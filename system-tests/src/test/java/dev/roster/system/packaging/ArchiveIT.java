@@ -27,7 +27,7 @@ class ArchiveIT {
 
     @BeforeAll
     static void unpack() throws Exception {
-        Path archive = Program.pack(folder, "archive");
+        Path archive = Packages.archive();
         home = Files.createDirectory(folder.resolve("un packed"));
         Program.run(folder, "tar", "-xf", archive, "-C", home, "--strip-components=1");
         roster = Files.createSymbolicLink(folder.resolve("roster"), home.resolve("bin/roster"));

@@ -24,7 +24,7 @@ class DebianPackageIT {
     @BeforeAll
     static void pack() throws Exception {
         Tools.require("dpkg-deb");
-        deb = Program.pack(folder, "deb");
+        deb = Packages.deb();
     }
 
     @Test

@@ -51,15 +51,6 @@ record Program(Process process, Path log) implements AutoCloseable {
         }
     }
 
-    /** Returns the one package of a kind that {@code bin/roster package} makes. */
-    static Path pack(Path folder, String kind) throws IOException, InterruptedException {
-        Path packages = folder.resolve("packages");
-        System.out.print(run(folder, PROJECT.resolve("packaging/make-packages"), JDK, SERVER_JAR, packages, kind));
-        try (Stream<Path> files = Files.list(packages)) {
-            return files.filter(file -> !file.toString().endsWith(".sha256")).findFirst().orElseThrow();
-        }
-    }
-
     /** Copies files of the project to the same paths below a folder, with their permissions. */
     static void copyFromProject(Path folder, List<String> files) throws IOException {
         for (String file : files) {
