@@ -33,6 +33,9 @@ public final class SharedKeyWrapping implements KeyWrapping {
     /** Ids of the master keys that failed when they were last tried. */
     private final Set<String> failing = ConcurrentHashMap.newKeySet();
 
+    /** Id of the master key that the voters have accepted since the last check: a rotation wraps many data keys. */
+    private volatile String accepted = "";
+
     /** What the voters say about a key. One that is unreachable, or too old to know the request, is in neither list. */
     record Poll(int voters, List<String> having, List<String> lacking) {
 
@@ -69,12 +72,16 @@ public final class SharedKeyWrapping implements KeyWrapping {
     @Override
     public Wrapped wrap(byte[] key, byte[] context) {
         Wrapped wrapped = own.wrap(key, context);
+        if (wrapped.masterKey().equals(accepted)) {
+            return wrapped;
+        }
         Poll poll = poll(new Sample(wrapped, Value.of(context)), true);
         if (!poll.majorityMayHaveIt()) {
             throw new MasterKeyUnavailableException("this member's current master key " + wrapped.masterKey()
                     + " is missing on " + String.join(", ", poll.lacking())
                     + ". Give it to all members, or correct the keys of " + peers.self(), null);
         }
+        accepted = wrapped.masterKey();
         return wrapped;
     }
 
@@ -90,6 +97,7 @@ public final class SharedKeyWrapping implements KeyWrapping {
 
     /** Tries the samples with the keys that this member has now, and returns why each one fails that does. */
     Map<Sample, String> check(List<Sample> samples) {
+        accepted = "";
         Map<Sample, String> problems = new LinkedHashMap<>();
         samples.forEach(sample -> attempt(sample).ifPresent(problem -> problems.put(sample, problem)));
         List<String> ids = problems.keySet().stream().map(Sample::masterKey).toList();
@@ -109,6 +117,8 @@ public final class SharedKeyWrapping implements KeyWrapping {
             return Optional.empty();
         } catch (MasterKeyUnavailableException e) {
             return Optional.of(String.valueOf(e.getMessage()));
+        } catch (RuntimeException e) {
+            return Optional.of("master key " + sample.masterKey() + " failed with " + e);
         }
     }
 

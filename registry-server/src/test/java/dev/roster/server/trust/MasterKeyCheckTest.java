@@ -93,6 +93,26 @@ class MasterKeyCheckTest {
         assertThat(c.wrapping.wrap(new byte[32], CONTEXT).masterKey()).isEqualTo(WRONG.id());
     }
 
+    @Test
+    void theVotersAreAskedOnceBetweenTwoChecks() {
+        var _ = c.wrapping.wrap(new byte[32], CONTEXT);
+        a.keys = List.of(WRONG);
+        b.keys = List.of(WRONG);
+        assertThat(c.wrapping.wrap(new byte[32], CONTEXT).masterKey()).isEqualTo(RIGHT.id());
+
+        c.check.run();
+        assertThatThrownBy(() -> c.wrapping.wrap(new byte[32], CONTEXT))
+                .isInstanceOf(MasterKeyUnavailableException.class);
+    }
+
+    @Test
+    void anyErrorOfTheProviderCountsAsAMissingKey() {
+        Stream.of(a, b, c).forEach(member -> member.broken = true);
+
+        assertThat(c.check.admits()).isTrue();
+        assertThat(c.wrapping.missing()).containsExactly(RIGHT.id());
+    }
+
     private static MasterKey key(int fill) {
         byte[] bytes = new byte[32];
         Arrays.fill(bytes, (byte) fill);
@@ -111,15 +131,23 @@ class MasterKeyCheckTest {
         private final SharedKeyWrapping wrapping;
         private final MasterKeyCheck check;
         private List<MasterKey> keys = List.of(RIGHT);
+        private boolean broken;
 
         Member(String id) {
             this.id = id;
             List<ClusterMember> voters = Stream.of("a", "b", "c")
                     .map(voter -> new ClusterMember(voter, null, true, true, null, null)).toList();
-            wrapping = new SharedKeyWrapping(new LocalKeyWrapping(() -> keys, () -> {}, new SecureRandom()), this,
+            wrapping = new SharedKeyWrapping(new LocalKeyWrapping(this::keys, () -> {}, new SecureRandom()), this,
                     () -> new ClusterState(null, id, "a", 1, 7, voters, 1, true));
             wrapping.open();
             check = new MasterKeyCheck(() -> stored, wrapping);
+        }
+
+        private List<MasterKey> keys() {
+            if (broken) {
+                throw new IllegalStateException("the provider is broken");
+            }
+            return keys;
         }
 
         boolean isReadyAfterACheck() {

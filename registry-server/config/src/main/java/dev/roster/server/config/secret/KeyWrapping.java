@@ -5,8 +5,8 @@ import dev.roster.server.store.Value;
 /**
  * A provider of master keys, which encrypt (wrap) the data keys of namespaces: for example a file on each member, or a
  * key management service that never exports its keys. Every member must be able to unwrap what any member has wrapped.
- * Methods are called from any thread and may block; unwrapped data keys are cached, but each member
- * unwraps one every ten seconds to check its master keys.
+ * Methods are called from any thread and may block, but must time out. Unwrapped data keys are cached, but each member
+ * unwraps one before it becomes ready, and then every ten seconds, to check its master keys.
  */
 public interface KeyWrapping {
 
