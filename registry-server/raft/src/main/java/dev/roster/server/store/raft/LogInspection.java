@@ -86,7 +86,7 @@ final class LogInspection {
 
     private static void checkEnd(SegmentFile last, HighWaterMark mark, long covered) {
         if (!last.endsCleanly()) {
-            if (last.lastIndex() < mark.index() || last.hasEntryBeyondEnd()) {
+            if (last.lastIndex() < mark.index() || last.isCorruptAtEnd()) {
                 throw damaged(last, "entry " + (last.lastIndex() + 1) + " at byte " + last.end() + " can't be read");
             }
             LOG.warn(

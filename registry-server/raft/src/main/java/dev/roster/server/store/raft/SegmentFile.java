@@ -31,6 +31,7 @@ final class SegmentFile {
     /** Length and checksum in front of an entry. */
     static final int RECORD_HEADER_BYTES = 2 * Integer.BYTES;
 
+    private static final int SECTOR_BYTES = 512;
     private static final int VERSION = 1;
     private static final int INDEX_POSITION = 12;
 
@@ -142,16 +143,27 @@ final class SegmentFile {
     }
 
     /**
-     * Returns whether a valid entry follows the unreadable one. That means corruption: a crash leaves an unwritten
-     * tail, not a hole.
+     * Returns whether the unreadable entry is corrupt rather than torn: a valid entry follows it, and none of its sectors
+     * is unwritten. Until a sync returns, a disk may write sectors in any order.
      */
-    boolean hasEntryBeyondEnd() {
+    boolean isCorruptAtEnd() {
         if (bytes.limit() - end < RECORD_HEADER_BYTES) {
             return false;
         }
         int length = bytes.getInt(end);
         return length > 0 && length < bytes.limit() - end - RECORD_HEADER_BYTES
-                && recordLength(end + RECORD_HEADER_BYTES + length) > 0;
+                && recordLength(end + RECORD_HEADER_BYTES + length) > 0
+                && !hasUnwrittenSector(end + RECORD_HEADER_BYTES + length);
+    }
+
+    private boolean hasUnwrittenSector(int endOfEntry) {
+        for (int from = Math.ceilDiv(end, SECTOR_BYTES) * SECTOR_BYTES; from
+                + SECTOR_BYTES <= endOfEntry; from += SECTOR_BYTES) {
+            if (isZero(from, from + SECTOR_BYTES)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the term of an entry that this file holds. */

@@ -13,9 +13,12 @@ import io.atomix.storage.StorageLevel;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -147,6 +150,39 @@ class LogInspectionTest {
         assertThat(SegmentFile.read(segments().getLast()).endsCleanly()).isTrue();
         assertThat(Files.size(segments().getLast())).isEqualTo(SEGMENT_BYTES);
         assertThat(open()).isEqualTo(20);
+    }
+
+    @Test
+    void erasesAnEntryWithAnUnwrittenSectorEvenIfLaterOnesWereWritten() throws IOException {
+        write(5);
+        appendTwoRecordsAndLoseASectorOfTheFirst();
+
+        inspect();
+
+        assertThat(SegmentFile.read(segments().getLast()).endsCleanly()).isTrue();
+        assertThat(open()).isEqualTo(5);
+    }
+
+    @Test
+    void refusesAnUnwrittenSectorInAnAcknowledgedEntry() throws IOException {
+        write(5);
+        appendTwoRecordsAndLoseASectorOfTheFirst();
+        mark.raise(6, TERM);
+
+        assertThatExceptionOfType(MemberStartException.class).isThrownBy(this::inspect)
+                .withMessageContaining("entry 6 at byte");
+    }
+
+    private void appendTwoRecordsAndLoseASectorOfTheFirst() throws IOException {
+        byte[] entry = "x".repeat(1500).getBytes(StandardCharsets.UTF_8);
+        CRC32 crc = new CRC32();
+        crc.update(entry);
+        ByteBuffer records = ByteBuffer.allocate(2 * (SegmentFile.RECORD_HEADER_BYTES + entry.length));
+        while (records.hasRemaining()) {
+            records.putInt(entry.length).putInt((int) crc.getValue()).put(entry);
+        }
+        writeBytes(segments().getLast(), SegmentFile.read(segments().getLast()).end(), records.array());
+        writeBytes(segments().getLast(), 512, new byte[512]);
     }
 
     @Test
