@@ -102,11 +102,13 @@ public final class AtomixReplicator implements Replicator {
                 fatal.fatal(message, cause);
             }
         };
+        AppliedIndex applied = new AppliedIndex(() -> replica.view().revision().value());
         CapturedImage images = new CapturedImage();
         StateFiles files = new StateFiles(directory.raft(), disk::usableBytes, unlessClosing);
         StorePrimitiveType types = new StorePrimitiveType(
-                () -> new StoreService(machine, this::applied, images, files, unlessClosing));
-        this.node = RaftNode.open(config, directory, types, images, files, network, metrics, unlessClosing);
+                () -> new StoreService(machine, applied::isNext, applied::restored, this::applied, images, files,
+                        unlessClosing));
+        this.node = RaftNode.open(config, directory, types, applied, images, files, network, metrics, unlessClosing);
         this.proposer = new Proposer(new SecureRandom().nextLong(),
                 node.openLink(types, this::understandsOneWayMessages),
                 config.isStandalone(),
@@ -181,10 +183,18 @@ public final class AtomixReplicator implements Replicator {
             FatalHandler fatal) {
         MemberDirectory directory = MemberDirectory.open(config.directory(), config.member(),
                 config.version().knows());
-        AtomixReplicator replicator = new AtomixReplicator(config, directory, machine, holdBack,
-                maxStateBytes, disk.apply(directory.raft()), network, meters, fatal);
-        replicator.begin(fatal);
-        return replicator;
+        try {
+            AtomixReplicator replicator = new AtomixReplicator(config, directory, machine, holdBack,
+                    maxStateBytes, disk.apply(directory.raft()), network, meters, fatal);
+            replicator.begin(fatal);
+            return replicator;
+        } catch (RuntimeException e) {
+            if (e instanceof MemberStartException || !MemberStartException.isDiskError(e)) {
+                throw e;
+            }
+            throw new MemberStartException("The data in " + directory.raft() + " can't be used: "
+                    + (e.getCause() == null ? e : e.getCause()) + ".", MemberStartException.CHECK_THE_DISK, e);
+        }
     }
 
     private void begin(FatalHandler fatal) {

@@ -8,6 +8,7 @@ import io.atomix.primitive.PrimitiveTypeRegistry;
 import io.atomix.protocols.raft.RaftServer;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.impl.RaftContext;
+import io.atomix.protocols.raft.impl.RaftServiceManager;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
 import io.atomix.protocols.raft.session.RaftSession;
@@ -25,7 +26,6 @@ import io.atomix.storage.journal.Indexed;
 import io.atomix.storage.journal.JournalReader;
 import io.atomix.utils.concurrent.SingleThreadContext;
 import io.atomix.utils.concurrent.ThreadContextFactory;
-import java.io.IOException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -56,6 +56,7 @@ final class DurableRaftContext extends RaftContext {
     private final ActiveConfiguration configuration;
     private final LogMetrics metrics;
     private final FatalHandler fatal;
+    private final ThreadContextFactory threads;
     private final SequencedSessions sequencedSessions;
     private final Set<MemberId> abstaining = ConcurrentHashMap.newKeySet();
     private final CommitNotices notices = new CommitNotices(this, System::nanoTime);
@@ -69,6 +70,7 @@ final class DurableRaftContext extends RaftContext {
     private final AtomicBoolean leaderHeard = new AtomicBoolean();
     private long lastSegment;
     private boolean becomingLearner;
+    private @Nullable ApplyGuard applies;
     private @Nullable MemberLog log;
     private @Nullable GuardedLogWriter writer;
     private @Nullable RaftLogReader reader;
@@ -84,6 +86,7 @@ final class DurableRaftContext extends RaftContext {
         this.configuration = new ActiveConfiguration(this, state.configurations());
         this.metrics = metrics;
         this.fatal = fatal;
+        this.threads = threads;
         this.sequencedSessions = new SequencedSessions(this, threads);
         if (EXECUTOR.get(getThreadContext()) instanceof ScheduledThreadPoolExecutor executor) {
             // Each append cancels the election timer, which would still wake the thread when it is due.
@@ -101,9 +104,26 @@ final class DurableRaftContext extends RaftContext {
 
     MemberLog memberLog() {
         if (log == null) {
-            log = MemberLog.over(super.getLog());
+            log = MemberLog.over(super.getLog(), this::readFailed);
         }
         return log;
+    }
+
+    /** Has {@link ApplyGuard} apply the entries. Call before the member joins. */
+    void guardApplies(AppliedIndex state) {
+        applies = new ApplyGuard(this, super.getServiceManager().executor(), threads, state, fatal);
+    }
+
+    @Override
+    public RaftServiceManager getServiceManager() {
+        return applies == null ? super.getServiceManager() : applies;
+    }
+
+    /** Atomix would log the error, and never apply or send an entry again. Its constructor already reads the log. */
+    private void readFailed(RuntimeException cause) {
+        if (fatal != null) {
+            fatal.fatal("The log could not be read. " + MemberStartException.CHECK_THE_DISK, cause);
+        }
     }
 
     /** Not called by Atomix's constructor. */
@@ -478,7 +498,7 @@ final class DurableRaftContext extends RaftContext {
         try {
             write.run();
         } catch (RuntimeException e) {
-            if (e.getCause() instanceof IOException) {
+            if (MemberStartException.isDiskError(e)) {
                 fatal.fatal("What this member has to remember could not be written. Check the disk, then start again.",
                         e);
             }

@@ -4,6 +4,7 @@ import dev.roster.server.store.raft.GuardedLogWriter.End;
 import io.atomix.protocols.raft.storage.log.RaftLog;
 import io.atomix.protocols.raft.storage.log.RaftLogReader;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
+import io.atomix.storage.StorageException;
 import io.atomix.storage.journal.JournalReader;
 import io.atomix.storage.journal.JournalSegment;
 import io.atomix.storage.journal.SegmentedJournal;
@@ -19,6 +20,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,6 +38,7 @@ final class MemberLog extends RaftLog {
     private static final ByteBuffer ZEROS = ByteBuffer.allocateDirect(64 * 1024).asReadOnlyBuffer();
 
     private final SegmentedJournal<RaftLogEntry> journal;
+    private final Consumer<RuntimeException> readFailed;
     private final LogTail tail = new LogTail();
 
     /** Atomix drops readers without closing them. */
@@ -48,14 +52,25 @@ final class MemberLog extends RaftLog {
     private End allocated = written;
     private @Nullable JournalSegment<?> padded;
 
-    private MemberLog(SegmentedJournal<RaftLogEntry> journal) {
+    private MemberLog(SegmentedJournal<RaftLogEntry> journal, Consumer<RuntimeException> readFailed) {
         super(journal, false);
         this.journal = journal;
+        this.readFailed = readFailed;
     }
 
     @SuppressWarnings("unchecked")
-    static MemberLog over(RaftLog log) {
-        return new MemberLog((SegmentedJournal<RaftLogEntry>) JOURNAL.get(log));
+    static MemberLog over(RaftLog log, Consumer<RuntimeException> readFailed) {
+        return new MemberLog((SegmentedJournal<RaftLogEntry>) JOURNAL.get(log), readFailed);
+    }
+
+    /** Reads from the files, and reports an I/O error. */
+    <T extends @Nullable Object> T read(Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (StorageException e) {
+            readFailed.accept(e);
+            throw e;
+        }
     }
 
     @Override

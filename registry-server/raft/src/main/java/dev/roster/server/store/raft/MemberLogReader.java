@@ -62,7 +62,7 @@ final class MemberLogReader extends RaftLogReader {
     @Override
     public boolean hasNext() {
         skipCompacted();
-        return next <= log.lastIndex() && (log.tail().find(next) != null || filesAt(next).hasNext());
+        return next <= log.lastIndex() && (log.tail().find(next) != null || log.read(() -> filesAt(next).hasNext()));
     }
 
     @Override
@@ -72,7 +72,7 @@ final class MemberLogReader extends RaftLogReader {
         }
         Indexed<RaftLogEntry> entry = log.tail().find(next);
         if (entry == null) {
-            entry = filesAt(next).next();
+            entry = log.read(() -> filesAt(next).next());
         } else {
             closeFiles();
         }
@@ -115,8 +115,7 @@ final class MemberLogReader extends RaftLogReader {
         if (recent != null) {
             return recent;
         }
-        SegmentedJournalReader<RaftLogEntry> reader = filesAt(index);
-        return reader.hasNext() ? reader.next() : null;
+        return log.read(() -> filesAt(index).hasNext()) ? log.read(() -> filesAt(index).next()) : null;
     }
 
     private SegmentedJournalReader<RaftLogEntry> filesAt(long index) {

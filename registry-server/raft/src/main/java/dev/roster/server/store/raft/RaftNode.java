@@ -111,7 +111,8 @@ final class RaftNode implements AutoCloseable {
      *
      * @throws MemberStartException if the port is in use or the data is damaged
      */
-    static RaftNode open(RaftConfig config, MemberDirectory directory, StorePrimitiveType types, CapturedImage captured,
+    static RaftNode open(RaftConfig config, MemberDirectory directory, StorePrimitiveType types, AppliedIndex applied,
+            CapturedImage captured,
             StateFiles files, MemberNetwork network, LogMetrics metrics, FatalHandler fatal) {
         PersistentState state = PersistentState.open(directory.raft(), GROUP);
         LogInspection.check(directory.raft(), GROUP, state.mark(),
@@ -139,9 +140,12 @@ final class RaftNode implements AutoCloseable {
                     fatal);
             raft.setElectionTimeout(config.isStandalone() ? STANDALONE_ELECTION_TIMEOUT : config.electionTimeout());
             raft.setHeartbeatInterval(config.heartbeatInterval());
+            raft.guardApplies(applied);
             if (config.isStandalone()) {
                 InlineContext.applyOnRaftThread(raft);
             }
+            raft.snapshots()
+                    .installOn(config.isStandalone() ? raft.getThreadContext() : raft.getServiceManager().executor());
             SnapshotInspection.check(raft, files);
             raft.beginLogBehindSnapshot();
             ClusterIdentity identity = ClusterIdentity.open(directory.raft().resolve("cluster"), raft.hasData(),
@@ -162,7 +166,7 @@ final class RaftNode implements AutoCloseable {
             var _ = transport.stop();
             throw new MemberStartException("The log in " + directory.raft() + " can't be read: " + e,
                     MemberStartException.TAKE_STATE_ANEW, e);
-        } catch (MemberStartException e) {
+        } catch (RuntimeException e) {
             var _ = transport.stop();
             throw e;
         }

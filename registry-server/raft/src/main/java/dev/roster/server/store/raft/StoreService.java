@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft;
 
+import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.codec.BatchMachine;
 import dev.roster.server.store.codec.BatchMachine.Batch;
 import dev.roster.server.store.codec.CommandCodec;
@@ -19,6 +20,8 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 
 /**
  * Applies committed log entries to the replica. All calls come from the one thread of the service.
@@ -32,14 +35,23 @@ final class StoreService implements PrimitiveService {
     private static final Serializer SERIALIZER = Serializer.using(Namespaces.BASIC);
 
     private final BatchMachine machine;
+    private final LongPredicate isNext;
+    private final LongConsumer restored;
     private final BatchListener listener;
     private final Consumer<StateImage> images;
     private final StateFiles files;
     private final FatalHandler fatal;
 
-    StoreService(BatchMachine machine, BatchListener listener, Consumer<StateImage> images, StateFiles files,
+    /**
+     * @param isNext whether the state has exactly the entries before this one
+     * @param restored gets the last entry of each snapshot that the state was replaced with
+     */
+    StoreService(BatchMachine machine, LongPredicate isNext, LongConsumer restored, BatchListener listener,
+            Consumer<StateImage> images, StateFiles files,
             FatalHandler fatal) {
         this.machine = machine;
+        this.isNext = isNext;
+        this.restored = restored;
         this.listener = listener;
         this.images = images;
         this.files = files;
@@ -48,6 +60,10 @@ final class StoreService implements PrimitiveService {
 
     @Override
     public byte[] apply(Commit<byte[]> commit) {
+        if (!isNext.test(commit.index())) {
+            // ApplyGuard stops the member, unless a later snapshot replaces this entry.
+            throw new IllegalStateException("the state lacks entries before " + commit.index());
+        }
         try {
             Batch batch = CommandCodec.decodeBatch(commit.value());
             Instant time = Instant.ofEpochMilli(commit.wallClockTime().unixTimestamp());
@@ -80,11 +96,13 @@ final class StoreService implements PrimitiveService {
                 files.restore(manifest, machine);
             }
             if (sealed.read() >= 0) {
-                throw new IOException("bytes are left after the state");
+                throw new CorruptStateException("bytes are left after the state");
             }
+            restored.accept(sealed.last().index());
         } catch (IOException | RuntimeException | Error e) {
-            fatal.fatal(
-                    "The snapshot can't be restored: a newer version than this program wrote it, or it is damaged. "
+            fatal.fatal(MemberStartException.isDiskError(e)
+                    ? "The snapshot can't be read. " + MemberStartException.CHECK_THE_DISK
+                    : "The snapshot can't be restored: a newer version than this program wrote it, or it is damaged. "
                             + "Start the version that the other members run. If it is that: "
                             + MemberStartException.TAKE_STATE_ANEW,
                     e);

@@ -4,6 +4,7 @@ import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.protocols.raft.storage.snapshot.Snapshot;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotDescriptor;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotStore;
+import io.atomix.utils.concurrent.ThreadContext;
 import io.atomix.utils.time.WallClockTimestamp;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -35,6 +36,8 @@ final class SyncedSnapshotStore extends SnapshotStore {
     // No initializers: Atomix's constructor already completes snapshots.
     private @Nullable SnapshotHead head;
     private boolean headIsRead;
+    private @Nullable ThreadContext applier;
+    private @Nullable SnapshotToInstall toInstall;
 
     /**
      * A snapshot of the state that is here.
@@ -77,8 +80,22 @@ final class SyncedSnapshotStore extends SnapshotStore {
     public @Nullable Snapshot getCurrentSnapshot() {
         Snapshot current = super.getCurrentSnapshot();
         Own made = own;
-        return current != null && made != null && current.index() == made.index()
-                && Thread.currentThread() == made.applier() ? null : current;
+        if (current == null
+                || (made != null && current.index() == made.index() && Thread.currentThread() == made.applier())) {
+            return null;
+        }
+        if (applier == null || !applier.isCurrentContext()) {
+            return current;
+        }
+        if (toInstall == null || !toInstall.isOf(current)) {
+            toInstall = new SnapshotToInstall(current, this);
+        }
+        return toInstall;
+    }
+
+    /** Names the thread that installs snapshots, before it runs. */
+    void installOn(ThreadContext thread) {
+        applier = thread;
     }
 
     /**

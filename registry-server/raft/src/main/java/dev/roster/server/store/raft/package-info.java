@@ -79,6 +79,8 @@
  *     {@code GuardedLogWriter} stops the member. Tests: {@code GuardedLogWriterTest}.
  * <li>readers continue with entries that were cut off: a member applies what was never committed, or stops applying.
  *     Guard: {@code MemberLogReader}. Tests: {@code GuardedLogWriterTest}, {@code MemberLogReaderTest}.
+ * <li>after a failed read, never applies an entry again. Guard: {@code MemberLog} stops the member. Tests:
+ * {@code DiskErrorSweepTest}.
  * <li>readers forget the entry before the first one of a file, so a new leader sends whole snapshots. Guard:
  *     {@code MemberLogReader}. Tests: {@code MemberLogReaderTest}.
  * <li>readers leave files open, each with a buffer of 5 MB. Guard: {@code MemberLogReader}, {@code MemberLog}. Tests:
@@ -102,6 +104,8 @@
  * <li>serves an old or empty state when a snapshot is damaged, cut short or gone. Guard: {@code SnapshotSeal},
  *     {@code SnapshotInspection}; {@code StoreService} stops the member. Tests: {@code StockSnapshotTest},
  *     {@code StoreServiceTest}, {@code SnapshotSealTest}, {@code DamagedDataTest}.
+ * <li>counts a snapshot that it cannot open or read as installed, and applies later entries to the old state. Guard:
+ * {@code ApplyGuard}, {@code SnapshotToInstall}. Tests: {@code DiskErrorSweepTest}.
  * <li>takes a snapshot for whole whose writing failed, or never takes one again. Guard: {@code SnapshotTaker};
  *     {@code MemberLog} keeps Atomix from taking any. Tests: {@code StockSnapshotTest}, {@code SnapshotTakerTest},
  *     {@code SyncedSnapshotStoreTest}.

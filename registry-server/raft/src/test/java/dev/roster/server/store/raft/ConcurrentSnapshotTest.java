@@ -150,11 +150,12 @@ class ConcurrentSnapshotTest {
     }
 
     private StorePrimitiveType type() {
-        return new StorePrimitiveType(() -> new StoreService(machine, (index, batch, outcomes) -> {}, captured,
-                PlayedGroup.stateFiles(directory),
-                (message, cause) -> {
-                    throw new AssertionError(message, cause);
-                }));
+        return new StorePrimitiveType(
+                () -> new StoreService(machine, _ -> true, _ -> {}, (index, batch, outcomes) -> {}, captured,
+                        PlayedGroup.stateFiles(directory),
+                        (message, cause) -> {
+                            throw new AssertionError(message, cause);
+                        }));
     }
 
     private PlayedClient client(PlayedGroup alone) throws Exception {

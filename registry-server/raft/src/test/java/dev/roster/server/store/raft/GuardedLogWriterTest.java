@@ -46,7 +46,7 @@ class GuardedLogWriterTest {
     @BeforeEach
     void openLog() {
         log = storage("log", StorageLevel.DISK).build().openLog();
-        memberLog = MemberLog.over(log);
+        memberLog = MemberLog.over(log, _ -> {});
     }
 
     private void openLogOfSmallFiles() throws IOException {
@@ -56,7 +56,7 @@ class GuardedLogWriterTest {
         }
         log = storage("log", StorageLevel.DISK).withMaxSegmentSize(SEGMENT_BYTES)
                 .withMaxEntrySize(SEGMENT_BYTES / 4).build().openLog();
-        memberLog = MemberLog.over(log);
+        memberLog = MemberLog.over(log, _ -> {});
     }
 
     private RaftStorage.Builder storage(String name, StorageLevel level) {

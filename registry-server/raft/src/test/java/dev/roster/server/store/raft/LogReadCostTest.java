@@ -36,7 +36,7 @@ class LogReadCostTest {
     @BeforeEach
     void fillOneFile() {
         stock = open();
-        log = MemberLog.over(stock);
+        log = MemberLog.over(stock, _ -> {});
         while (log.segments().size() < 2) {
             stock.writer().append(new InitializeEntry(1, stock.writer().getNextIndex()));
             log.end();

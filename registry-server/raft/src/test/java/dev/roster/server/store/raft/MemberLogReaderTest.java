@@ -50,7 +50,7 @@ class MemberLogReaderTest {
         stock = RaftStorage.builder().withPrefix("log").withDirectory(directory.toFile())
                 .withStorageLevel(StorageLevel.DISK).withNamespace(RaftNamespaces.RAFT_STORAGE)
                 .withMaxSegmentSize(SEGMENT_BYTES).withMaxEntrySize(SEGMENT_BYTES / 4).build().openLog();
-        log = MemberLog.over(stock);
+        log = MemberLog.over(stock, _ -> {});
         writer = new GuardedLogWriter(stock.writer(), new Member());
     }
 

@@ -9,6 +9,7 @@ import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.codec.BatchMachine;
 import dev.roster.server.store.raft.simulation.EventLoop;
+import dev.roster.server.store.raft.simulation.SimulatedDisk;
 import dev.roster.server.store.raft.simulation.SimulatedNetwork;
 import dev.roster.server.store.raft.simulation.SimulatedProcess;
 import dev.roster.server.store.state.StateMachine;
@@ -36,7 +37,7 @@ import org.springframework.util.FileSystemUtils;
 
 /**
  * Up to five real members, and read replicas, with production timeouts, in a {@code @Simulated} test. {@link RaftInvariants} are checked after each
- * of their tasks. A fatal error fails the test, unless a member that was removed reports that.
+ * of their tasks. A fatal error fails the test, unless the member was removed or its disk has failed.
  */
 final class SimulatedCluster {
 
@@ -55,6 +56,9 @@ final class SimulatedCluster {
     private final Path directory;
     private final Map<String, Member> running = new TreeMap<>();
     private final Set<String> stoppedAsRemoved = new TreeSet<>();
+    private final Map<String, Throwable> stoppedByDisk = new TreeMap<>();
+    private final StateChecks states = new StateChecks();
+    private boolean checksStates = true;
 
     record Member(SimulatedProcess process, AtomixReplicator replicator, DurableRaftContext raft) {}
 
@@ -122,17 +126,56 @@ final class SimulatedCluster {
         retry("the data version", () -> member(leader()).replicator().agreeOn(DataVersion.SCALE));
     }
 
+    /** Starts a member on a disk that has faults from the first operation on. An injected error may prevent the start. */
+    void startOn(String name, Consumer<SimulatedDisk> faults) {
+        start(name, configOf(name, NAMES, false), faults);
+    }
+
     void start(String name, RaftConfig config) {
+        start(name, config, _ -> {});
+    }
+
+    private void start(String name, RaftConfig config, Consumer<SimulatedDisk> faults) {
         loop.trace("start " + name);
         SimulatedProcess process = new SimulatedProcess(name);
-        AtomixReplicator replicator = loop.in(process,
-                () -> AtomixReplicator.start(config, new BatchMachine(StateMachine.empty()),
-                        (of, address, messaging) -> network.join(name, address), new SimpleMeterRegistry(),
-                        (message, cause) -> loop.after(Duration.ZERO, () -> fatal(name, process, message, cause))));
-        DurableRaftContext raft = (DurableRaftContext) field(field(replicator, "node"), "raft");
-        process.afterEachTask(invariants.observe(name, raft));
+        faults.accept(process.disk());
+        stoppedByDisk.remove(name);
+        AtomixReplicator replicator;
+        try {
+            replicator = loop.in(process,
+                    () -> AtomixReplicator.start(config, new BatchMachine(StateMachine.empty()),
+                            (of, address, messaging) -> network.join(name, address), new SimpleMeterRegistry(),
+                            (message, cause) -> fatal(name, process, message, cause)));
+        } catch (MemberStartException e) {
+            if (process.disk().failures() == 0) {
+                throw e;
+            }
+            loop.trace(name + " stops: " + e.getMessage());
+            stoppedByDisk.put(name, e);
+            process.kill();
+            return;
+        }
+        Member member = new Member(process, replicator, (DurableRaftContext) field(field(replicator, "node"), "raft"));
+        Runnable raftChecks = invariants.observe(name, member.raft());
+        Runnable stateChecks = states.observe(name, member);
+        process.afterEachTask(() -> {
+            raftChecks.run();
+            if (checksStates) {
+                stateChecks.run();
+            }
+        });
         stoppedAsRemoved.remove(name);
-        running.put(name, new Member(process, replicator, raft));
+        running.put(name, member);
+    }
+
+    /** Lets a scenario give members different states, as no fault that Raft tolerates does. */
+    void allowDifferentStates() {
+        checksStates = false;
+    }
+
+    /** Returns why a member has stopped after an injected disk error, if it has since its last start. */
+    Optional<Throwable> stoppedByDisk(String name) {
+        return Optional.ofNullable(stoppedByDisk.get(name));
     }
 
     private static Object field(Object owner, String name) {
@@ -146,6 +189,24 @@ final class SimulatedCluster {
     }
 
     private void fatal(String name, SimulatedProcess process, String message, Throwable cause) {
+        if (!process.isAlive()) {
+            return;
+        }
+        if (process.disk().failures() == 0 || cause instanceof OutsiderException) {
+            loop.after(Duration.ZERO, () -> stopAsRemoved(name, process, message, cause));
+            return;
+        }
+        loop.trace("stops: " + message);
+        process.halt();
+        stoppedByDisk.put(name, new IllegalStateException(message, cause));
+        loop.after(Duration.ZERO, () -> {
+            if (isRunning(name) && member(name).process() == process) {
+                kill(name);
+            }
+        });
+    }
+
+    private void stopAsRemoved(String name, SimulatedProcess process, String message, Throwable cause) {
         // A member that was removed may have been added again.
         if (!(cause instanceof OutsiderException) || !invariants.wasRemoved(name) || REPLICAS.contains(name)) {
             throw new AssertionError(name + " stopped: " + message, cause);
@@ -164,8 +225,9 @@ final class SimulatedCluster {
     void kill(String name) {
         loop.trace("kill " + name);
         Member member = running.remove(name);
-        member.process().kill();
+        member.process().halt();
         member.raft().close();
+        member.process().kill();
     }
 
     /** Shuts a member down gracefully. */

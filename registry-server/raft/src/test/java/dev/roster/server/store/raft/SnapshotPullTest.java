@@ -11,6 +11,8 @@ import dev.roster.server.store.ImageFile;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.raft.SnapshotMessages.PieceRequest;
 import dev.roster.server.store.raft.simulation.Simulated;
+import dev.roster.server.store.raft.simulation.SimulatedDisk;
+import dev.roster.server.store.raft.simulation.SimulatedDisk.Kind;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -313,7 +315,7 @@ class SnapshotPullTest {
             assertThat(requests).hasSize(5);
             disk.leave(1L << 40);
             // Opening syncs once, and each piece is a write and a sync. So first a write fails, and then a sync.
-            disk.failIf(() -> Set.of(2, 5).contains(operations.incrementAndGet()));
+            disk.failIf(operation -> storesState(operation) && Set.of(2, 5).contains(operations.incrementAndGet()));
             cluster.await("both failures", () -> operations.get() == 5);
             cluster.loop.run(ofSeconds(1));
             assertThat(cluster.member(behind).raft().snapshots().head()).isNull();
@@ -329,7 +331,8 @@ class SnapshotPullTest {
             SnapshotManifest before = manifest(other);
             cluster.put(other, "key", "later");
             AtomicInteger operations = new AtomicInteger();
-            cluster.member(other).process().disk().failIf(() -> operations.incrementAndGet() == 8);
+            cluster.member(other).process().disk()
+                    .failIf(operation -> storesState(operation) && operations.incrementAndGet() == 8);
 
             assertThat(snapshot(other)).isFalse();
 
@@ -381,5 +384,9 @@ class SnapshotPullTest {
             assertThat(cluster.raftDirectory(other).resolve(manifest.fileName()).toFile().delete()).isTrue();
             assertThatThrownBy(() -> cluster.start(other)).hasMessageContaining(manifest.fileName() + " is missing");
         });
+    }
+
+    private static boolean storesState(SimulatedDisk.Operation operation) {
+        return operation.concerns(".state") && (operation.kind() == Kind.WRITE || operation.kind() == Kind.SYNC);
     }
 }

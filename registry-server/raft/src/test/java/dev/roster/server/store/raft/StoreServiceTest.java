@@ -140,7 +140,7 @@ class StoreServiceTest {
     }
 
     private StoreService service(BatchMachine machine) {
-        return new StoreService(machine, (index, batch, outcomes) -> applied.add(batch), images,
+        return new StoreService(machine, _ -> true, _ -> {}, (index, batch, outcomes) -> applied.add(batch), images,
                 PlayedGroup.stateFiles(directory),
                 (message, cause) -> fatal.add(message));
     }

@@ -179,11 +179,12 @@ class UninstalledSnapshotTest {
     }
 
     private StorePrimitiveType type() {
-        return new StorePrimitiveType(() -> new StoreService(machine, (index, batch, outcomes) -> {}, captured,
-                PlayedGroup.stateFiles(directory),
-                (message, cause) -> {
-                    throw new AssertionError(message, cause);
-                }));
+        return new StorePrimitiveType(
+                () -> new StoreService(machine, _ -> true, _ -> {}, (index, batch, outcomes) -> {}, captured,
+                        PlayedGroup.stateFiles(directory),
+                        (message, cause) -> {
+                            throw new AssertionError(message, cause);
+                        }));
     }
 
     private Path snapshot(long index) {

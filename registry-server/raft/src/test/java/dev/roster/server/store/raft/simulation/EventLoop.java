@@ -158,8 +158,16 @@ public final class EventLoop {
         }
     }
 
+    /** Blocks the running task, like a slow sync. */
+    void block(Duration time) {
+        if (inEvent && time.isPositive()) {
+            blocked += time.toNanos();
+            process.hinderedUntil(effectTime());
+        }
+    }
+
     void uncaught(Throwable error) {
-        if (uncaught == null) {
+        if (uncaught == null && process.isAlive()) {
             uncaught = error;
         }
     }

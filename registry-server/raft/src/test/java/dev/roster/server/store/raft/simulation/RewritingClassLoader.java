@@ -2,6 +2,7 @@ package dev.roster.server.store.raft.simulation;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
@@ -28,17 +29,17 @@ import java.util.Random;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 
 /**
- * Loads Roster and Atomix a second time, with their calls to clocks, random numbers, executors and {@code fsync} redirected to
+ * Loads Roster and Atomix a second time, with their calls to clocks, random numbers, executors and files redirected to
  * {@link Substitutes}. Atomix creates threads and reads clocks by itself, so that they cannot be injected.
  */
 final class RewritingClassLoader extends ClassLoader {
 
     private static final ClassDesc SUBSTITUTES = describe(Substitutes.class);
-    private static final ClassDesc THREAD_POOL = describe(ScheduledThreadPoolExecutor.class);
-    private static final ClassDesc EXECUTOR = describe(SimulatedExecutor.class);
+    private static final Map<ClassDesc, ClassDesc> REPLACED_TYPES = Map.of(describe(ScheduledThreadPoolExecutor.class),
+            describe(SimulatedExecutor.class), describe(RandomAccessFile.class), describe(SimulatedFile.class));
     private static final ClassDesc RANDOM = describe(Random.class);
 
-    private final Map<Callee, MethodTypeDesc> substitutes = new HashMap<>();
+    private final Map<Callee, DirectMethodHandleDesc> substitutes = new HashMap<>();
     private final ClassFile classFile;
 
     private record Callee(ClassDesc owner, String name, String descriptor) {
@@ -51,8 +52,8 @@ final class RewritingClassLoader extends ClassLoader {
             return owner.equals(RANDOM) && name.equals(ConstantDescs.INIT_NAME) && descriptor.equals("()V");
         }
 
-        boolean createsThreadPool() {
-            return owner.equals(THREAD_POOL) && name.equals(ConstantDescs.INIT_NAME);
+        boolean createsReplacedType() {
+            return REPLACED_TYPES.containsKey(owner) && name.equals(ConstantDescs.INIT_NAME);
         }
     }
 
@@ -60,14 +61,22 @@ final class RewritingClassLoader extends ClassLoader {
         super(parent);
         classFile = ClassFile.of(ClassFile.ClassHierarchyResolverOption
                 .of(ClassHierarchyResolver.defaultResolver().orElse(ClassHierarchyResolver.ofResourceParsing(parent))));
-        for (Method method : Substitutes.class.getMethods()) {
+        addSubstitutes(Substitutes.class);
+        addSubstitutes(FileSubstitutes.class);
+    }
+
+    private void addSubstitutes(Class<?> owner) {
+        for (Method method : owner.getMethods()) {
             MethodTypeDesc type = MethodType.methodType(method.getReturnType(), method.getParameterTypes())
                     .describeConstable().orElseThrow();
+            DirectMethodHandleDesc substitute = MethodHandleDesc.ofMethod(DirectMethodHandleDesc.Kind.STATIC,
+                    describe(owner), method.getName(), type);
             if (method.getAnnotation(Substitutes.Static.class) instanceof Substitutes.Static of) {
-                substitutes.put(new Callee(describe(of.value()), method.getName(), type.descriptorString()), type);
+                substitutes.put(new Callee(describe(of.value()), method.getName(), type.descriptorString()),
+                        substitute);
             } else if (method.isAnnotationPresent(Substitutes.Instance.class)) {
                 substitutes.put(new Callee(type.parameterType(0), method.getName(),
-                        type.dropParameterTypes(0, 1).descriptorString()), type);
+                        type.dropParameterTypes(0, 1).descriptorString()), substitute);
             }
         }
     }
@@ -108,13 +117,13 @@ final class RewritingClassLoader extends ClassLoader {
     }
 
     private boolean isRedirected(Callee callee) {
-        return substitutes.containsKey(callee) || callee.createsUnseededRandom() || callee.createsThreadPool();
+        return substitutes.containsKey(callee) || callee.createsUnseededRandom() || callee.createsReplacedType();
     }
 
     private void rewrite(CodeBuilder code, CodeElement element) {
         switch (element) {
-            case NewObjectInstruction object when object.className().asSymbol().equals(THREAD_POOL) ->
-                code.new_(EXECUTOR);
+            case NewObjectInstruction object when REPLACED_TYPES.containsKey(object.className().asSymbol()) ->
+                code.new_(REPLACED_TYPES.get(object.className().asSymbol()));
             case InvokeInstruction call when isRedirected(Callee.of(call.method())) -> redirect(code, call);
             case InvokeDynamicInstruction lambda -> code.invokedynamic(DynamicCallSiteDesc.of(lambda.bootstrapMethod(),
                     lambda.name().stringValue(), lambda.typeSymbol(),
@@ -125,22 +134,21 @@ final class RewritingClassLoader extends ClassLoader {
 
     private void redirect(CodeBuilder code, InvokeInstruction call) {
         Callee callee = Callee.of(call.method());
-        if (callee.createsThreadPool()) {
-            code.invokespecial(EXECUTOR, callee.name(), call.typeSymbol());
+        if (callee.createsReplacedType()) {
+            code.invokespecial(REPLACED_TYPES.get(callee.owner()), callee.name(), call.typeSymbol());
         } else if (callee.createsUnseededRandom()) {
             code.invokestatic(SUBSTITUTES, "seed", MethodTypeDesc.of(ConstantDescs.CD_long));
             code.invokespecial(RANDOM, callee.name(), MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_long));
         } else {
-            code.invokestatic(SUBSTITUTES, callee.name(), substitutes.get(callee));
+            code.invokestatic(substitutes.get(callee).owner(), callee.name(), substitutes.get(callee).invocationType());
         }
     }
 
     /** Redirects a method reference, such as {@code System::nanoTime}. */
     private ConstantDesc redirect(ConstantDesc argument) {
         if (argument instanceof DirectMethodHandleDesc method && substitutes.get(new Callee(method.owner(),
-                method.methodName(), method.lookupDescriptor())) instanceof MethodTypeDesc type) {
-            return MethodHandleDesc.ofMethod(DirectMethodHandleDesc.Kind.STATIC, SUBSTITUTES, method.methodName(),
-                    type);
+                method.methodName(), method.lookupDescriptor())) instanceof DirectMethodHandleDesc substitute) {
+            return substitute;
         }
         return argument;
     }

@@ -1,82 +1,152 @@
 package dev.roster.server.store.raft.simulation;
 
+import java.io.FileDescriptor;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.HashMap;
-import java.util.IdentityHashMap;
+import java.time.Duration;
 import java.util.Map;
-import java.util.function.BooleanSupplier;
+import java.util.Random;
+import java.util.WeakHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
- * Adds faults to the real files of one process. Only the state files of snapshots are affected: their writes or syncs can
- * fail, and a kill loses their bytes that were not synced. Names in a directory are never lost.
+ * Adds faults to the real files of one process: each operation can fail, be slow or hang, and a kill loses part of what was
+ * not synced. Unlike a real disk, it does not affect reads through a memory mapping, and a slow operation has its effect
+ * on the file at once.
  */
 public final class SimulatedDisk {
 
-    private final Map<FileChannel, Path> stateFiles = new IdentityHashMap<>();
-    private final Map<Path, Long> firstUnsynced = new HashMap<>();
+    /** The message of each injected error begins with this. */
+    public static final String ERROR = "simulated disk error";
+
+    private final Map<Object, Path> files = new WeakHashMap<>();
+    private final Unsynced unsynced = new Unsynced();
     private long usableBytes = 1L << 40;
-    private BooleanSupplier fails = () -> false;
+    private Predicate<Operation> fails = _ -> false;
+    private Function<Operation, Duration> delays = _ -> Duration.ZERO;
+    private int failures;
+    private boolean off;
+
+    public enum Kind {
+        OPEN, READ, WRITE, SYNC, RENAME, DELETE
+    }
+
+    /** One call to the file system. */
+    public record Operation(Kind kind, Path file) {
+
+        public boolean concerns(String partOfName) {
+            return file.getFileName().toString().contains(partOfName);
+        }
+
+        @Override
+        public String toString() {
+            return kind + " " + file.getFileName();
+        }
+    }
 
     /** Sets the free space that the process sees. */
     public void leave(long bytes) {
         usableBytes = bytes;
     }
 
-    /** Sets what is asked at each write and sync. */
-    public void failIf(BooleanSupplier condition) {
+    /** Sets which operations fail. A write that fails stores half of its bytes. */
+    public void failIf(Predicate<Operation> condition) {
         fails = condition;
+    }
+
+    /** Sets how long each operation blocks the thread that calls it. */
+    public void delay(Function<Operation, Duration> by) {
+        delays = by;
+    }
+
+    /** Returns how many errors were injected. */
+    public int failures() {
+        return failures;
     }
 
     long usableBytes() {
         return usableBytes;
     }
 
-    void opened(Path file, FileChannel channel) {
-        if (file.getFileName().toString().contains(".state")) {
-            stateFiles.keySet().removeIf(earlier -> !earlier.isOpen());
-            stateFiles.put(channel, file);
+    /** Begins an operation, which may be delayed or fail. */
+    void begin(Kind kind, Path file) throws IOException {
+        if (off) {
+            throw new IOException("the process has ended");
+        }
+        Operation operation = new Operation(kind, file);
+        EventLoop.current().block(delays.apply(operation));
+        if (fails.test(operation)) {
+            failures++;
+            EventLoop.current().trace(operation + " fails");
+            throw new IOException(ERROR + ": " + operation);
+        }
+    }
+
+    void open(Path file, boolean creates) throws IOException {
+        begin(Kind.OPEN, file);
+        if (creates && Files.notExists(file)) {
+            unsynced.creating(file);
+        }
+    }
+
+    /** @param handle a {@link FileChannel} or a {@link FileDescriptor} */
+    void opened(Object handle, Path file) {
+        files.put(handle, file);
+    }
+
+    void read(Object handle) throws IOException {
+        if (files.get(handle) instanceof Path file) {
+            begin(Kind.READ, file);
+        }
+    }
+
+    void write(Object handle, long position, int length) throws IOException {
+        if (files.get(handle) instanceof Path file) {
+            begin(Kind.WRITE, file);
+            unsynced.writing(file, position, length);
         }
     }
 
     int write(FileChannel channel, ByteBuffer bytes, long position) throws IOException {
-        if (stateFiles.containsKey(channel)) {
-            firstUnsynced.merge(stateFiles.get(channel), position, Math::min);
-            if (fails.getAsBoolean()) {
+        try {
+            write(channel, position, bytes.remaining());
+        } catch (IOException e) {
+            if (!off) {
                 channel.write(bytes.slice(bytes.position(), bytes.remaining() / 2), position);
-                throw new IOException("simulated write error");
             }
+            throw e;
         }
         return channel.write(bytes, position);
     }
 
-    void sync(FileChannel channel) throws IOException {
-        if (stateFiles.containsKey(channel)) {
-            if (fails.getAsBoolean()) {
-                throw new IOException("simulated sync error");
-            }
-            firstUnsynced.remove(stateFiles.get(channel));
+    void sync(Object handle) throws IOException {
+        if (files.get(handle) instanceof Path file) {
+            begin(Kind.SYNC, file);
+            unsynced.synced(file);
         }
+        EventLoop.current().sync();
     }
 
-    void moved(Path from, Path to) {
-        Long position = firstUnsynced.remove(from);
-        firstUnsynced.compute(to, (_, _) -> position);
+    void rename(Path from, Path to) throws IOException {
+        begin(Kind.RENAME, from);
+        unsynced.renaming(from, to);
     }
 
-    void losePower() {
-        firstUnsynced.keySet().removeIf(Files::notExists);
-        firstUnsynced.forEach((file, position) -> {
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                channel.truncate(position);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+    void delete(Path file) throws IOException {
+        begin(Kind.DELETE, file);
+        unsynced.deleting(file);
+    }
+
+    /** Makes all further operations fail: a task that is running when its process ends must change nothing more. */
+    void switchOff() {
+        off = true;
+    }
+
+    void losePower(Random random) {
+        unsynced.lose(random);
     }
 }

@@ -20,10 +20,16 @@ public final class SimulatedProcess {
         this.name = name;
     }
 
-    /** Runs none of its tasks any more, like SIGKILL. */
+    /** Runs none of its tasks any more, and loses part of what it has not synced, like a power failure. */
     public void kill() {
+        halt();
+        disk.losePower(EventLoop.current().random());
+    }
+
+    /** Ends the process within its running task: the rest of that sends and writes nothing. */
+    public void halt() {
         alive = false;
-        disk.losePower();
+        disk.switchOff();
     }
 
     public SimulatedDisk disk() {
@@ -60,6 +66,10 @@ public final class SimulatedProcess {
         return blockedUntil;
     }
 
+    void hinderedUntil(long time) {
+        blockedUntil = Math.max(blockedUntil, time);
+    }
+
     long pausedUntil() {
         return pausedUntil;
     }
@@ -74,7 +84,9 @@ public final class SimulatedProcess {
     }
 
     void taskDone() {
-        afterTask.run();
+        if (alive) {
+            afterTask.run();
+        }
     }
 
     @Override

@@ -1,17 +1,8 @@
 package dev.roster.server.store.raft.simulation;
 
 import io.atomix.protocols.raft.storage.RaftStorage;
-import java.io.FileDescriptor;
-import java.io.IOException;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.CopyOption;
-import java.nio.file.FileStore;
-import java.nio.file.Files;
-import java.nio.file.OpenOption;
-import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -32,9 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What rewritten classes call in place of the methods of the same names. Beside time, randomness and threads, two things differ
- * from production: a sync only takes time, so a crash loses no written byte (but see {@link SimulatedDisk}); and log files
- * are tiny, so the log is compacted within seconds.
+ * What rewritten classes call in place of the methods of the same names. For files, see {@link FileSubstitutes}.
+ * Unlike in production, log files are tiny, so the log is compacted within seconds.
  */
 public final class Substitutes {
 
@@ -42,8 +32,6 @@ public final class Substitutes {
     private static final Duration LONGEST_JOIN = Duration.ofMinutes(1);
     private static final int SEGMENT_BYTES = 16 * 1024;
     private static final int ENTRY_BYTES = 12 * 1024;
-
-    private static FileStore disk;
 
     /** Replaces a static method of a class. */
     @Retention(RetentionPolicy.RUNTIME)
@@ -155,49 +143,6 @@ public final class Substitutes {
 
     private static <T> CompletableFuture<T> plain(CompletableFuture<T> future) {
         return CompletableFuture.completedFuture(future).thenCompose(same -> same);
-    }
-
-    /** Looks it up once, for speed: the JDK reads the mount table each time. */
-    @Static(Files.class)
-    public static FileStore getFileStore(Path path) throws IOException {
-        if (disk == null) {
-            disk = Files.getFileStore(Path.of(System.getProperty("java.io.tmpdir")));
-        }
-        return disk;
-    }
-
-    @Instance
-    public static long getUsableSpace(FileStore store) {
-        return EventLoop.current().process().disk().usableBytes();
-    }
-
-    @Static(FileChannel.class)
-    public static FileChannel open(Path file, OpenOption[] options) throws IOException {
-        FileChannel channel = FileChannel.open(file, options);
-        EventLoop.current().process().disk().opened(file, channel);
-        return channel;
-    }
-
-    @Static(Files.class)
-    public static Path move(Path from, Path to, CopyOption[] options) throws IOException {
-        EventLoop.current().process().disk().moved(from, to);
-        return Files.move(from, to, options);
-    }
-
-    @Instance
-    public static int write(FileChannel channel, ByteBuffer bytes, long position) throws IOException {
-        return EventLoop.current().process().disk().write(channel, bytes, position);
-    }
-
-    @Instance
-    public static void force(FileChannel channel, boolean metadata) throws IOException {
-        EventLoop.current().process().disk().sync(channel);
-        EventLoop.current().sync();
-    }
-
-    @Instance
-    public static void sync(FileDescriptor file) {
-        EventLoop.current().sync();
     }
 
     @Instance
