@@ -34,7 +34,7 @@ class HelmReleaseIT {
     /** Three servers that start at once on a busy machine can exceed the default of the startup probe. */
     private static final String VALUES = "--set=admin.passwordSecret=sesame,probes.startupSeconds=900";
     private static final String WRONG_IMAGE = "--set=image.repository=rooster";
-    private static final String WRONG_SETTING = "--set=properties.server\\.port=none";
+    private static final String WRONG_SETTING = "--set=properties.roster\\.audit\\.max-entries=none";
     private static final String NO_IDS = "--set=podSecurityContext.runAsUser=null,"
             + "podSecurityContext.runAsGroup=null,podSecurityContext.fsGroup=null";
     private static final String WAIT = "--wait";
