@@ -40,6 +40,8 @@ public final class LinkWatch {
 
     private static final Logger log = LoggerFactory.getLogger(LinkWatch.class);
 
+    private static final int DROPPED_AT_ONCE = 1024;
+
     private final Store store;
     private final Topology topology;
     private final LastContacts contacts;
@@ -146,15 +148,41 @@ public final class LinkWatch {
             KeyRange copies = FederationKeys.copies(name);
             if (!links.contains(FederationKeys.link(Partner.followed(name)))) {
                 log.info("Data center {} is not followed any more: its copies are dropped", name);
-                drop(view, FederationKeys.position(name), copies);
+                dropCopies(name);
             }
             next = view.read(new KeyRange(Objects.requireNonNull(copies.to()), FederationKeys.copies().to()), 1).keys();
         }
     }
 
-    private void drop(ReadView view, Key guard, KeyRange range) {
-        Outcome.await(store.commit(
-                Txn.when(List.of(FederationKeys.unchanged(view, guard)), new DeleteKeys(range).withoutPrevious())));
+    /**
+     * Other writes wait for a deletion, so it goes in steps. The position is first: a link that comes back meanwhile then
+     * starts over, and its new position ends this. Instances go before the tags and metadata that they refer to.
+     */
+    private void dropCopies(String name) {
+        Key position = FederationKeys.position(name);
+        if (!drop(store.view(), position, KeyRange.of(position))) {
+            return;
+        }
+        for (KeyRange range : List.of(FederationKeys.instances(name), FederationKeys.copies(name))) {
+            for (KeyRange left = range; !left.isEmpty();) {
+                ReadView view = store.view();
+                List<KeyValue> step = view.read(left, DROPPED_AT_ONCE).keys();
+                if (step.isEmpty()) {
+                    break;
+                }
+                KeyRange rest = left.after(step.getLast().key());
+                if (view.find(position).isPresent() || !drop(view, position, new KeyRange(left.from(), rest.from()))) {
+                    return;
+                }
+                left = rest;
+            }
+        }
+    }
+
+    private boolean drop(ReadView view, Key guard, KeyRange range) {
+        return Outcome.await(store.commit(
+                Txn.when(List.of(FederationKeys.unchanged(view, guard)), new DeleteKeys(range).withoutPrevious())))
+                .succeeded();
     }
 
     /** Returns the state of a link. A long silence counts as broken even if no leader has stored that. */

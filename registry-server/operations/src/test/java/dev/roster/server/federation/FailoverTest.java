@@ -19,14 +19,17 @@ import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.ForwardingStore;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -184,6 +187,25 @@ class FailoverTest {
         east.followNobody();
 
         assertThat(served()).isEmpty();
+        assertThat(east.store.view().count(KeyRange.prefix("federation/"))).isZero();
+    }
+
+    @Test
+    void dropsTheCopiesOfADataCenterInSteps() {
+        served();
+        for (int i = 0; i < 3_000; i++) {
+            east.store.commit(Txn.of(new PutKey(Key.of("federation/from/west/item/shop/item-" + i), Value.EMPTY)))
+                    .join();
+        }
+        Revision before = east.store.view().revision();
+
+        east.followNobody();
+        served();
+
+        List<Integer> deletions = new ArrayList<>();
+        east.store.view().changes(KeyRange.prefix("federation/from/"), before,
+                (_, events) -> deletions.add(events.size()));
+        assertThat(deletions).hasSizeGreaterThan(3).allMatch(keys -> keys <= 1024);
         assertThat(east.store.view().count(KeyRange.prefix("federation/"))).isZero();
     }
 
