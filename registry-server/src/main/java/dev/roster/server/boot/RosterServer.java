@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cli.OperatorCommand;
+import dev.roster.server.lifecycle.AsyncLog;
 import dev.roster.server.lifecycle.CarrierWatchdog;
 import dev.roster.server.lifecycle.DnsCache;
 import dev.roster.server.lifecycle.JsonLogs;
@@ -46,7 +47,7 @@ public class RosterServer {
         }
         DnsCache.shorten();
         Thread.ofPlatform().daemon().name("roster-preload").start(RosterServer::preload);
-        builder().listeners(new JsonLogs(), new SpringAot()).run(args);
+        builder().listeners(new JsonLogs(), new AsyncLog(), new SpringAot()).run(args);
         StartupMemoryTrim.dropSoon();
     }
 

@@ -20,6 +20,7 @@ public final class HaltOnFatal implements FatalHandler {
         } else {
             log.error("This member stops: {}", message, cause);
         }
+        AsyncLog.flushAndStop();
         Runtime.getRuntime().halt(EXIT_STATUS);
     }
 }
