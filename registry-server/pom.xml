@@ -375,6 +375,8 @@
                             <Implementation-Version>${project.version}</Implementation-Version>
                             <Add-Opens>java.base/java.util.concurrent.atomic java.base/java.util</Add-Opens>
                             <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+                            <!-- From Java 26 on; Kryo and the guards around Atomix set final fields. -->
+                            <Enable-Final-Field-Mutation>ALL-UNNAMED</Enable-Final-Field-Mutation>
                         </manifestEntries>
                     </archive>
                 </configuration>

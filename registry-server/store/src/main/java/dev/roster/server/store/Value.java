@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +32,9 @@ public final class Value implements Comparable<Value> {
     public interface External {
 
         int size();
+
+        /** Returns the CRC-32C that each read is verified with. */
+        int checksum();
 
         /**
          * Returns the bytes in a new array, or null if this copy was released after the value had moved elsewhere.
@@ -156,6 +160,18 @@ public final class Value implements Comparable<Value> {
             System.arraycopy(piece, 0, target, next, piece.length);
             next += PIECE_BYTES;
         }
+    }
+
+    /** Returns the CRC-32C of the bytes, without reading them if they are outside the heap. */
+    public int checksum() {
+        if (content instanceof External copy) {
+            return copy.checksum();
+        }
+        CRC32C crc = new CRC32C();
+        for (byte[] piece : pieces()) {
+            crc.update(piece);
+        }
+        return (int) crc.getValue();
     }
 
     /** Returns the number of bytes. */

@@ -34,16 +34,17 @@ final class ApplyGuard extends RaftServiceManager {
         if (entry.type() == QueryEntry.class) {
             return applied;
         }
-        return applied.handle((_, error) -> counts(entry.index(), error))
+        return applied.handle((_, error) -> counts(entry.index(), entry.entry().term(), error))
                 .thenCompose(counts -> counts ? applied : new CompletableFuture<>());
     }
 
-    private boolean counts(long index, @Nullable Throwable error) {
+    private boolean counts(long index, long term, @Nullable Throwable error) {
         if (raft.snapshots().isToBeInstalled(index)) {
             // The entry may have been skipped. The first one after the snapshot installs that.
             return true;
         }
         if (state.advanceTo(index)) {
+            raft.history().applied(index, term);
             return true;
         }
         fatal.fatal(

@@ -5,8 +5,9 @@ import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.StoreException.StoreFullException;
-import dev.roster.server.store.codec.BatchMachine.Batch;
+import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.codec.BatchMachine;
+import dev.roster.server.store.codec.BatchMachine.Batch;
 import dev.roster.server.store.raft.MemberTransport.MemberNetwork;
 import dev.roster.server.store.raft.SnapshotTaker.CapturedImage;
 import dev.roster.server.store.state.Replicator;
@@ -54,8 +55,15 @@ public final class AtomixReplicator implements Replicator {
     /** How often command and lease deadlines are checked. */
     private static final Duration TICK = Duration.ofMillis(100);
 
-    /** Retry delay when the disk is full; an operator has to free space first. */
+    /** Retry delay when the disk is full or slow; an operator has to act first. */
     private static final Duration DISK_RETRY = Duration.ofSeconds(30);
+
+    /** A leader looks for a successor when fewer than this many syncs fit into an election timeout. */
+    private static final int SLOW_SYNCS_PER_TIMEOUT = 4;
+
+    static {
+        KryoWithoutUnsafe.apply();
+    }
 
     private final RaftConfig config;
     private final LogMetrics metrics;
@@ -74,10 +82,8 @@ public final class AtomixReplicator implements Replicator {
     private final VersionAgreement versions;
     private final DiskWatch disk;
     private final StateQuota quota;
-    private final ApplyWatch applies;
-    private final StallRelay stallRelay;
-    private final StallWatch stalls;
-    private final MemberReachability rollCall;
+    private final MemberHealth health;
+    private long nextHandOver = System.nanoTime();
     private volatile boolean closing;
     private volatile boolean proposing;
     private CompletableFuture<?> entryAfterSnapshot = CompletableFuture.completedFuture(null);
@@ -116,7 +122,7 @@ public final class AtomixReplicator implements Replicator {
         this.readIndex = node.newReadIndex();
         this.reads = new ReadBarrier(readIndex::find, proposer::barrier, completions);
         this.disk = disk;
-        this.silence = new LeaseGracePeriod(this::readBarrier, System::nanoTime);
+        this.silence = new LeaseGracePeriod(this::confirmMajority, System::nanoTime);
         this.warden = new LeaseExpirer(replica, proposer::propose, silence, System::nanoTime, holdBack, meters);
         LeaderCall.Peers peers = new LeaderCall.Peers(node.messages(),
                 MemberId.from(config.member()), node::leader, warden::isLeading);
@@ -124,17 +130,12 @@ public final class AtomixReplicator implements Replicator {
         this.forwardedKeepAlives = new KeepAliveBatcher(keepAlives::keepAlive);
         this.expiry = new ExpiryRelay(peers, warden, silence);
         this.members = new MembershipRelay(peers, node.membership(), node.raftThread(), node::takeOver,
-                disk::hasRoom, replica::dataVersion);
-        this.applies = new ApplyWatch(node::commitIndex, node::lastApplied, System::nanoTime, Thread::getAllStackTraces,
-                meters);
-        this.stallRelay = new StallRelay(peers, expiry);
-        this.stalls = new StallWatch(config.member(), node::replication, stallRelay::ask, System::nanoTime);
-        this.rollCall = new MemberReachability(config.member(), node::rollCall, () -> leader().orElse(null),
-                stalls::stalled, System::nanoTime, meters);
+                disk::hasRoom, node.syncs(), replica::dataVersion);
         this.peerCalls = new PeerCalls(node.messages(), node.transport()::connectionsTo);
         this.versions = new VersionAgreement(peerCalls, config.version(), node.memberList()::others,
                 node.memberList()::isReplica, replica,
                 this::readBarrier, proposer::propose, System::nanoTime, meters);
+        this.health = new MemberHealth(node, peers, peerCalls, expiry, versions, replica, applied, TICK, meters);
         replica.addListener(new VersionGuard(replica, config.version().knows(), directory, unlessClosing));
     }
 
@@ -205,7 +206,7 @@ public final class AtomixReplicator implements Replicator {
         expiry.open();
         members.open();
         versions.open();
-        stallRelay.open(stalls::report);
+        health.open();
         var _ = node.join().whenComplete((joined, error) -> {
             if (error != null && !closing) {
                 fatal.fatal("This member could not take part in the cluster: " + error.getMessage(), error);
@@ -233,13 +234,14 @@ public final class AtomixReplicator implements Replicator {
         }
     }
 
-    /** Never touches the disk, unlike {@link #tick}: callers must get their timeouts while that hangs. */
+    /** Never touches the disk, unlike {@link #tick}: timeouts and watchdogs must work while that hangs. */
     private void beat() {
         try {
             silence.beat();
             proposer.tick();
             reads.tick();
             forwardedKeepAlives.tick();
+            health.look();
         } catch (RuntimeException e) {
             LOG.error("Checking deadlines failed", e);
         }
@@ -253,18 +255,20 @@ public final class AtomixReplicator implements Replicator {
                 quota.look();
                 versions.tick();
             }
-            applies.look();
-            stalls.look();
-            rollCall.look();
+
             if (warden.isLeading() && disk.asksForAnotherLeader()) {
                 handOver();
+            }
+            if (warden.isLeading() && System.nanoTime() - nextHandOver >= 0 && node.syncs().fastest()
+                    .compareTo(config.electionTimeout().dividedBy(SLOW_SYNCS_PER_TIMEOUT)) > 0) {
+                handOverToFaster();
             }
             if (leader().filter(leader -> !leader.equals(member())).isPresent()) {
                 silence.followsAnother();
             }
             warden.tick();
             node.askForVote(members::change);
-            if (node.abstains() && !proposing) {
+            if (node.needsOwnEntry() && !proposing) {
                 regainVote();
             }
             if (entryAfterSnapshot.isDone() && node.needsEntryAfterSnapshot()) {
@@ -282,10 +286,30 @@ public final class AtomixReplicator implements Replicator {
         var _ = proposer.barrier().whenComplete((shown, error) -> {
             if (error == null) {
                 node.shownOwnEntry();
-            } else {
-                proposing = false;
+            }
+            proposing = false;
+        });
+    }
+
+    /** Every write waits for the leader's disk, but only for the fastest of the followers'. */
+    private void handOverToFaster() {
+        nextHandOver = System.nanoTime() + DISK_RETRY.toNanos();
+        long millis = node.syncs().fastest().toMillis();
+        var _ = members.handOverToFaster().thenAccept(took -> {
+            if (took) {
+                LOG.warn("This member has handed leadership over, because its syncs take {} ms or more. Check its disk",
+                        millis);
             }
         });
+    }
+
+    /** Completes if a majority follows this leader, and can send it keep-alives. */
+    private CompletableFuture<Void> confirmMajority() {
+        return health.isCutOffLeader() ? unavailable() : readBarrier();
+    }
+
+    private static <T> CompletableFuture<T> unavailable() {
+        return CompletableFuture.failedFuture(new StoreUnavailableException(Duration.ofSeconds(1)));
     }
 
     private void handOver() {
@@ -310,6 +334,9 @@ public final class AtomixReplicator implements Replicator {
 
     private CompletableFuture<CommandResult> ifThereIsRoom(Command command,
             Function<Command, CompletableFuture<CommandResult>> proposal) {
+        if (node.divergence() != null) {
+            return unavailable();
+        }
         if (disk.refuses(command)) {
             return CompletableFuture.failedFuture(new StoreFullException(DISK_RETRY));
         }
@@ -321,6 +348,9 @@ public final class AtomixReplicator implements Replicator {
 
     @Override
     public CompletableFuture<Void> readBarrier() {
+        if (node.divergence() != null) {
+            return unavailable();
+        }
         if (showsEverything()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -410,7 +440,7 @@ public final class AtomixReplicator implements Replicator {
      * Sends a request to another member.
      *
      * @param member its id
-     * @return fails with {@link dev.roster.server.store.StoreException.StoreUnavailableException} on timeout or error
+     * @return fails with {@link StoreUnavailableException} on timeout or error
      */
     public CompletableFuture<byte[]> askPeer(String member, String subject, byte[] question, Duration timeout) {
         return peerCalls.ask(member, subject, question, timeout);
@@ -443,7 +473,22 @@ public final class AtomixReplicator implements Replicator {
 
     /** Returns whether this member has applied everything committed at its start, and applying is not stuck. */
     public boolean hasCaughtUp() {
-        return node.hasCaughtUp() && !applies.isStuck();
+        return node.hasCaughtUp() && !health.isApplyStuck();
+    }
+
+    /** Returns for how long the Raft thread has run no task, as when the disk hangs. */
+    public Duration blockedFor() {
+        return health.blockedFor();
+    }
+
+    /** Returns how this member's data differs from the majority's, if it has diverged. It then serves nobody. */
+    public Optional<String> divergence() {
+        return Optional.ofNullable(node.divergence());
+    }
+
+    /** Returns a difference between the members' data for which no majority agrees. */
+    public Optional<String> disagreement() {
+        return Optional.ofNullable(health.disagreement());
     }
 
     /** Returns whether this member's disk has space for new data. */
@@ -453,12 +498,12 @@ public final class AtomixReplicator implements Replicator {
 
     /** Returns all members as far as this one knows, ordered by id. */
     public List<MemberStatus> members() {
-        return node.memberList().statuses(stalls.stalled(), versions);
+        return health.members();
     }
 
-    /** Returns the other members, except read replicas that have had to end their streams. */
+    /** Returns the other members, except those that have diverged and read replicas that have had to end their streams. */
     public Set<String> peers() {
-        return node.memberList().peers(stalls.report());
+        return health.peers();
     }
 
     /** Returns the id of the cluster, empty while this member has not joined one. */
@@ -470,7 +515,7 @@ public final class AtomixReplicator implements Replicator {
      * Requests a membership change from the leader; may be called on any member.
      *
      * @return completes once the change is committed; fails with {@link MembershipRefusedException} if it is rejected,
-     *     and with {@link dev.roster.server.store.StoreException.StoreUnavailableException} if there is no leader or
+     *     and with {@link StoreUnavailableException} if there is no leader or
      *     the leader does not report the outcome in time
      */
     public CompletableFuture<Void> change(MembershipChange change) {
@@ -499,6 +544,7 @@ public final class AtomixReplicator implements Replicator {
         closing = true;
         ticker.shutdownNow();
         pulse.shutdownNow();
+        health.close();
         forwardedKeepAlives.close();
         reads.close();
         proposer.close();

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,6 +81,12 @@ final class Bootstrap {
         return outcome;
     }
 
+    /** Returns the proposal that another member had when this one founded the cluster with it, or null. */
+    synchronized @Nullable UUID founderProposal(MemberId other) {
+        PeerStatus status = withoutData.size() == others.size() ? withoutData.get(other) : null;
+        return status == null ? null : status.proposal();
+    }
+
     private synchronized void ask() {
         if (outcome.isDone()) {
             return;
@@ -136,7 +143,8 @@ final class Bootstrap {
             withoutData.put(other, status);
         } else if (cluster != null) {
             switch (status.asker()) {
-                case VOTER -> outcome.complete(new Outcome(cluster, Outcome.Role.VOTER, status.configuration()));
+                case VOTER -> outcome.complete(new Outcome(cluster,
+                        isLateFounder(status) ? Outcome.Role.FOUNDER : Outcome.Role.VOTER, status.configuration()));
                 case LEARNER -> {
                     // An addition that is not committed may be rolled back, and then has to be asked for again.
                     if (status.configuration() > 0) {
@@ -149,5 +157,10 @@ final class Bootstrap {
                 }
             }
         }
+    }
+
+    /** A member that still has the proposal that the founders saw, and has never joined, has lost nothing. */
+    private boolean isLateFounder(PeerStatus status) {
+        return identity.cluster() == null && status.proposal().equals(identity.proposal());
     }
 }

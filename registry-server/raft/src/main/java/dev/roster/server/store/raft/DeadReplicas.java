@@ -63,7 +63,8 @@ final class DeadReplicas {
             if (silence.checks >= SILENT_AFTER.dividedBy(INTERVAL)) {
                 found.add(name);
             }
-            if (silence.checks >= DROP_AFTER.dividedBy(INTERVAL)) {
+            // One that has diverged stays listed, so that it is reported until it is rebuilt or removed.
+            if (silence.checks >= DROP_AFTER.dividedBy(INTERVAL) && !raft.hasDiverged(replica.getMember().memberId())) {
                 // If another change is in progress, the next check tries again.
                 var _ = membership.removeReplica(new MembershipChange.RemoveReplica(name)).thenRun(
                         () -> LOG.warn("Dropped the read replica {}, which has not responded for {} s", name,

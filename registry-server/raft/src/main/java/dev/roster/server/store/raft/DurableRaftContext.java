@@ -26,6 +26,7 @@ import io.atomix.storage.journal.Indexed;
 import io.atomix.storage.journal.JournalReader;
 import io.atomix.utils.concurrent.SingleThreadContext;
 import io.atomix.utils.concurrent.ThreadContextFactory;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -50,9 +51,17 @@ final class DurableRaftContext extends RaftContext {
 
     private static final PrivateField EXECUTOR = new PrivateField(SingleThreadContext.class, "executor");
 
+    /** In election timeouts: the most that a candidate waits, and how long a leader that has stepped down does not campaign. */
+    private static final int LONGEST_CANDIDACY = 10;
+    private static final int REST = 5;
+
     private final VoteLedger votes;
     private final NonVotingRecovery abstention;
     private final HighWaterMark mark;
+    private final HighWaterMark committedMark;
+    private final CommittedHistory history;
+    private final Divergence divergence;
+    private final RecentSyncs syncs = new RecentSyncs();
     private final ActiveConfiguration configuration;
     private final LogMetrics metrics;
     private final FatalHandler fatal;
@@ -69,7 +78,13 @@ final class DurableRaftContext extends RaftContext {
     private final AtomicLong snapshotPieces = new AtomicLong();
     private final AtomicBoolean leaderHeard = new AtomicBoolean();
     private long lastSegment;
-    private boolean becomingLearner;
+    private RaftServer.@Nullable Role becoming;
+    private volatile Set<String> diverged = Set.of();
+
+    /** What the last vote took here, or at a member that was asked for it. */
+    private Duration voteTime = Duration.ZERO;
+    private Duration slowestResponse = Duration.ZERO;
+    private boolean resting;
     private @Nullable ApplyGuard applies;
     private @Nullable MemberLog log;
     private @Nullable GuardedLogWriter writer;
@@ -83,6 +98,9 @@ final class DurableRaftContext extends RaftContext {
         this.votes = state.votes();
         this.abstention = state.abstention();
         this.mark = state.mark();
+        this.committedMark = state.committed();
+        this.history = new CommittedHistory(this, committedMark);
+        this.divergence = state.divergence();
         this.configuration = new ActiveConfiguration(this, state.configurations());
         this.metrics = metrics;
         this.fatal = fatal;
@@ -216,12 +234,79 @@ final class DurableRaftContext extends RaftContext {
     /** A member that becomes a learner keeps its log. Atomix cuts it at the commit index, which is 0 after a start. */
     @Override
     public void transition(RaftServer.Role role) {
-        becomingLearner = role == RaftServer.Role.PASSIVE;
+        RaftServer.Role outer = becoming;
+        becoming = role;
         try {
             super.transition(role);
         } finally {
-            becomingLearner = false;
+            becoming = outer;
         }
+    }
+
+    /**
+     * A candidate waits longer when votes take long, as on slow disks: it would give up before any arrives. The leader that
+     * it becomes keeps that timeout, after two of which without a majority it steps down.
+     */
+    @Override
+    public Duration getElectionTimeout() {
+        Duration configured = super.getElectionTimeout();
+        RaftServer.Role role = becoming == null ? getRole() : becoming;
+        return role != RaftServer.Role.CANDIDATE && becoming != RaftServer.Role.LEADER
+                ? configured
+                : Duration.ofNanos(Math.clamp(2 * voteTime.toNanos(), configured.toNanos(),
+                        LONGEST_CANDIDACY * configured.toNanos()));
+    }
+
+    /** Records how long another member took to respond to a request for its vote. */
+    void noteVoteTime(Duration time) {
+        slowestResponse = time.compareTo(slowestResponse) > 0 ? time : slowestResponse;
+    }
+
+    /** Steps down, and leaves the next election to the others. */
+    void stepDown() {
+        if (isLeader()) {
+            resting = true;
+            getThreadContext().schedule(super.getElectionTimeout().multipliedBy(REST), () -> resting = false);
+            transition(RaftServer.Role.FOLLOWER);
+            setLeader(null);
+        }
+    }
+
+    boolean isResting() {
+        return resting;
+    }
+
+    /** Takes this member out of Raft for good; see {@link Divergence}. */
+    void diverge(String cause) {
+        if (!divergence.isOn()) {
+            end();
+            remember(() -> divergence.begin(cause));
+            if (getRole() == RaftServer.Role.LEADER || getRole() == RaftServer.Role.CANDIDATE) {
+                transition(RaftServer.Role.FOLLOWER);
+            }
+            setLeader(null);
+        }
+    }
+
+    Divergence divergence() {
+        return divergence;
+    }
+
+    CommittedHistory history() {
+        return history;
+    }
+
+    RecentSyncs syncs() {
+        return syncs;
+    }
+
+    /** Records which members have diverged. For any thread. */
+    void noteDiverged(Set<String> members) {
+        diverged = members;
+    }
+
+    boolean hasDiverged(MemberId member) {
+        return diverged.contains(member.id());
     }
 
     CommitNotices notices() {
@@ -290,7 +375,7 @@ final class DurableRaftContext extends RaftContext {
 
     /** Returns whether another member's log counts toward a majority, as far as this leader knows. */
     boolean counts(MemberId member) {
-        return !abstaining.contains(member);
+        return !abstaining.contains(member) && !hasDiverged(member);
     }
 
     /** Syncs the log unless nothing was appended since the last sync. */
@@ -298,7 +383,9 @@ final class DurableRaftContext extends RaftContext {
         Indexed<RaftLogEntry> last = getLogWriter().getLastEntry();
         if (last != null && last.index() > syncedIndex) {
             try {
+                long began = System.nanoTime();
                 metrics.recordSync(memberLog()::sync);
+                syncs.add(System.nanoTime() - began);
                 if (memberLog().hasSegmentAfter(lastSegment)) {
                     // Syncing a new file does not sync its directory entry.
                     MemberDirectory.syncDirectory(getStorage().directory().toPath());
@@ -330,6 +417,7 @@ final class DurableRaftContext extends RaftContext {
     public void close() {
         super.close();
         mark.close();
+        committedMark.close();
     }
 
     /** Returns the index of the active member list, or 0 unless it is known to be committed. */
@@ -386,7 +474,7 @@ final class DurableRaftContext extends RaftContext {
 
         @Override
         public boolean mayBeCut() {
-            return !becomingLearner;
+            return becoming != RaftServer.Role.PASSIVE;
         }
 
         @Override
@@ -472,13 +560,15 @@ final class DurableRaftContext extends RaftContext {
 
     @Override
     public void setLastVotedFor(MemberId candidate) {
-        remember(() -> {
-            votes.record(getTerm(), candidate.id());
-            super.setLastVotedFor(candidate);
-        });
+        // Not in Atomix's file too: nothing reads it there, and it would cost another sync.
+        long began = System.nanoTime();
+        recordVote(candidate);
+        // A member that is asked also stores the term, which takes as long again.
+        voteTime = Duration.ofNanos(Math.max(2 * (System.nanoTime() - began), slowestResponse.toNanos()));
+        slowestResponse = Duration.ZERO;
     }
 
-    /** Votes in the present term, also for a member that is not on the list, which Atomix would refuse. Durable. */
+    /** Votes in the present term. Durable on return. */
     void recordVote(MemberId candidate) {
         remember(() -> votes.record(getTerm(), candidate.id()));
     }

@@ -12,9 +12,12 @@ import io.atomix.protocols.raft.protocol.VoteResponse;
 import io.atomix.protocols.raft.roles.RaftRole;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.storage.journal.Indexed;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends and handles polls (pre-votes) and vote requests, correcting defects of Atomix 3.1.12.
@@ -37,6 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ElectionGuard {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ElectionGuard.class);
     private static final int TERMS_OF_A_CANDIDACY = 2;
 
     private final DurableRaftContext raft;
@@ -46,6 +50,7 @@ final class ElectionGuard {
     private long leaderHeard;
     private @Nullable RaftRole candidacy;
     private long firstTermOfCandidacy;
+    private long reportedTerm;
 
     ElectionGuard(DurableRaftContext raft, RaftServerProtocol wire, LongSupplier nanoTime, boolean replica) {
         this.replica = replica;
@@ -92,13 +97,19 @@ final class ElectionGuard {
             return withdrawn();
         }
         Boundary last = lastEntry();
-        return wire.vote(member, VoteRequest.builder().withTerm(request.term()).withCandidate(request.candidate())
-                .withLastLogIndex(last.index()).withLastLogTerm(last.term()).build());
+        long began = nanoTime.getAsLong();
+        CompletableFuture<VoteResponse> response = wire.vote(member,
+                VoteRequest.builder().withTerm(request.term()).withCandidate(request.candidate())
+                        .withLastLogIndex(last.index()).withLastLogTerm(last.term()).build());
+        var _ = response.thenRunAsync(() -> raft.noteVoteTime(Duration.ofNanos(nanoTime.getAsLong() - began)),
+                raft.getThreadContext());
+        return response;
     }
 
     /** A member that is shutting down no longer hears the leader, which is no reason to depose it. */
     private boolean mayCampaign() {
-        return !raft.abstention().isOn() && !raft.isEnding() && raft.configuration().isVoter(raft.localMemberId());
+        return !raft.abstention().isOn() && !raft.isEnding() && !raft.isResting()
+                && raft.configuration().isVoter(raft.localMemberId());
     }
 
     private static <R> CompletableFuture<R> withdrawn() {
@@ -112,8 +123,23 @@ final class ElectionGuard {
         }
         boolean accepted = request.term() >= raft.getTerm() && !hearsLeader()
                 && isEligible(request.candidate(), request.lastLogIndex(), request.lastLogTerm());
+        if (!accepted) {
+            reportBlockedElection(request);
+        }
         return CompletableFuture.completedFuture(PollResponse.builder().withStatus(RaftResponse.Status.OK)
                 .withTerm(accepted ? request.term() : raft.getTerm()).withAccepted(accepted).build());
+    }
+
+    /** Only a voter whose list has this learner's uncommitted promotion asks it. */
+    private void reportBlockedElection(PollRequest request) {
+        if (!replica && raft.getRole() == RaftServer.Role.PASSIVE && !hearsLeader() && request.term() != reportedTerm
+                && !lastEntry().isCoveredBy(request.lastLogIndex(), request.lastLogTerm())) {
+            reportedTerm = request.term();
+            LOG.warn(
+                    "{} needs the vote of this learner, whose promotion was interrupted, but lacks entries that it has."
+                            + " If no leader is elected, start the missing voter with its data; see docs/operating/disaster-recovery.md",
+                    request.candidate());
+        }
     }
 
     CompletableFuture<VoteResponse> onVote(VoteRequest request) {
@@ -142,7 +168,8 @@ final class ElectionGuard {
 
     /** Tells whether this member may vote for a candidate with this last entry, whatever the term. */
     private boolean isEligible(MemberId candidate, long lastIndex, long lastTerm) {
-        if (replica || raft.abstention().isOn() || !lastEntry().isCoveredBy(lastIndex, lastTerm)) {
+        if (replica || raft.abstention().isOn() || raft.divergence().isOn()
+                || !lastEntry().isCoveredBy(lastIndex, lastTerm)) {
             return false;
         }
         return areBothVoters(candidate) || (raft.hasData() && raft.getRole() != RaftServer.Role.INACTIVE

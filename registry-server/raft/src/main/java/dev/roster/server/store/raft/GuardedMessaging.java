@@ -133,13 +133,17 @@ final class GuardedMessaging extends NettyMessagingService {
 
     /** With a loop for each connection and a pool for timeouts, each message would wake two threads of its own. */
     private void useOneEventLoop() {
-        EventLoopGroup group = (EventLoopGroup) CLIENT_THREADS.get(this);
-        EventExecutor loop = group.next();
-        EventExecutorChooser chooser = () -> loop;
-        CHOOSER.set(group, chooser);
+        EventExecutor loop = restrictToOneLoop((EventLoopGroup) CLIENT_THREADS.get(this));
         ScheduledThreadPoolExecutor localTimeouts = (ScheduledThreadPoolExecutor) TIMEOUTS.get(this);
         TIMEOUTS.set(this, loop);
         var _ = loop.terminationFuture().addListener(_ -> localTimeouts.shutdown());
+    }
+
+    static EventExecutor restrictToOneLoop(EventLoopGroup group) {
+        EventExecutor loop = group.next();
+        EventExecutorChooser chooser = () -> loop;
+        CHOOSER.set(group, chooser);
+        return loop;
     }
 
     @Override

@@ -118,7 +118,10 @@ final class GuardedProtocol extends RaftServerCommunicator {
 
     @Override
     public void registerAppendHandler(Function<AppendRequest, CompletableFuture<AppendResponse>> handler) {
-        super.registerAppendHandler(request -> unlessEnding(guard -> {
+        super.registerAppendHandler(request -> fromLeader(request.term(), guard -> {
+            if (!guard.raft().history().admits(request)) {
+                return new CompletableFuture<>();
+            }
             guard.election().heardLeaderOf(request.term());
             return guard.follower().onAppend(request);
         }));
@@ -126,7 +129,7 @@ final class GuardedProtocol extends RaftServerCommunicator {
 
     @Override
     public void registerConfigureHandler(Function<ConfigureRequest, CompletableFuture<ConfigureResponse>> handler) {
-        super.registerConfigureHandler(request -> unlessEnding(guard -> {
+        super.registerConfigureHandler(request -> fromLeader(request.term(), guard -> {
             // A member that pulls a snapshot gets no appends, but the list with each offer.
             guard.election().heardLeaderOf(request.term());
             return guard.follower().onConfigure(request);
@@ -135,7 +138,8 @@ final class GuardedProtocol extends RaftServerCommunicator {
 
     @Override
     public void registerInstallHandler(Function<InstallRequest, CompletableFuture<InstallResponse>> handler) {
-        super.registerInstallHandler(request -> unlessEnding(guard -> guard.follower().onInstall(request)));
+        super.registerInstallHandler(
+                request -> fromLeader(request.term(), guard -> guard.follower().onInstall(request)));
     }
 
     @Override
@@ -164,9 +168,12 @@ final class GuardedProtocol extends RaftServerCommunicator {
         return guards.join().transfer().commandsMayPass();
     }
 
-    /** During shutdown a member neither writes nor responds; the leader notices when the connection closes. */
-    private <T> CompletableFuture<T> unlessEnding(Function<Guards, CompletableFuture<T>> action) {
-        return onRaftThread(guard -> guard.raft().isEnding() ? new CompletableFuture<>() : action.apply(guard));
+    /** During shutdown a member neither writes nor responds; the leader notices when the connection closes. Nor
+    * does it respond to a leader that its {@link CommittedHistory} ignores. */
+    private <T> CompletableFuture<T> fromLeader(long term, Function<Guards, CompletableFuture<T>> action) {
+        return onRaftThread(guard -> guard.raft().isEnding() || guard.raft().history().ignores(term)
+                ? new CompletableFuture<>()
+                : action.apply(guard));
     }
 
     private <T> CompletableFuture<T> onRaftThread(Function<Guards, CompletableFuture<T>> action) {

@@ -5,38 +5,64 @@ import io.atomix.protocols.raft.storage.snapshot.SnapshotDescriptor;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotReader;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotStore;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotWriter;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * A snapshot as the apply thread sees it: it ends after its one service. After a read error, Atomix 3.1.12 would take each
- * following number in the file for the length of another service, and extend the file or allocate memory for it.
+ * The current snapshot as Atomix 3.1.12 sees it. A read error stops the member: on a leader it would silently end the
+ * heartbeats. For the apply thread, the snapshot ends after its one service. After an error, Atomix would take each following
+ * number in the file for the length of another service, and extend the file or allocate memory for it.
  */
-final class SnapshotToInstall extends Snapshot {
+final class GuardedSnapshot extends Snapshot {
 
     private final Snapshot snapshot;
+    private final BooleanSupplier isApplyThread;
+    private final Consumer<RuntimeException> readFailed;
 
-    SnapshotToInstall(Snapshot snapshot, SnapshotStore store) {
-        super(SnapshotDescriptor.builder().withIndex(snapshot.index()).build(), store);
+    GuardedSnapshot(Snapshot snapshot, SnapshotStore store, BooleanSupplier isApplyThread,
+            Consumer<RuntimeException> readFailed) {
+        super(SnapshotDescriptor.builder().withIndex(snapshot.index())
+                .withTimestamp(snapshot.timestamp().unixTimestamp()).build(), store);
         this.snapshot = snapshot;
+        this.isApplyThread = isApplyThread;
+        this.readFailed = readFailed;
     }
 
-    @SuppressWarnings("ReferenceEquality") // a later snapshot of the same entry has another file
+    @SuppressWarnings("ReferenceEquality") // Atomix's snapshots are equal if their entries are
     boolean isOf(Snapshot other) {
         return snapshot == other;
     }
 
     @Override
     public SnapshotReader openReader() {
-        SnapshotReader file = snapshot.openReader();
-        return new SnapshotReader(file.buffer(), snapshot) {
+        boolean installs = isApplyThread.getAsBoolean();
+        return new SnapshotReader(guarded(snapshot::openReader).buffer(), snapshot) {
             private boolean begun;
 
             @Override
             public boolean hasRemaining() {
-                boolean first = !begun;
+                boolean ended = installs && begun;
                 begun = true;
-                return first && super.hasRemaining();
+                return !ended && super.hasRemaining();
+            }
+
+            @Override
+            public SnapshotReader read(byte[] bytes) {
+                return guarded(() -> super.read(bytes));
             }
         };
+    }
+
+    private <T> T guarded(Supplier<T> read) {
+        try {
+            return read.get();
+        } catch (RuntimeException e) {
+            if (MemberStartException.isDiskError(e)) {
+                readFailed.accept(e);
+            }
+            throw e;
+        }
     }
 
     @Override

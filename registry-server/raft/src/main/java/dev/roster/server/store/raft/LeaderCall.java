@@ -65,7 +65,11 @@ final class LeaderCall {
 
     /** Calls the leader. Fails with {@link StoreUnavailableException} when there is none, or it does not respond. */
     CompletableFuture<byte[]> ask(byte[] question) {
-        MemberId to = peers.leader.get();
+        return ask(peers.leader.get(), question);
+    }
+
+    /** Calls a member that is expected to lead. */
+    CompletableFuture<byte[]> ask(@Nullable MemberId to, byte[] question) {
         if (to == null) {
             return CompletableFuture.failedFuture(new StoreUnavailableException(RETRY_AFTER));
         }

@@ -34,7 +34,11 @@ public final class LoneMember implements AutoCloseable {
     private static final Duration WRITE_PATIENCE = Duration.ofMinutes(1);
 
     /** Without these files a member uses the configured members; {@code roster.conf} is Atomix's own list. */
-    private static final Set<String> LEFT_OUT = Set.of("members", "roster.conf", "abstains");
+    private static final Set<String> LEFT_OUT = Set.of("members", "roster.conf", "abstains", Divergence.FILE);
+
+    static {
+        KryoWithoutUnsafe.apply();
+    }
 
     private final AtomixReplicator replicator;
     private final CompletableFuture<Void> failure;

@@ -12,7 +12,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayDeque;
-import java.util.List;
 import java.util.Queue;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +46,7 @@ final class MappedValues {
 
     /** Moves a value to its copy at an offset in the file. */
     void add(Value value, long offset) {
-        int checksum = value.external() instanceof Slice before ? before.checksum : checksum(value.unsafePieces());
-        value.moveTo(new Slice(offset, value.size(), checksum));
+        value.moveTo(new Slice(offset, value.size(), value.checksum()));
         values.add(value);
     }
 
@@ -62,9 +60,9 @@ final class MappedValues {
         unmap.clean();
     }
 
-    private static int checksum(List<byte[]> pieces) {
+    private static int checksumOf(byte[] bytes) {
         CRC32C crc = new CRC32C();
-        pieces.forEach(crc::update);
+        crc.update(bytes);
         return (int) crc.getValue();
     }
 
@@ -90,11 +88,16 @@ final class MappedValues {
         }
 
         @Override
+        public int checksum() {
+            return checksum;
+        }
+
+        @Override
         public byte @Nullable [] read() {
             byte[] bytes = new byte[size];
             try {
                 MemorySegment.copy(mapping, ValueLayout.JAVA_BYTE, offset, bytes, 0, size);
-                if (checksum(List.of(bytes)) != checksum) {
+                if (checksumOf(bytes) != checksum) {
                     throw damaged("does not match its checksum");
                 }
                 return bytes;

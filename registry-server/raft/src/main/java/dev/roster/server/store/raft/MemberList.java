@@ -7,6 +7,7 @@ import io.atomix.protocols.raft.cluster.impl.RaftMemberContext;
 import io.atomix.protocols.raft.storage.system.Configuration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -94,11 +95,11 @@ final class MemberList {
     }
 
     /** Returns all members, ordered by id. */
-    List<MemberStatus> statuses(Set<String> stalled, VersionAgreement versions) {
+    List<MemberStatus> statuses(Set<String> stalled, Map<String, String> diverged, VersionAgreement versions) {
         List<MemberStatus> statuses = new ArrayList<>();
         types().forEach((id, type) -> statuses.add(new MemberStatus(id, addressOf(id), type == RaftMember.Type.ACTIVE,
                 isReachable(MemberId.from(id)), stalled.contains(id), versions.of(id, isSelf(id)).orElse(null),
-                type == REPLICA)));
+                type == REPLICA, diverged.get(id))));
         return statuses;
     }
 

@@ -10,6 +10,7 @@ import dev.roster.server.store.raft.MembershipChange.TransferLeadership;
 import dev.roster.server.store.raft.MembershipRefusedException.Reason;
 import io.atomix.cluster.MemberId;
 import io.atomix.cluster.messaging.ClusterCommunicationService;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -26,12 +27,14 @@ import java.util.function.Supplier;
  * Forwards membership changes to the leader, from any member.
  *
  * <p>A request is one byte for the kind of change, then the member's name. The response is empty on success, else the
- * reason, a line feed and a message. A take-over request is one byte, which says whether a full disk prevents it.
+ * reason, a line feed and a message. A take-over request is one byte, which says whether a full disk prevents it. One for a faster disk has the leader's
+ * sync time, as eight bytes of nanoseconds.
  */
 final class MembershipRelay {
 
     static final String CHANGE = "member/change";
     private static final String TAKE_OVER = "member/take-over";
+    private static final String TAKE_OVER_IF_FASTER = "member/faster/take-over";
     private static final byte ALWAYS = 0;
     private static final byte IF_ROOM = 1;
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
@@ -42,6 +45,7 @@ final class MembershipRelay {
     private final Executor raftThread;
     private final Supplier<CompletableFuture<?>> takeOver;
     private final BooleanSupplier hasRoom;
+    private final RecentSyncs syncs;
     private final Supplier<DataVersion> agreed;
 
     /**
@@ -52,7 +56,9 @@ final class MembershipRelay {
      * @param hasRoom whether there is room on the disk of this member
      */
     MembershipRelay(LeaderCall.Peers peers, Membership membership, Executor raftThread,
-            Supplier<CompletableFuture<?>> takeOver, BooleanSupplier hasRoom, Supplier<DataVersion> agreed) {
+            Supplier<CompletableFuture<?>> takeOver, BooleanSupplier hasRoom, RecentSyncs syncs,
+            Supplier<DataVersion> agreed) {
+        this.syncs = syncs;
         this.peers = peers;
         this.membership = membership;
         this.raftThread = raftThread;
@@ -70,6 +76,12 @@ final class MembershipRelay {
         call.open();
         var _ = peers.communication().<byte[], byte[]>subscribe(TAKE_OVER, Function.identity(),
                 this::takeOver, Function.identity());
+        var _ = peers.communication().<ByteBuffer, byte[]>subscribe(TAKE_OVER_IF_FASTER, ByteBuffer::wrap,
+                question -> syncs.areMuchFasterThan(Duration.ofNanos(question.getLong()))
+                        ? takeOver(new byte[]{IF_ROOM})
+                        : CompletableFuture
+                                .failedFuture(new IllegalStateException("the disk of this member is not much faster")),
+                Function.identity());
     }
 
     private CompletableFuture<byte[]> takeOver(byte[] question) {
@@ -150,9 +162,17 @@ final class MembershipRelay {
      * @return whether one took over; also false if this member is not the leader
      */
     CompletableFuture<Boolean> handOver() {
-        return CompletableFuture.completedFuture(membership)
-                .thenApplyAsync(Membership::successors, raftThread)
-                .thenCompose(this::offer);
+        return offer(TAKE_OVER, new byte[]{IF_ROOM});
+    }
+
+    /** Like {@link #handOver}, to a voter whose disk is much faster. */
+    CompletableFuture<Boolean> handOverToFaster() {
+        return offer(TAKE_OVER_IF_FASTER, ByteBuffer.allocate(Long.BYTES).putLong(syncs.fastest().toNanos()).array());
+    }
+
+    private CompletableFuture<Boolean> offer(String subject, byte[] condition) {
+        return CompletableFuture.completedFuture(membership).thenApplyAsync(Membership::successors, raftThread)
+                .thenCompose(voters -> offer(voters, subject, condition));
     }
 
     /**
@@ -169,22 +189,22 @@ final class MembershipRelay {
         }, raftThread);
     }
 
-    private CompletableFuture<Boolean> offer(List<MemberId> voters) {
+    private CompletableFuture<Boolean> offer(List<MemberId> voters, String subject, byte[] condition) {
         return voters.isEmpty()
                 ? CompletableFuture.completedFuture(false)
-                : handOver(voters.getFirst(), IF_ROOM).handle((done, error) -> error == null)
+                : handOver(voters.getFirst(), subject, condition).handle((done, error) -> error == null)
                         .thenCompose(took -> took
                                 ? CompletableFuture.completedFuture(true)
-                                : offer(voters.subList(1, voters.size())));
+                                : offer(voters.subList(1, voters.size()), subject, condition));
     }
 
     private CompletableFuture<Void> handOver(MemberId to) {
-        return handOver(to, ALWAYS);
+        return handOver(to, TAKE_OVER, new byte[]{ALWAYS});
     }
 
     /** Asks a voter to take over. It then requests leadership, so that all is committed before this one steps down. */
-    private CompletableFuture<Void> handOver(MemberId to, byte condition) {
-        return peers.communication().<byte[], byte[]>send(TAKE_OVER, new byte[]{condition}, Function.identity(),
+    private CompletableFuture<Void> handOver(MemberId to, String subject, byte[] condition) {
+        return peers.communication().<byte[], byte[]>send(subject, condition, Function.identity(),
                 Function.identity(), to, TIMEOUT).handle((done, error) -> {
                     if (error != null) {
                         throw new CompletionException(new MembershipRefusedException(Reason.LEADER_CHANGED,

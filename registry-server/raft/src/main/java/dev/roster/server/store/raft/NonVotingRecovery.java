@@ -39,9 +39,15 @@ final class NonVotingRecovery {
 
     /** Suspends voting. Durable on return. */
     void begin() {
+        begin("This member has no data, but others do");
+    }
+
+    /** @param cause the beginning of the warning */
+    void begin(String cause) {
         MemberDirectory.writeSynced(file, new byte[0]);
+        hasOwnEntry = false;
         abstains = true;
-        LOG.warn("This member has no data, but others do: it resyncs from them, and votes once it has caught up");
+        LOG.warn("{}: it resyncs from the other members, and votes once it has caught up", cause);
     }
 
     /** Returns whether this member must neither vote nor count toward a quorum. */

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The status that a member reports to a peer.
  *
  * @param hasData whether it has entries or a snapshot
- * @param proposal the id that it would give to a new cluster
+ * @param proposal the id that it would give to a new cluster. One that has data sends the asker's instead, if they founded
+ *     the cluster together
  * @param cluster its cluster id, null until it has joined one
  * @param configuration log index of its current member list; 0 for the initial list, and for one that is not known to
  *     be committed and may be rolled back

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -78,6 +79,7 @@ final class RaftNode implements AutoCloseable {
     private final Snapshots snapshots;
     private final ScheduledExecutorService timer;
     private volatile Bootstrap.@Nullable Outcome admitted;
+    private volatile @Nullable Bootstrap bootstrap;
 
     private RaftNode(MemberTransport transport, ClusterScope scope, DurableRaftContext raft, RaftClient client,
             List<MemberId> members, ClusterIdentity identity, Snapshots snapshots,
@@ -144,9 +146,10 @@ final class RaftNode implements AutoCloseable {
             if (config.isStandalone()) {
                 InlineContext.applyOnRaftThread(raft);
             }
-            raft.snapshots()
-                    .installOn(config.isStandalone() ? raft.getThreadContext() : raft.getServiceManager().executor());
             SnapshotInspection.check(raft, files);
+            raft.snapshots().guardReads(
+                    config.isStandalone() ? raft.getThreadContext() : raft.getServiceManager().executor(),
+                    cause -> fatal.fatal("The snapshot can't be read. " + MemberStartException.CHECK_THE_DISK, cause));
             raft.beginLogBehindSnapshot();
             ClusterIdentity identity = ClusterIdentity.open(directory.raft().resolve("cluster"), raft.hasData(),
                     UUID::randomUUID);
@@ -196,8 +199,15 @@ final class RaftNode implements AutoCloseable {
 
     /** Joins the group. The future completes when a leader is known and this member has caught up once. */
     CompletableFuture<RaftServer> join() {
-        snapshots.start();
         var _ = timer.scheduleAtFixedRate(this::lookForOutsiders, 1, 1, TimeUnit.SECONDS);
+        if (raft.divergence().isOn()) {
+            // It only tells the others that it has diverged.
+            raft.end();
+            scope.enter(identity.id());
+            return new CompletableFuture<>();
+        }
+        snapshots.start();
+        LostEntries.open(scope, raft);
         if (replica != null) {
             return replica.start()
                     .thenCompose(id -> begin(new Bootstrap.Outcome(id, Bootstrap.Outcome.Role.REPLICA, 0)));
@@ -208,9 +218,10 @@ final class RaftNode implements AutoCloseable {
             scope.enter(identity.id());
             return client.connect().thenCompose(connected -> server.bootstrap(members));
         }
-        return new Bootstrap(inquiry, raft.localMemberId(), identity, othersOf(members), timer,
-                admission::askToBeAdded).find()
-                .thenCompose(this::begin);
+        Bootstrap search = new Bootstrap(inquiry, raft.localMemberId(), identity, othersOf(members), timer,
+                admission::askToBeAdded);
+        bootstrap = search;
+        return search.find().thenCompose(this::begin);
     }
 
     private CompletableFuture<RaftServer> begin(Bootstrap.Outcome outcome) {
@@ -234,7 +245,11 @@ final class RaftNode implements AutoCloseable {
 
     /** Returns this member's status, with the caller's role in its member list. */
     private PeerStatus standingOf(MemberId asker) {
-        return new PeerStatus(raft.hasData(), identity.proposal(), identity.cluster(), raft.committedListIndex(),
+        boolean hasData = raft.hasData();
+        Bootstrap search = bootstrap;
+        UUID founder = hasData && search != null ? search.founderProposal(asker) : null;
+        return new PeerStatus(hasData, founder == null ? identity.proposal() : founder, identity.cluster(),
+                raft.committedListIndex(),
                 list.roleOf(asker.id()));
     }
 
@@ -317,6 +332,38 @@ final class RaftNode implements AutoCloseable {
         return raft.abstention().isOn();
     }
 
+    /** Tells whether this member abstains, and has yet to apply an entry that it has proposed since. */
+    boolean needsOwnEntry() {
+        return abstains() && !raft.abstention().mayEnd();
+    }
+
+    /** See {@link CommittedHistory#start}. */
+    void guardHistory(Function<MemberId, CompletableFuture<?>> hasMajority) {
+        raft.history().start(hasMajority);
+    }
+
+    /** Returns the cause if this member has diverged. */
+    @Nullable
+    String divergence() {
+        return raft.divergence().cause();
+    }
+
+    void diverge(String cause) {
+        raft.getThreadContext().execute(() -> raft.diverge(cause));
+    }
+
+    void noteDiverged(Set<String> members) {
+        raft.noteDiverged(members);
+    }
+
+    void stepDown() {
+        raft.getThreadContext().execute(raft::stepDown);
+    }
+
+    RecentSyncs syncs() {
+        return raft.syncs();
+    }
+
     /** Records that an entry which this member proposed after {@link #abstains} became true is applied locally. */
     void shownOwnEntry() {
         raft.abstention().shownOwnEntry();
@@ -324,7 +371,7 @@ final class RaftNode implements AutoCloseable {
 
     /** Asks the leader to transfer leadership to this member. */
     CompletableFuture<?> takeOver() {
-        return raft.abstention().isOn()
+        return raft.abstention().isOn() || raft.divergence().isOn()
                 ? CompletableFuture.failedFuture(new IllegalStateException("this member has no vote"))
                 : server.promote();
     }
@@ -375,7 +422,7 @@ final class RaftNode implements AutoCloseable {
 
     /** Returns whether everything committed at this member's start is applied, with no snapshot left to install. */
     boolean hasCaughtUp() {
-        return raft.hasCaughtUp() && snapshots.hasCaughtUp();
+        return raft.hasCaughtUp() && snapshots.hasCaughtUp() && !raft.divergence().isOn();
     }
 
     boolean needsEntryAfterSnapshot() {
@@ -431,9 +478,11 @@ final class RaftNode implements AutoCloseable {
      * @param abstention whether it must not vote
      * @param mark how much of the log it has acknowledged
      * @param configurations the member lists
+     * @param committed an entry that it knows to be committed
+     * @param divergence whether its data differs from the majority's
      */
     record PersistentState(VoteLedger votes, NonVotingRecovery abstention, HighWaterMark mark,
-            ConfigurationLedger configurations) {
+            ConfigurationLedger configurations, HighWaterMark committed, Divergence divergence) {
 
         /**
          * Opens the files.
@@ -446,7 +495,9 @@ final class RaftNode implements AutoCloseable {
                 return new PersistentState(new VoteLedger(directory.resolve("votes")),
                         new NonVotingRecovery(directory.resolve("abstains")),
                         HighWaterMark.open(directory.resolve("mark"), !SegmentFile.list(directory, log).isEmpty()),
-                        ConfigurationLedger.open(directory.resolve("members")));
+                        ConfigurationLedger.open(directory.resolve("members")),
+                        HighWaterMark.open(directory.resolve("committed"), false),
+                        new Divergence(directory.resolve(Divergence.FILE)));
             } catch (UncheckedIOException e) {
                 throw MemberDirectory.unusable(directory, MemberDirectory.causeOf(e));
             }

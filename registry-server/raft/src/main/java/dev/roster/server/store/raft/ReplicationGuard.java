@@ -76,11 +76,15 @@ final class ReplicationGuard {
         }
         raft.notices().sent(member, request);
         long snapshotSent = state.getSnapshotIndex();
+        long acknowledged = state.getMatchIndex();
         List<?> rounds = raft.getRaftRole() instanceof LeaderRole leader
                 ? (List<?>) ROUNDS.get(APPENDER.get(leader))
                 : List.of();
         Object round = rounds.isEmpty() ? null : rounds.getLast();
         return exchange(state, () -> wire.append(member, request), response -> {
+            if (!response.succeeded() && response.term() == request.term() && response.lastLogIndex() < acknowledged) {
+                LostEntries.tell(messages, member, request.term(), acknowledged);
+            }
             if (response.succeeded()) {
                 // Nothing depends on the timer's round. One that confirms the leadership for a caller is left alone.
                 if (round instanceof CompletableFuture<?> future && future.getNumberOfDependents() == 0) {

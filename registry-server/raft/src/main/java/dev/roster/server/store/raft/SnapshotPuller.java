@@ -105,7 +105,8 @@ final class SnapshotPuller {
     }
 
     private long onOffer(Offer offer) {
-        if (offer.term() < raft.getTerm() || raft.isEnding() || raft.getRole() == RaftServer.Role.INACTIVE) {
+        if (offer.term() < raft.getTerm() || raft.isEnding() || raft.history().ignores(offer.term())
+                || raft.getRole() == RaftServer.Role.INACTIVE) {
             return SnapshotMessages.REJECTED;
         }
         follow(offer);

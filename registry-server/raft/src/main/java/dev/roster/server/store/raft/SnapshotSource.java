@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -51,6 +52,9 @@ final class SnapshotSource {
     }
 
     private Catalog onHold(Hold hold) {
+        if (raft.divergence().isOn()) {
+            return new Catalog(List.of(), null);
+        }
         retention.hold(hold.member(), hold.index());
         SnapshotHead current = raft.snapshots().head();
         return new Catalog(retention.files().values().stream().filter(file -> !damaged.contains(file))
@@ -60,7 +64,7 @@ final class SnapshotSource {
 
     private CompletableFuture<byte[]> onPiece(PieceRequest request) {
         SnapshotManifest file = retention.files().get(request.file());
-        return file == null || request.piece() < 0 || request.piece() >= file.pieces()
+        return file == null || raft.divergence().isOn() || request.piece() < 0 || request.piece() >= file.pieces()
                 ? CompletableFuture.completedFuture(UNAVAILABLE)
                 : CompletableFuture.supplyAsync(() -> read(file, request.piece()), reader);
     }

@@ -109,7 +109,7 @@ final class SnapshotTaker {
     }
 
     private void check() {
-        if (stopped) {
+        if (stopped || raft.divergence().isOn()) {
             return;
         }
         try {

@@ -71,7 +71,7 @@ final class Snapshots implements AutoCloseable {
     }
 
     private void tick() {
-        if (writer.isShutdown()) {
+        if (writer.isShutdown() || raft.divergence().isOn()) {
             return;
         }
         try {

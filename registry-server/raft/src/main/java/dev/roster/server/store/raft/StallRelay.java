@@ -1,12 +1,14 @@
 package dev.roster.server.store.raft;
 
+import io.atomix.cluster.MemberId;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Asks the leader for its commit index and for the members that it finds stalled. The request is empty. The response is
+ * Asks the leader for its commit index and for the members that it finds stalled. The request is the caller's name; that of an older member is empty. The response is
  * a line with the index, one with those members, separated by commas, and one with the {@linkplain DeadReplicas#silent
  * silent} read replicas. Older leaders omit the third; lines that later versions add are ignored.
  */
@@ -14,6 +16,7 @@ final class StallRelay {
 
     private final LeaderCall call;
     private final ExpiryRelay older;
+    private final byte[] name;
     private volatile Supplier<Report> own = () -> Report.EMPTY;
 
     /** What the leader responds. */
@@ -41,8 +44,12 @@ final class StallRelay {
      *
      * @param older a request that leaders of every version know
      */
-    StallRelay(LeaderCall.Peers peers, ExpiryRelay older) {
-        this.call = new LeaderCall(peers, "member/stalls", _ -> CompletableFuture.completedFuture(own.get().encode()));
+    StallRelay(LeaderCall.Peers peers, ExpiryRelay older, Consumer<String> callers) {
+        this.name = peers.self().id().getBytes(StandardCharsets.UTF_8);
+        this.call = new LeaderCall(peers, "member/stalls", caller -> {
+            callers.accept(new String(caller, StandardCharsets.UTF_8));
+            return CompletableFuture.completedFuture(own.get().encode());
+        });
         this.older = older;
     }
 
@@ -54,7 +61,12 @@ final class StallRelay {
 
     /** Fails unless a leader responds. One of an older version shows only that it is there: its report is empty. */
     CompletableFuture<Report> ask() {
-        return call.ask(new byte[0]).thenApply(Report::decode)
+        return call.ask(name).thenApply(Report::decode)
                 .exceptionallyCompose(_ -> older.state().thenApply(_ -> Report.EMPTY));
+    }
+
+    /** Fails unless that member leads and has committed an entry of its term. */
+    CompletableFuture<?> askIfItLeads(MemberId member) {
+        return call.ask(member, new byte[0]);
     }
 }

@@ -16,7 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds members whose replication has stalled: they stay behind the leader's commit index without progress.
+ * Finds members whose replication has stalled: they stay behind the leader's commit index without progress, cannot
+ * call the leader, or their Raft thread is blocked.
  *
  * <p>Each member judges itself, which decides its readiness. It cannot rely on appends alone for that, since they may
  * be what is missing, and a learner has no election timer that would make it forget a silent leader. So it also asks
@@ -33,21 +34,21 @@ final class StallWatch {
     static final Duration STALLED_AFTER = Duration.ofSeconds(10);
 
     private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
-    private static final Duration ASK_INTERVAL = Duration.ofSeconds(2);
 
     private final String self;
     private final Supplier<ReplicationState> replication;
     private final Supplier<CompletableFuture<Report>> askLeader;
+    private final Supplier<Duration> blockedFor;
     private final LongSupplier nanoTime;
     private final ProgressTimer own = new ProgressTimer();
     private final Map<String, ProgressTimer> followers = new HashMap<>();
     private long lookedAt;
-    private long askedAt;
+
     private long term;
     private long leaderCommitIndex;
     private @Nullable String leader;
 
-    /** When the leader changed or this member made progress, which both show that a leader is there. */
+    /** When the leader changed or this process resumed, so that the leader has had no time to respond. */
     private long activeAt;
     private boolean selfStalled;
     private volatile @Nullable Response response;
@@ -76,13 +77,14 @@ final class StallWatch {
     }
 
     StallWatch(String self, Supplier<ReplicationState> replication, Supplier<CompletableFuture<Report>> askLeader,
-            LongSupplier nanoTime) {
+            Supplier<Duration> blockedFor, LongSupplier nanoTime) {
+        this.blockedFor = blockedFor;
         this.self = self;
         this.replication = replication;
         this.askLeader = askLeader;
         this.nanoTime = nanoTime;
         this.lookedAt = nanoTime.getAsLong();
-        this.askedAt = lookedAt;
+
         this.activeAt = lookedAt;
     }
 
@@ -102,7 +104,11 @@ final class StallWatch {
         if (now - lookedAt < LOOK_INTERVAL.toNanos()) {
             return;
         }
+        boolean wasPaused = now - lookedAt > 2 * LOOK_INTERVAL.toNanos();
         lookedAt = now;
+        if (wasPaused) {
+            activeAt = now;
+        }
         ReplicationState state = replication.get();
         if (state.term() != term || !Objects.equals(state.leader(), leader)) {
             term = state.term();
@@ -111,8 +117,7 @@ final class StallWatch {
             followers.clear();
         }
         boolean leads = self.equals(leader);
-        if (leader != null && !leads && now - askedAt >= ASK_INTERVAL.toNanos()) {
-            askedAt = now;
+        if (leader != null && !leads) {
             var _ = askLeader.get()
                     .thenAccept(said -> response = new Response(state.term(), nanoTime.getAsLong(), said));
         }
@@ -149,21 +154,25 @@ final class StallWatch {
         List<Long> position = List.of(state.commitIndex(), state.lastApplied(), state.snapshotPieces());
         // One entry may take long to apply; ApplyWatch limits that.
         boolean waits = !self.equals(leader) && state.lastApplied() >= state.commitIndex();
-        if (!waits || own.hasMovedTo(position)) {
-            activeAt = now;
-        }
+
         boolean behind = own.isStalled(now, waits && state.commitIndex() < leaderCommitIndex, position);
-        boolean cutOff = leader != null && !leaderResponds && isOver(now - activeAt);
-        if (selfStalled && !behind && !cutOff) {
+        // Entries that arrive prove nothing here: writes and keep-alives need this member's own connection.
+        boolean cutOff = leader != null && !self.equals(leader) && !leaderResponds && isOver(now - activeAt);
+        boolean blocked = isOver(blockedFor.get().toNanos());
+        if (selfStalled && !behind && !cutOff && !blocked) {
             selfStalled = false;
             LOG.info("{} is no longer stalled, at entry {}", self, state.commitIndex());
+        } else if (!selfStalled && blocked) {
+            selfStalled = true;
+            LOG.error("{} is stalled: its Raft thread has been blocked for {} s. Check its disk", self,
+                    STALLED_AFTER.toSeconds());
         } else if (!selfStalled && leader != null && (behind || cutOff)) {
             // Without a leader the member is not ready anyway, and has logged that.
             selfStalled = true;
             LOG.error("{} is stalled and not ready: {} for {} s. Reads here may be stale", self, behind
                     ? "the leader " + leader + " has committed entry " + leaderCommitIndex + ", and it has stayed at "
                             + state.commitIndex()
-                    : "it has heard nothing from the leader " + leader, STALLED_AFTER.toSeconds());
+                    : "the leader " + leader + " has not responded to it", STALLED_AFTER.toSeconds());
         }
     }
 

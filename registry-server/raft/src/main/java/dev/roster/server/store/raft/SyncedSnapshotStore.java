@@ -12,6 +12,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,8 +38,8 @@ final class SyncedSnapshotStore extends SnapshotStore {
     // No initializers: Atomix's constructor already completes snapshots.
     private @Nullable SnapshotHead head;
     private boolean headIsRead;
-    private @Nullable ThreadContext applier;
-    private @Nullable SnapshotToInstall toInstall;
+    private @Nullable Function<Snapshot, GuardedSnapshot> guard;
+    private volatile @Nullable GuardedSnapshot guarded;
 
     /**
      * A snapshot of the state that is here.
@@ -84,18 +86,20 @@ final class SyncedSnapshotStore extends SnapshotStore {
                 || (made != null && current.index() == made.index() && Thread.currentThread() == made.applier())) {
             return null;
         }
-        if (applier == null || !applier.isCurrentContext()) {
+        GuardedSnapshot known = guarded;
+        if (guard == null) {
             return current;
         }
-        if (toInstall == null || !toInstall.isOf(current)) {
-            toInstall = new SnapshotToInstall(current, this);
+        if (known == null || !known.isOf(current)) {
+            known = guard.apply(current);
+            guarded = known;
         }
-        return toInstall;
+        return known;
     }
 
-    /** Names the thread that installs snapshots, before it runs. */
-    void installOn(ThreadContext thread) {
-        applier = thread;
+    /** Hands out each snapshot as a {@link GuardedSnapshot} from now on. Call before the member joins. */
+    void guardReads(ThreadContext applier, Consumer<RuntimeException> readFailed) {
+        guard = snapshot -> new GuardedSnapshot(snapshot, this, applier::isCurrentContext, readFailed);
     }
 
     /**

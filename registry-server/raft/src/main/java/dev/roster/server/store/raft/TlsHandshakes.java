@@ -19,7 +19,7 @@ final class TlsHandshakes {
             new NewestFirst(), Thread.ofPlatform().daemon().name("roster-store-handshake").factory());
 
     /** Atomix creates the handler, and passes no executor. */
-    private static final PrivateField EXECUTOR = new PrivateField(SslHandler.class, "delegatedTaskExecutor");
+    static final PrivateField EXECUTOR = new PrivateField(SslHandler.class, "delegatedTaskExecutor");
 
     private TlsHandshakes() {}
 

@@ -105,7 +105,7 @@
  *     {@code SnapshotInspection}; {@code StoreService} stops the member. Tests: {@code StockSnapshotTest},
  *     {@code StoreServiceTest}, {@code SnapshotSealTest}, {@code DamagedDataTest}.
  * <li>counts a snapshot that it cannot open or read as installed, and applies later entries to the old state. Guard:
- * {@code ApplyGuard}, {@code SnapshotToInstall}. Tests: {@code DiskErrorSweepTest}.
+ * {@code ApplyGuard}, {@code GuardedSnapshot}. Tests: {@code DiskErrorSweepTest}.
  * <li>takes a snapshot for whole whose writing failed, or never takes one again. Guard: {@code SnapshotTaker};
  *     {@code MemberLog} keeps Atomix from taking any. Tests: {@code StockSnapshotTest}, {@code SnapshotTakerTest},
  *     {@code SyncedSnapshotStoreTest}.
@@ -184,6 +184,9 @@
  *     leader is heard. Tests: {@code ElectionFaultsTest}.
  * <li>a candidate that is cut off raises its term without end (Z 11665). Guard: {@code ElectionGuard}. Tests:
  *     {@code ElectionFaultsTest}.
+ * <li>a candidate gives up before slow disks have stored a vote. Guard: {@code DurableRaftContext.getElectionTimeout}. Tests:
+ * {@code PartialFailuresTest}.
+ * <li>a leader that nobody can call goes on leading. Guard: {@code LeaderCallers}. Tests: {@code PartialFailuresTest}.
  * <li>the term goes back to 0 when its file is lost (Z 14509). Guard: {@code DurableRaftContext} takes that of the last
  *     vote, entry or snapshot. Tests: {@code ElectionFaultsTest}.
  * <li>steps down for a successor that lacks entries, and loses the election (Z 58909). Guard:
@@ -198,6 +201,8 @@
  *     design: Raft takes the disk for granted). Guard: {@code Bootstrap}, {@code NonVotingRecovery},
  *     {@code ElectionGuard}, {@code FollowerGuard}. Tests: {@code LostDataTest}, {@code PlayedLeaderTest},
  *     {@code MembershipFaultsTest}.
+ * <li>after a restart, and before a snapshot, a leader may replace committed entries (by design, as above). Guard:
+ * {@code CommittedHistory}, {@code LostEntries}. Tests: {@code DivergenceTest}.
  * <li>a leader does not tell such a member who takes part †. Guard: {@code ReplicationGuard}. Tests:
  *     {@code PlayedFollowersTest}.
  * <li>stores a list of members only when it is committed, does not sync it, and never takes it back †. Guard:

@@ -109,7 +109,9 @@ class DurableRaftContextTest {
                 storage("ours"), types(), threads(), new PersistentState(votes,
                         new NonVotingRecovery(directory.resolve("abstains")),
                         HighWaterMark.open(directory.resolve("mark"), false),
-                        ConfigurationLedger.open(directory.resolve("members"))),
+                        ConfigurationLedger.open(directory.resolve("members")),
+                        HighWaterMark.open(directory.resolve("committed"), false),
+                        new Divergence(directory.resolve("diverged"))),
                 new LogMetrics(meters), (message, cause) -> {
                     throw new AssertionError(message, cause);
                 });

@@ -79,7 +79,8 @@ final class ElectionChecks {
         } else if (message.isResponse()) {
             responds(sender, message, payload);
         } else if (message.is("poll")) {
-            history.timerStarted = now + REQUEST_TIMEOUT;
+            // The poll leaves after the syncs of its task.
+            history.timerStarted = System.nanoTime() + REQUEST_TIMEOUT;
             if (now - history.tookEntries < TIMEOUT - SLACK && isUnhindered(sender)) {
                 cluster.fail(message.from() + " polls although it hears the leader");
             }
@@ -145,7 +146,7 @@ final class ElectionChecks {
         // Atomix sends nothing to members that its failure detector has dropped.
         boolean canPoll = raft.getCluster().getActiveMemberStates().stream()
                 .anyMatch(voter -> raft.getMembershipService().getMember(voter.getMember().memberId()) != null);
-        if (raft.getRole() != Role.FOLLOWER || raft.abstention().isOn() || !canPoll
+        if (raft.getRole() != Role.FOLLOWER || raft.abstention().isOn() || !canPoll || raft.isResting()
                 || !raft.configuration().isVoter(raft.localMemberId())) {
             history.timerStarted = Math.max(history.timerStarted, now + TIMEOUT);
         }

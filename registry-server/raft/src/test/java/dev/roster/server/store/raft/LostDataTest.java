@@ -175,6 +175,7 @@ class LostDataTest {
         SegmentFile log = SegmentFile.read(raft.resolve("roster-1.log"));
         log.eraseAfter(1);
         Files.delete(raft.resolve("mark"));
+        Files.delete(raft.resolve("committed"));
         try (HighWaterMark mark = HighWaterMark.open(raft.resolve("mark"), false)) {
             mark.raise(1, log.termOf(1));
         }
@@ -183,6 +184,7 @@ class LostDataTest {
     /** Leaves what a member has on disk that has helped to elect the first leader, and was ended then. */
     private static void leaveAVoteOnly(Path raft) throws IOException {
         Files.delete(raft.resolve("mark"));
+        Files.delete(raft.resolve("committed"));
         Files.delete(raft.resolve("roster-1.log"));
         Files.deleteIfExists(raft.resolve("votes"));
         new VoteLedger(raft.resolve("votes")).record(1, "m1");

@@ -2,6 +2,8 @@ package dev.roster.server.store.raft;
 
 import dev.roster.server.store.raft.SimulatedCluster.Member;
 import dev.roster.server.store.raft.simulation.EventLoop;
+import dev.roster.server.store.raft.simulation.SimulatedDisk.Kind;
+import dev.roster.server.store.raft.simulation.SimulatedDisk.Operation;
 import dev.roster.server.store.raft.simulation.SimulatedNetwork;
 import dev.roster.server.store.raft.simulation.SimulatedNetwork.Message;
 import dev.roster.server.store.raft.simulation.SimulatedProcess;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 /**
@@ -59,7 +62,7 @@ final class RandomFaults {
         // Of the network
         ISOLATE, PARTITION, CUT_ONE_WAY, MUTE, DEAF, CUT_ONE_CALL, REORDER, LOSE, LOSE_RESPONSES, RESET, LATE_RESPONSES,
         // Of processes and disks
-        PAUSE, SLOW_SYNC, KILL, CRASH, RESTART, RESTART_MAJORITY, BARE_MAJORITY, START_ALL, LOSE_TERM, LOSE_DATA,
+        PAUSE, SLOW_SYNC, SLOW_DISK, HUNG_DISK, DISK_ERROR, KILL, CRASH, RESTART, RESTART_MAJORITY, BARE_MAJORITY, START_ALL, LOSE_TERM, LOSE_DATA,
         // Of clients
         IDLE
     }
@@ -169,6 +172,21 @@ final class RandomFaults {
                 process.syncTakes(upTo(random.nextBoolean() ? 100 : 1_000));
                 forAWhile(() -> process.syncTakes(Duration.ofMillis(1)));
             }
+            case SLOW_DISK -> {
+                Kind slow = pick(List.of(Kind.values()));
+                process.disk().delay(operation -> operation.kind() == slow ? upTo(10) : Duration.ZERO);
+                forAWhile(() -> process.disk().delay(_ -> Duration.ZERO));
+            }
+            case HUNG_DISK -> {
+                // The operation cannot be cut short, so it ends before the recovery is expected.
+                Duration hang = upTo(LONGEST_MILLIS);
+                Predicate<Operation> hangs = oneOperation();
+                process.disk().delay(operation -> hangs.test(operation) ? hang : Duration.ZERO);
+            }
+            case DISK_ERROR -> {
+                process.disk().failIf(oneOperation());
+                crashed.add(victim);
+            }
             case KILL -> cluster.kill(victim);
             case CRASH -> crash(victim);
             case RESTART -> restart(victim);
@@ -189,6 +207,13 @@ final class RandomFaults {
                 forAWhile(() -> clients.setActive(!ended));
             }
         }
+    }
+
+    /** Matches one of the next operations of one kind. */
+    private Predicate<Operation> oneOperation() {
+        Kind kind = pick(List.of(Kind.values()));
+        AtomicInteger left = new AtomicInteger(1 + random.nextInt(8));
+        return operation -> operation.kind() == kind && left.decrementAndGet() == 0;
     }
 
     /** Loses messages, silently or with their connection; returns what ends that. */
@@ -323,6 +348,8 @@ final class RandomFaults {
         for (String name : cluster.running()) {
             cluster.member(name).process().pause(Duration.ZERO);
             cluster.member(name).process().syncTakes(Duration.ofMillis(1));
+            cluster.member(name).process().disk().delay(_ -> Duration.ZERO);
+            cluster.member(name).process().disk().failIf(_ -> false);
         }
     }
 

@@ -59,6 +59,7 @@ final class SimulatedCluster {
     private final Map<String, Throwable> stoppedByDisk = new TreeMap<>();
     private final StateChecks states = new StateChecks();
     private boolean checksStates = true;
+    private boolean checksRaft = true;
 
     record Member(SimulatedProcess process, AtomixReplicator replicator, DurableRaftContext raft) {}
 
@@ -156,10 +157,12 @@ final class SimulatedCluster {
             return;
         }
         Member member = new Member(process, replicator, (DurableRaftContext) field(field(replicator, "node"), "raft"));
-        Runnable raftChecks = invariants.observe(name, member.raft());
+        Runnable raftChecks = checksRaft ? invariants.observe(name, member.raft()) : () -> {};
         Runnable stateChecks = states.observe(name, member);
         process.afterEachTask(() -> {
-            raftChecks.run();
+            if (checksRaft) {
+                raftChecks.run();
+            }
             if (checksStates) {
                 stateChecks.run();
             }
@@ -171,6 +174,12 @@ final class SimulatedCluster {
     /** Lets a scenario give members different states, as no fault that Raft tolerates does. */
     void allowDifferentStates() {
         checksStates = false;
+    }
+
+    /** Lets a scenario begin another history of the log: Raft's invariants and the states are no longer checked. */
+    void forgetHistory() {
+        checksRaft = false;
+        allowDifferentStates();
     }
 
     /** Returns why a member has stopped after an injected disk error, if it has since its last start. */

@@ -32,6 +32,7 @@ class StallWatchTest {
     private long commit = 40;
     private long applied = 40;
     private long pieces;
+    private Duration blockedFor = Duration.ZERO;
 
     /** What the leader responds; null if it does not. */
     private @Nullable Report response = new Report(40, Set.of(), Set.of());
@@ -39,6 +40,7 @@ class StallWatchTest {
     private final StallWatch watch = new StallWatch("a",
             () -> new ReplicationState(leader, term, leaderCommit, commit, applied, pieces, followers, Set.of()),
             () -> response == null ? new CompletableFuture<>() : CompletableFuture.completedFuture(response),
+            () -> blockedFor,
             () -> nanos);
 
     private Set<String> stalledAfter(int seconds) {
@@ -104,7 +106,30 @@ class StallWatchTest {
         response = new Report(40, Set.of(), Set.of());
         assertThat(stalledAfter(2)).isEmpty();
 
-        assertThat(output).contains("it has heard nothing from the leader b for 10 s");
+        assertThat(output).contains("the leader b has not responded to it for 10 s");
+    }
+
+    @Test
+    void isStalledWhenItsCallsFailAlthoughEntriesArrive() {
+        stalledAfter(5);
+        response = null;
+        for (int i = 0; i < 9; i++) {
+            applied = ++commit;
+            assertThat(stalledAfter(1)).isEmpty();
+        }
+        applied = ++commit;
+        assertThat(stalledAfter(1)).containsExactly("a");
+    }
+
+    @Test
+    void aLeaderIsStalledWhileItsRaftThreadIsBlocked() {
+        leader = "a";
+        blockedFor = Duration.ofSeconds(9);
+        assertThat(stalledAfter(1)).isEmpty();
+        blockedFor = Duration.ofSeconds(10);
+        assertThat(stalledAfter(1)).containsExactly("a");
+        blockedFor = Duration.ZERO;
+        assertThat(stalledAfter(1)).isEmpty();
     }
 
     @Test
@@ -121,7 +146,6 @@ class StallWatchTest {
     @Test
     void takesPiecesOfASnapshotAndApplyingALargeEntryForProgress() {
         leaderCommit = 1000;
-        response = null;
         for (int i = 0; i < 10; i++) {
             pieces++;
             assertThat(stalledAfter(9)).isEmpty();
@@ -144,7 +168,7 @@ class StallWatchTest {
     }
 
     @Test
-    void aLeaderIsNeverStalledAndJudgesTheOthersAnewInEachTerm() {
+    void aLeaderIsNeverBehindAndJudgesTheOthersAnewInEachTerm() {
         leader = "a";
         leaderCommit = 45;
         response = null;

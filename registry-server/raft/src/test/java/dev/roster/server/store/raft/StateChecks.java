@@ -8,7 +8,7 @@ import java.util.Map;
 
 /**
  * Checks that a member that serves clients holds a state that the cluster once had: all members have the same state after
- * the same log entry. A member serves from the moment it has caught up.
+ * the same log entry. A member serves from the moment it has caught up. And no member reports a difference.
  */
 final class StateChecks {
 
@@ -27,6 +27,9 @@ final class StateChecks {
 
             @Override
             public void run() {
+                if (member.raft().divergence().isOn() || member.replicator().disagreement().isPresent()) {
+                    throw new AssertionError(name + " raises a false alarm about different data");
+                }
                 long index = member.raft().getLastApplied();
                 if (index == checked || member.raft().snapshots().isToBeInstalled(index)) {
                     return;

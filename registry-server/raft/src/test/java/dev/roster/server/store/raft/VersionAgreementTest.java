@@ -95,8 +95,12 @@ class VersionAgreementTest {
 
         assertThat(MemberVersion.of(version.toBytes())).isEqualTo(version);
         assertThat(MemberVersion.of(MemberVersion.UNNAMED.toBytes())).isEqualTo(MemberVersion.UNNAMED);
-        assertThat(MemberVersion.of("2\n1.2.3\n".getBytes(UTF_8))).isEqualTo(new MemberVersion("1.2.3", LATER, false));
-        assertThat(MemberVersion.of("2\n1.2.3\none-way\nwhat is to come\n".getBytes(UTF_8))).isEqualTo(version);
+        assertThat(MemberVersion.of("2\n1.2.3\n".getBytes(UTF_8)))
+                .isEqualTo(new MemberVersion("1.2.3", LATER, false, false));
+        assertThat(MemberVersion.of("2\n1.2.3\none-way\n".getBytes(UTF_8)))
+                .isEqualTo(new MemberVersion("1.2.3", LATER, true, false));
+        assertThat(MemberVersion.of("2\n1.2.3\none-way\nnamed-calls\nwhat is to come\n".getBytes(UTF_8)))
+                .isEqualTo(version);
     }
 
     private void start(LocalGroup group, String member, DataVersion knows) {

@@ -123,7 +123,7 @@ public final class FileSubstitutes {
 
     @Instance
     public static FileChannel truncate(FileChannel channel, long size) throws IOException {
-        disk().write(channel, 0, 0);
+        disk().resize(channel);
         return channel.truncate(size);
     }
 

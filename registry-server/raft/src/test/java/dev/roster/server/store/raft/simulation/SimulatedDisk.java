@@ -32,7 +32,7 @@ public final class SimulatedDisk {
     private boolean off;
 
     public enum Kind {
-        OPEN, READ, WRITE, SYNC, RENAME, DELETE
+        OPEN, READ, WRITE, RESIZE, SYNC, RENAME, DELETE
     }
 
     /** One call to the file system. */
@@ -121,6 +121,12 @@ public final class SimulatedDisk {
             throw e;
         }
         return channel.write(bytes, position);
+    }
+
+    void resize(Object handle) throws IOException {
+        if (files.get(handle) instanceof Path file) {
+            begin(Kind.RESIZE, file);
+        }
     }
 
     void sync(Object handle) throws IOException {

@@ -75,7 +75,14 @@ public final class SimulatedExecutor extends AbstractExecutorService implements 
 
     private void run(Runnable task) {
         loop.in(process, thread, () -> {
-            task.run();
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                // A process that has halted fails its next disk operation, where a real one would not get.
+                if (process.isAlive()) {
+                    throw e;
+                }
+            }
             return null;
         });
     }

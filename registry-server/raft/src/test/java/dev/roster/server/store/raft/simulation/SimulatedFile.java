@@ -52,7 +52,7 @@ public final class SimulatedFile extends RandomAccessFile {
 
     @Override
     public void setLength(long length) throws IOException {
-        FileSubstitutes.disk().write(getFD(), 0, 0);
+        FileSubstitutes.disk().resize(getFD());
         super.setLength(length);
     }
 }

@@ -46,19 +46,20 @@ public final class Substitutes {
 
     private Substitutes() {}
 
+    /** Includes the time for which the running task has waited for the disk, so that it can measure that. */
     @Static(System.class)
     public static long nanoTime() {
-        return EventLoop.current().nanoTime();
+        return EventLoop.current().effectTime();
     }
 
     @Static(System.class)
     public static long currentTimeMillis() {
-        return START.toEpochMilli() + nanoTime() / 1_000_000;
+        return START.toEpochMilli() + EventLoop.current().nanoTime() / 1_000_000;
     }
 
     @Static(Instant.class)
     public static Instant now() {
-        return START.plusNanos(nanoTime());
+        return START.plusNanos(EventLoop.current().nanoTime());
     }
 
     /** Seeds each {@code new Random()}. */

@@ -5,13 +5,14 @@
  *
  * <h2>Faults and checks</h2>
  * <ul>
- * <li>{@code RandomFaults}: 36 overlapping faults for each seed: partitions, lost and late messages, pauses, slow
- *     syncs, kills, restarts, a lost disk or term file. The first message of an election, a change or a snapshot piece
+ * <li>{@code RandomFaults}: 36 overlapping faults for each seed: partitions, lost and late messages, pauses,
+ * slow, hung and failing disks, power failures, kills, restarts, a lost disk or term file. The first message of an election, a change or a snapshot piece
  *     may trigger one more
  * <li>{@code RandomOperator}: meanwhile adds, promotes and removes members, transfers leadership and has the log
  *     compacted
  * <li>{@code RaftInvariants}: checks after each task: one leader in a term, log matching, no committed entry changed or
  *     dropped, one change of membership at a time, and that a member's term and list agree with its log and snapshot
+ * <li>{@code StateChecks}: checks that members have the same state after the same entry, and raise no false alarm
  * <li>{@code ElectionChecks}: checks that there is an election when one is needed, and none otherwise
  * <li>{@code ProgressChecks}: checks the members that are connected to the leader while others have faults: each
  *     catches up within 3 s, and with a majority their calls end within 1.5 s
