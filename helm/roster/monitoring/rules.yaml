@@ -51,6 +51,20 @@ groups:
         annotations:
           summary: "{{ $labels.member }} lacks up to {{ $value }} entries that the leader has"
           runbook_url: docs/operating/monitoring.md#rostermemberbehind
+      - alert: RosterMemberDiverged
+        expr: max without (instance, pod) (roster_cluster_diverged{job="roster"}) > 0
+        for: 0s
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} of the members have other data than the majority, and serve nobody"
+          runbook_url: docs/operating/monitoring.md#rostermemberdiverged
+      - alert: RosterMembersDisagree
+        expr: max without (instance, pod) (roster_cluster_disagreement{job="roster"}) > 0
+        for: 0s
+        labels: {severity: critical}
+        annotations:
+          summary: "Members serve different data, and no majority agrees"
+          runbook_url: docs/operating/monitoring.md#rostermembersdisagree
   - name: roster-store
     rules:
       - alert: RosterNothingApplied

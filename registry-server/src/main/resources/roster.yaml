@@ -61,7 +61,7 @@ management:
         enabled: true
       group:
         liveness:
-          include: livenessState
+          include: livenessState, engine
         readiness:
           include: readinessState, cluster
         # For balancers that tell readers from writers.

@@ -6280,6 +6280,32 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/cluster/members/{member}/rebuild:
+    post:
+      operationId: rebuildMember
+      tags: [cluster]
+      summary: Rebuild a member that has diverged
+      description: >-
+        The member exits. At its next start it saves its data as a backup in its data directory, and resyncs. Role admin.
+      parameters:
+        - {name: member, in: path, required: true, schema: {type: string}, description: Name of the member}
+      responses:
+        '200':
+          description: The members now
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClusterStatus'}
+              example: *cluster
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/MemberNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/cluster/leader:
     put:
       operationId: transferLeadership
@@ -11147,6 +11173,7 @@ components:
           format: int32
           description: Newest data version that all members have agreed to write
         finalized: {type: boolean, description: False after an upgrade until it is finalized; absent while the member catches up}
+        disagreement: {type: string, description: A difference between the members' data for which no majority agrees}
     ClusterMember:
       type: object
       required: [id, voter, reachable]
@@ -11162,10 +11189,11 @@ components:
           description: Newest data version that it knows; absent while it is unreachable, and for the first servers of 0.1.0
         stalled:
           type: boolean
-          description: Whether it has stayed behind the leader for 10 s without progress; absent from older servers
+          description: Whether it has been behind, cut off or blocked for 10 s, or has diverged; absent from older servers
         replica:
           type: boolean
           description: Whether it is a read replica, which never gets a vote; absent from older servers
+        divergence: {type: string, description: 'How its data differs from that of the majority, so that it serves nobody'}
     MemberRequest:
       type: object
       additionalProperties: false

@@ -30,7 +30,7 @@ record MemberRow(ClusterStatus.Member member, String task, boolean here, @Nullab
 
     /** Whether it is stalled although it is reachable; of an unreachable member that is no news. */
     public boolean stalled() {
-        return member.reachable() && !Quorum.counts(member);
+        return member.reachable() && !Quorum.counts(member) && member.divergence() == null;
     }
 
     /** Those that do not answer or are stalled come first, then the leader; read replicas come last. */

@@ -15,11 +15,20 @@ import org.jspecify.annotations.Nullable;
  * @param dataVersion newest data version that all members have agreed to write; null from release d517db3
  * @param finalized false after an upgrade, until an operator finalizes it; null from older servers, and from a member
  *     that has not caught up
+ * @param disagreement a difference between the members' data for which no majority agrees, or null
  */
 public record ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
-        List<Member> members, @Nullable Integer dataVersion, @Nullable Boolean finalized) {
+        List<Member> members, @Nullable Integer dataVersion, @Nullable Boolean finalized,
+        @Nullable String disagreement) {
+
     public ClusterStatus {
         members = List.copyOf(members);
+    }
+
+    /** Makes a status as release 0.2.0 reports it, whose members do not compare their data. */
+    public ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
+            List<Member> members, @Nullable Integer dataVersion, @Nullable Boolean finalized) {
+        this(cluster, member, leader, term, revision, members, dataVersion, finalized, null);
     }
 
     /** Makes a status as release ad65d1c reports it, which has no upgrades to finalize. */
@@ -43,12 +52,19 @@ public record ClusterStatus(@Nullable String cluster, String member, @Nullable S
      * @param reachable whether the answering member hears from it
      * @param version version of its program, null if it does not say
      * @param dataVersion newest data version that it knows; null if it is unreachable, or runs release d517db3
-     * @param stalled whether it has stayed behind the leader for 10 s without progress; null from older servers
+     * @param stalled whether it has been behind, cut off or blocked for 10 s, or has diverged; null from older servers
      * @param replica whether it is a read replica, which never gets a vote; null from older servers
+     * @param divergence how its data differs from the majority's, so that it serves nobody; otherwise null
      */
     public record Member(String id, @Nullable String address, boolean voter, boolean reachable,
             @Nullable String version, @Nullable Integer dataVersion, @Nullable Boolean stalled,
-            @Nullable Boolean replica) {
+            @Nullable Boolean replica, @Nullable String divergence) {
+
+        /** Makes a member that has not diverged. */
+        public Member(String id, @Nullable String address, boolean voter, boolean reachable, @Nullable String version,
+                @Nullable Integer dataVersion, @Nullable Boolean stalled, @Nullable Boolean replica) {
+            this(id, address, voter, reachable, version, dataVersion, stalled, replica, null);
+        }
 
         /** Makes a member as servers without read replicas report it. */
         public Member(String id, @Nullable String address, boolean voter, boolean reachable, @Nullable String version,

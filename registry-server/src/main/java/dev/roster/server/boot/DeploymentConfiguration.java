@@ -1,7 +1,6 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cluster.ClusterView;
-import dev.roster.server.cluster.ReplicaGate;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.MasterKey;
 import dev.roster.server.job.Job;
@@ -11,7 +10,6 @@ import dev.roster.server.security.AuditLog;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.DeploymentProperties;
 import dev.roster.server.settings.RosterProperties;
-import dev.roster.server.store.Store;
 import dev.roster.server.trust.MasterKeys;
 import java.time.Duration;
 import java.util.Set;
@@ -30,17 +28,6 @@ class DeploymentConfiguration {
     @Bean
     MemberRejoin readmission(RosterProperties properties, DeploymentProperties deployment, DataDirectory data) {
         return MemberRejoin.open(data.path(), properties.cluster().joinsByItself() ? deployment.podUid() : null);
-    }
-
-    @Bean
-    ReplicaGate replicaGate(ClusterView cluster, Store store) {
-        return new ReplicaGate(cluster, store::linearizableView, System::nanoTime);
-    }
-
-    @Bean
-    @ConditionalOnBooleanProperty("roster.cluster.replica")
-    Job replicaGateJob(ReplicaGate gate) {
-        return Job.every("replica-gate", ReplicaGate.INTERVAL, gate::check);
     }
 
     /** A generated master key is retired only once other members join, so a downgrade works until then. */

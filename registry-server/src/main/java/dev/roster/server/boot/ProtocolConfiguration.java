@@ -5,8 +5,8 @@ import dev.roster.server.admission.BodyBudget;
 import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.admission.RevisionSource;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.cluster.ReplicaGate;
 import dev.roster.server.inventory.ProtocolClients;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.ProtectedMode;
@@ -75,7 +75,7 @@ class ProtocolConfiguration {
 
     @Bean
     OpenStreams lastingCalls(MemberCapacity capacity, Reauthorization reauthorization, MeterRegistry meters,
-            ReplicaGate gate) {
+            ClientGate gate) {
         OpenStreams streams = new OpenStreams(capacity.streams(), reauthorization, meters);
         streams.guardWith(gate);
         return streams;
@@ -111,7 +111,7 @@ class ProtocolConfiguration {
 
     @Bean
     Connections protocolConnections(ProtocolProperties properties, MeterRegistry meters, MemberCapacity capacity,
-            ReplicaGate gate) {
+            ClientGate gate) {
         Connections connections = new Connections(capacity.protocolConnections(),
                 properties.memoryBytes(Runtime.getRuntime().maxMemory()), meters);
         connections.guardWith(gate::isOpen);

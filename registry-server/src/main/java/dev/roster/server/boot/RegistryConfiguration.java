@@ -1,10 +1,10 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.backup.RestoreSeed;
+import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ExpiryNotice;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.cluster.ReplicaGate;
 import dev.roster.server.job.Job;
 import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.EmptyServices;
@@ -100,7 +100,7 @@ class RegistryConfiguration {
 
     @Bean
     ClusterSubscribers audience(Subscribers subscribers, Peers peers, Store store, Reauthorization reauthorization,
-            ReplicaGate gate) {
+            ClientGate gate) {
         return new ClusterSubscribers(subscribers, peers, store, reauthorization, System::nanoTime, Thread::sleep,
                 gate::catchesUpFirst);
     }

@@ -3,10 +3,12 @@ package dev.roster.server.boot;
 import dev.roster.console.ConsoleConfiguration;
 import dev.roster.server.admission.CatchUp;
 import dev.roster.server.backup.RestoreSeed;
+import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.OtherVoters;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.cluster.ReplicaGate;
 import dev.roster.server.job.Job;
+import dev.roster.server.lifecycle.AsyncLog;
 import dev.roster.server.lifecycle.DeployedRevision;
 import dev.roster.server.lifecycle.FirstAdminTask;
 import dev.roster.server.lifecycle.InitialDataVersion;
@@ -18,8 +20,11 @@ import dev.roster.server.problem.ProblemMapping;
 import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
+import dev.roster.server.store.Store;
 import dev.roster.server.store.raft.AtomixReplicator;
 import dev.roster.server.trust.MasterKeyCheck;
+import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -73,10 +78,33 @@ class ServerConfiguration {
     }
 
     @Bean
-    WriteReadiness writeRoom(Peers peers, ClusterView cluster, AtomixReplicator replicator) {
-        WriteReadiness room = new WriteReadiness(peers, cluster, replicator::hasRoom);
-        room.open();
-        return room;
+    OtherVoters otherVoters(Peers peers, ClusterView cluster, AtomixReplicator replicator) {
+        OtherVoters voters = new OtherVoters(peers, cluster);
+        voters.open(replicator::hasRoom);
+        return voters;
+    }
+
+    @Bean
+    ClientGate clientGate(ClusterView cluster, OtherVoters voters, Store store) {
+        return new ClientGate(cluster, voters::ask, store::linearizableView, System::nanoTime);
+    }
+
+    @Bean
+    Job clientGateJob(ClientGate gate) {
+        // The name is part of released metrics.
+        return Job.every("replica-gate", ClientGate.INTERVAL, gate::check).startingAtOnce();
+    }
+
+    @Bean
+    MeterBinder droppedLogLines() {
+        return meters -> FunctionCounter.builder("roster.log.dropped", AsyncLog.class, _ -> AsyncLog.dropped())
+                .description("Lines of the log that were dropped because its output was blocked or too slow")
+                .register(meters);
+    }
+
+    @Bean
+    WriteReadiness writeRoom(OtherVoters voters, AtomixReplicator replicator) {
+        return new WriteReadiness(voters, replicator::hasRoom);
     }
 
     @Bean
@@ -90,19 +118,20 @@ class ServerConfiguration {
     }
 
     @Bean
-    CatchUp catchUp(ClusterView cluster, RestoreSeed seed) {
-        return new CatchUp(() -> seed.isSettled() && cluster.state().caughtUp());
+    CatchUp catchUp(ClusterView cluster, RestoreSeed seed, ClientGate gate) {
+        return new CatchUp(() -> seed.isSettled() && cluster.state().caughtUp(), gate::isAside);
     }
 
     @Bean
     Readiness readiness(ClusterView cluster, ObjectProvider<FirstAdminTask> task, RestoreSeed seed, DataDirectory data,
-            RosterProperties properties, WriteReadiness room, InitialDataVersion initial, ReplicaGate gate,
-            MasterKeyCheck masterKeys) {
+            RosterProperties properties, WriteReadiness room, InitialDataVersion initial, ClientGate gate,
+            MasterKeyCheck masterKeys, AtomixReplicator replicator) {
         FirstAdminTask firstAdmin = task.getIfAvailable();
         return new Readiness(cluster,
                 () -> initial.isSettled() && seed.isSettled() && (firstAdmin == null || firstAdmin.isSettled())
                         && masterKeys.admits(),
-                new DeployedRevision(data, properties.cluster().deployedRevision()), room, gate::isOpen);
+                new DeployedRevision(data, properties.cluster().deployedRevision()), room, gate,
+                replicator::blockedFor);
     }
 
     @Bean
@@ -113,6 +142,11 @@ class ServerConfiguration {
     @Bean
     HealthIndicator clusterHealthIndicator(Readiness readiness) {
         return readiness::cluster;
+    }
+
+    @Bean
+    HealthIndicator engineHealthIndicator(Readiness readiness) {
+        return readiness::engine;
     }
 
     @Bean

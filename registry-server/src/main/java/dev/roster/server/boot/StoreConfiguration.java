@@ -3,9 +3,9 @@ package dev.roster.server.boot;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cli.ForceNewClusterCommand;
+import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
-import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.LeaseExpiry;
 import dev.roster.server.cluster.Members;
 import dev.roster.server.cluster.Peers;
@@ -18,6 +18,7 @@ import dev.roster.server.lifecycle.GracefulLeave;
 import dev.roster.server.lifecycle.HaltOnFatal;
 import dev.roster.server.lifecycle.InitialDataVersion;
 import dev.roster.server.lifecycle.LocalMembership;
+import dev.roster.server.lifecycle.MemberRebuild;
 import dev.roster.server.lifecycle.MemberRejoin;
 import dev.roster.server.lifecycle.ServedContext;
 import dev.roster.server.security.AuditContext;
@@ -101,6 +102,7 @@ class StoreConfiguration {
             UrlDiscovery urls, MeterRegistry meters, InstantSource clock, SecureRandom random,
             @Value("${spring.application.version:#{null}}") @Nullable String version) {
         RosterProperties.Cluster cluster = properties.cluster();
+        MemberRebuild.prepare(data.path(), clock.instant());
         ClusterMembers members = ClusterMembers.of(cluster, data.path(), urls);
         RaftConfig config = new RaftConfig(cluster.member(), members.all(), cluster.bindAddress().getHostAddress(),
                 data.path(), cluster.electionTimeout(), cluster.heartbeatInterval(), cluster.commandTimeout(),
@@ -169,7 +171,12 @@ class StoreConfiguration {
     }
 
     @Bean
-    Members members(AtomixReplicator replicator, GracefulLeave departure) {
+    Members members(AtomixReplicator replicator, GracefulLeave departure, DataDirectory data,
+            @Qualifier("watchExecutor") Executor executor) {
+        MemberRebuild rebuild = new MemberRebuild(data.path(), () -> replicator.divergence().isPresent(),
+                new HaltOnFatal());
+        replicator.answerPeers(MemberRebuild.SUBJECT, _ -> rebuild.request().getBytes(StandardCharsets.UTF_8),
+                executor);
         return new EngineMembers(replicator, departure);
     }
 
@@ -225,7 +232,7 @@ class StoreConfiguration {
                         replicator.members().stream()
                                 .filter(member -> !departure.isUnderWay() || !member.id().equals(replicator.member()))
                                 .map(StoreConfiguration::memberOf).toList(),
-                        store.dataVersion().number(), replicator.hasCaughtUp());
+                        store.dataVersion().number(), replicator.hasCaughtUp(), replicator.disagreement().orElse(null));
             }
 
             @Override
@@ -239,6 +246,6 @@ class StoreConfiguration {
         MemberVersion version = member.version();
         return new ClusterMember(member.id(), member.address(), member.voter(), member.reachable(),
                 version == null ? null : version.program(), version == null ? null : version.knows().number(),
-                member.stalled(), member.replica());
+                member.stalled(), member.replica(), member.divergence());
     }
 }

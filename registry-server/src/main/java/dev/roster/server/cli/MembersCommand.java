@@ -44,6 +44,14 @@ final class MembersCommand implements Callable<String> {
         return table(server.call("DELETE", MEMBERS + "/" + AccessCommand.encode(member), ""));
     }
 
+    @Command(name = "rebuild", description = "Saves the data of a member that has diverged as a backup, and resyncs it.", footer = "%nExample: bin/roster members rebuild c")
+    String rebuild(@Parameters(paramLabel = "NAME", description = "Its roster.cluster.member.") String member)
+            throws IOException, OperatorCommand.Refused {
+        server.call("POST", MEMBERS + "/" + AccessCommand.encode(member) + "/rebuild", "").close();
+        return member
+                + " exits now. Start it again, unless Kubernetes or systemd does. It then saves its data as diverged-<time>/state.backup in its data directory, and resyncs.";
+    }
+
     @Command(name = "lead", description = "Makes a member the leader.", footer = "%nExample: bin/roster members lead b")
     String lead(@Parameters(paramLabel = "NAME", description = "Its roster.cluster.member.") String member)
             throws IOException, OperatorCommand.Refused {
@@ -64,6 +72,9 @@ final class MembersCommand implements Callable<String> {
         String pending = Boolean.FALSE.equals(status.finalized())
                 ? "\nThe upgrade is not finalized: see 'bin/roster cluster finalize --help'."
                 : "";
+        if (status.disagreement() != null) {
+            pending += "\nMembers have different data, and no majority agrees: " + status.disagreement();
+        }
         return status.dataVersion() == null ? members : members + pending + "\ndata version " + status.dataVersion();
     }
 
@@ -72,6 +83,9 @@ final class MembersCommand implements Callable<String> {
     }
 
     private static String trouble(ClusterStatus.Member member) {
+        if (member.divergence() != null) {
+            return "diverged: " + member.divergence();
+        }
         if (!member.reachable()) {
             return "not reachable";
         }

@@ -4,6 +4,7 @@ import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.Backups;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
+import dev.roster.server.file.AtomicFile;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.raft.LoneMember;
@@ -19,7 +20,7 @@ import java.util.List;
 import org.springframework.util.FileSystemUtils;
 
 /** The data of a member that does not run, for commands that need no other member. */
-final class StoppedMember {
+public final class StoppedMember {
     private final DataDirectory data;
 
     StoppedMember(DataDirectory data) {
@@ -40,6 +41,17 @@ final class StoppedMember {
             return DataDirectory.open(directory);
         } catch (StartRefusedException e) {
             throw new OperatorCommand.Refused(e.getMessage() + " " + e.action());
+        }
+    }
+
+    /** Writes a backup of all that is in a data directory, or no file at all. */
+    public static void backUp(Path directory, Path file) throws IOException {
+        try (DataDirectory data = open(directory)) {
+            Path written = data.scratch("backup").resolve("all.backup");
+            new StoppedMember(data).backUp(written, 0);
+            AtomicFile.move(written, file);
+        } catch (OperatorCommand.Refused e) {
+            throw new IOException(e.getMessage(), e);
         }
     }
 

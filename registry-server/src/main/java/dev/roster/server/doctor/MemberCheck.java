@@ -82,6 +82,7 @@ final class MemberCheck {
                 ClusterStatus status = read(answer, ClusterStatus.class);
                 if (answers.isEmpty()) {
                     findings.add(presence(status));
+                    findings.addAll(differences(status));
                     replicas(status).ifPresent(findings::add);
                     findings.add(versions(status));
                     usage(url);
@@ -156,7 +157,8 @@ final class MemberCheck {
                     + " of the " + voters + " voters (docs/operating/cluster.md).");
         }
         List<String> stalled = members.stream()
-                .filter(member -> member.reachable() && Boolean.TRUE.equals(member.stalled()))
+                .filter(member -> member.reachable() && Boolean.TRUE.equals(member.stalled())
+                        && member.divergence() == null)
                 .map(ClusterStatus.Member::id).toList();
         if (!stalled.isEmpty()) {
             return Finding.warning(CHECK, found + "; stalled: " + String.join(", ", stalled), "no stalled member",
@@ -168,6 +170,20 @@ final class MemberCheck {
         }
         return new Finding(away.isEmpty() ? Level.GOOD : Level.WARNING, CHECK, found, "all, and a leader",
                 "Start the unreachable members, or remove them (docs/operating/cluster.md).");
+    }
+
+    static List<Finding> differences(ClusterStatus status) {
+        List<Finding> found = new ArrayList<>();
+        String expected = "the same data on all members";
+        status.members().stream().filter(member -> member.divergence() != null).forEach(
+                member -> found.add(Finding.bad(CHECK, member.id() + " has diverged: " + member.divergence(), expected,
+                        "It serves nobody. 'bin/roster members rebuild " + member.id()
+                                + "' saves its data and resyncs it (docs/operating/recovery.md).")));
+        if (status.disagreement() != null) {
+            found.add(Finding.bad(CHECK, "no majority agrees on the data: " + status.disagreement(), expected,
+                    "All members still serve. Start or upgrade the other voters (docs/operating/recovery.md)."));
+        }
+        return found;
     }
 
     static Optional<Finding> replicas(ClusterStatus status) {

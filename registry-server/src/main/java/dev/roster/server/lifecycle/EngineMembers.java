@@ -23,6 +23,8 @@ public final class EngineMembers implements Members {
     /** Longer than a graceful leave takes, including its notice and its last requests. */
     private static final Duration LEAVING = Duration.ofSeconds(40);
 
+    private static final Duration REBUILD_REQUEST = Duration.ofSeconds(8);
+
     private final AtomixReplicator engine;
     private final GracefulLeave departure;
 
@@ -58,7 +60,7 @@ public final class EngineMembers implements Members {
         List<MemberStatus> members = engine.members();
         List<MemberStatus> left = members.stream().filter(other -> other.voter() && !other.id().equals(member))
                 .toList();
-        return members.stream().anyMatch(one -> one.id().equals(member) && one.reachable())
+        return members.stream().anyMatch(one -> one.id().equals(member) && one.reachable() && one.divergence() == null)
                 && left.stream().filter(MemberStatus::reachable).count() > left.size() / 2;
     }
 
@@ -80,6 +82,29 @@ public final class EngineMembers implements Members {
         }
         if (!refusal.isEmpty()) {
             throw new MemberChangeRefusedException(Reason.CONFLICT, refusal);
+        }
+    }
+
+    @Override
+    public void rebuild(String member) {
+        List<MemberStatus> members = engine.members();
+        MemberStatus target = members.stream().filter(one -> one.id().equals(member)).findAny().orElseThrow(
+                () -> new MemberChangeRefusedException(Reason.UNKNOWN_MEMBER, "there is no member " + member));
+        List<MemberStatus> voters = members.stream().filter(MemberStatus::voter).toList();
+        String refusal;
+        if (target.divergence() == null) {
+            refusal = "it has not diverged";
+        } else if (!target.reachable()) {
+            refusal = "it is not reachable. Start it first";
+        } else if (voters.stream().filter(one -> one.reachable() && !one.stalled()).count() <= voters.size() / 2) {
+            refusal = "the other voters are no quorum, so it could not resync. See docs/operating/disaster-recovery.md";
+        } else {
+            refusal = new String(
+                    Outcome.await(engine.askPeer(member, MemberRebuild.SUBJECT, new byte[0], REBUILD_REQUEST)),
+                    StandardCharsets.UTF_8);
+        }
+        if (!refusal.isEmpty()) {
+            throw new MemberChangeRefusedException(Reason.CONFLICT, member + " is not rebuilt: " + refusal);
         }
     }
 

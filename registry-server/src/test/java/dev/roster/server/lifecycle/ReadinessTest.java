@@ -2,8 +2,10 @@ package dev.roster.server.lifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
+import dev.roster.server.cluster.OtherVoters;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
@@ -31,6 +33,10 @@ class ReadinessTest {
     /** The other members by what they answer: 1 takes new data, 0 does not, null is away. */
     private final Map<String, @Nullable Integer> others = new TreeMap<>();
     private boolean room = true;
+    private Duration blockedFor = Duration.ZERO;
+    private long nanos;
+    private @Nullable ClusterState later;
+    private ClientGate gate;
 
     private ClusterState state(@Nullable String leader, boolean caughtUp) {
         List<ClusterMember> members = Stream.concat(Stream.of("member-1"), others.keySet().stream())
@@ -39,7 +45,14 @@ class ReadinessTest {
     }
 
     private WriteReadiness room(ClusterState state) {
-        return new WriteReadiness(new Answers(), () -> state, () -> room);
+        return new WriteReadiness(new OtherVoters(new Answers(), () -> state), () -> room);
+    }
+
+    private Readiness readiness(ClusterState state, boolean admin, DataDirectory data, WriteReadiness writeRoom) {
+        gate = new ClientGate(() -> later == null ? state : later, new OtherVoters(new Answers(), () -> state)::ask,
+                () -> CompletableFuture.completedFuture("done"), () -> nanos);
+        return new Readiness(() -> later == null ? state : later, () -> admin, new DeployedRevision(data, null),
+                writeRoom, gate, () -> blockedFor);
     }
 
     private final class Answers implements Peers {
@@ -76,8 +89,7 @@ class ReadinessTest {
         ClusterState state = state(leader, caughtUp);
 
         try (DataDirectory data = DataDirectory.open(directory)) {
-            Readiness readiness = new Readiness(() -> state, () -> admin, new DeployedRevision(data, null),
-                    room(state), () -> true);
+            Readiness readiness = readiness(state, admin, data, room(state));
 
             assertThat(readiness.cluster().getStatus().getCode()).isEqualTo(all);
             assertThat(readiness.reads().getStatus().getCode()).isEqualTo(readers);
@@ -95,12 +107,37 @@ class ReadinessTest {
                 1, true);
 
         try (DataDirectory data = DataDirectory.open(directory)) {
-            Readiness probes = new Readiness(() -> state, () -> true, new DeployedRevision(data, null), room(state),
-                    () -> true);
+            Readiness probes = readiness(state, true, data, room(state));
 
             assertThat(probes.cluster().getStatus().getCode()).isEqualTo(readiness);
             assertThat(probes.reads().getStatus().getCode()).isEqualTo("UP");
             assertThat(state.canSpareAMember()).isFalse();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, OUT_OF_SERVICE, DOWN", "0, UP, UP"})
+    void aBlockedMemberFailsItsProbesOnlyIfTheOthersWork(int answer, String ready, String live) throws IOException {
+        others.put("member-2", answer);
+        others.put("member-3", answer);
+        ClusterState state = state("member-1", true);
+
+        try (DataDirectory data = DataDirectory.open(directory)) {
+            Readiness probes = readiness(state, true, data, room(state));
+            gate.check();
+            later = new ClusterState(null, "member-1", "member-1", 1, 7,
+                    List.of(new ClusterMember("member-1", null, true, true, null, null, true)), 1, true);
+            blockedFor = Duration.ofSeconds(10);
+            nanos += Duration.ofSeconds(1).toNanos();
+            gate.check();
+            gate.check();
+
+            assertThat(probes.cluster().getStatus().getCode()).isEqualTo(ready);
+            assertThat(probes.reads().getStatus().getCode()).isEqualTo(ready);
+            assertThat(probes.writes().getStatus()).isEqualTo(Readiness.READ_ONLY);
+            assertThat(probes.engine().getStatus().getCode()).isEqualTo("UP");
+            blockedFor = Duration.ofMinutes(1);
+            assertThat(probes.engine().getStatus().getCode()).isEqualTo(live);
         }
     }
 
@@ -112,8 +149,7 @@ class ReadinessTest {
         WriteReadiness writeRoom = room(state);
 
         try (DataDirectory data = DataDirectory.open(directory)) {
-            Readiness readiness = new Readiness(() -> state, () -> true, new DeployedRevision(data, null), writeRoom,
-                    () -> true);
+            Readiness readiness = readiness(state, true, data, writeRoom);
             room = false;
             writeRoom.look();
             assertThat(readiness.cluster().getStatus().getCode()).isEqualTo("OUT_OF_SERVICE");

@@ -23,7 +23,8 @@ class RulesTest {
 
     @Test
     void eachHasATestThatProvokesIt() {
-        Stream<String> provoked = Stream.of(ClusterAlertsIT.class, LoneServerAlertsIT.class, ControllerAlertsIT.class)
+        Stream<String> provoked = Stream
+                .of(ClusterAlertsIT.class, LoneServerAlertsIT.class, ControllerAlertsIT.class, DivergenceAlertsIT.class)
                 .flatMap(tests -> Arrays.stream(tests.getDeclaredMethods()))
                 .filter(method -> method.isAnnotationPresent(Test.class))
                 .map(method -> method.getAnnotation(Provokes.class)).filter(Objects::nonNull)

@@ -48,9 +48,7 @@ public final class AdmissionPipeline {
 
     /** Checks catch-up and takes the quota, or throws and holds nothing. The result must be closed exactly once. */
     public Admission admit(Call call) {
-        if (call.policy().kind() == Call.Kind.READ) {
-            catchUp.require();
-        }
+        catchUp.require(call.policy().kind());
         NamespaceName namespace = parseOrNull(call.namespace());
         Caller caller = call.caller();
         Call.Quota quota = call.policy().quota();

@@ -8,23 +8,35 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Rejects reads until this member has caught up once: while it replays its log, it passes through old states. Writes
- * may pass, because the store checks their conditions on commit. Thread-safe.
+ * may pass, because the store checks their conditions on commit. Rejects both while the member has stepped aside. Thread-safe.
  */
 public final class CatchUp {
 
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private final BooleanSupplier caughtUp;
+    private final BooleanSupplier aside;
     private volatile boolean done;
 
-    /** @param caughtUp not called again once it has returned true */
-    public CatchUp(BooleanSupplier caughtUp) {
+    /**
+     * @param caughtUp not called again once it has returned true
+     * @param aside whether the member sends its clients to the others
+     */
+    public CatchUp(BooleanSupplier caughtUp, BooleanSupplier aside) {
+        this.aside = aside;
         this.caughtUp = caughtUp;
     }
 
-    /** Throws {@code no-leader}, after which clients ask another member, unless this one has caught up. */
-    void require() {
-        if (!done) {
+    /** Throws {@code no-leader}, after which clients ask another member, unless this one may serve the call. */
+    void require(Call.Kind kind) {
+        if (kind != Call.Kind.STATUS && aside.getAsBoolean()) {
+            throw new ProblemException(ProblemReport
+                    .of(ProblemKind.NO_LEADER, "This member is blocked, cut off or has diverged. Ask another one")
+                    .withRetryAfter(RETRY)
+                    // Behind a load balancer, only a new connection reaches another member.
+                    .withHeader("Connection", "close"));
+        }
+        if (kind == Call.Kind.READ && !done) {
             if (!caughtUp.getAsBoolean()) {
                 throw new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER,
                         "This member has not caught up since its start. Ask another one, or try again")

@@ -28,11 +28,19 @@ public interface ClusterView {
      * @param dataVersion newest data version that all members have agreed to write
      * @param caughtUp whether this member has, since it started, applied everything that was committed when it met the
      *     leader
+     * @param disagreement a difference between the members' data for which no majority agrees, or null
      */
     record ClusterState(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
-            List<ClusterMember> members, int dataVersion, boolean caughtUp) {
+            List<ClusterMember> members, int dataVersion, boolean caughtUp, @Nullable String disagreement) {
+
         public ClusterState {
             members = List.copyOf(members);
+        }
+
+        /** Creates a state without a disagreement. */
+        public ClusterState(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
+                List<ClusterMember> members, int dataVersion, boolean caughtUp) {
+            this(cluster, member, leader, term, revision, members, dataVersion, caughtUp, null);
         }
 
         /** Returns whether this member leads. */
@@ -53,7 +61,17 @@ public interface ClusterView {
         /** Returns whether this member can serve: it knows a leader, has caught up, and is not stalled. */
         public boolean isReady() {
             return leader != null && caughtUp
-                    && members.stream().noneMatch(one -> one.stalled() && one.id().equals(member));
+                    && !isStalled();
+        }
+
+        /** Returns whether this member is stalled. */
+        public boolean isStalled() {
+            return members.stream().anyMatch(one -> one.stalled() && one.id().equals(member));
+        }
+
+        /** Returns whether this member's data differs from the majority's. */
+        public boolean hasDiverged() {
+            return members.stream().anyMatch(one -> one.divergence() != null && one.id().equals(member));
         }
 
         /** Returns whether a quorum would survive the loss of one more voter, as seen from this member. */
@@ -76,11 +94,19 @@ public interface ClusterView {
      * @param version its server version, null if not reported
      * @param dataVersion the newest data version that it supports, null if not reported: it is unreachable or runs the
      *     first release
-     * @param stalled whether it has stayed behind the leader for 10 s without progress
+     * @param stalled whether it has been behind, cut off or blocked for 10 s, or has diverged
      * @param replica whether it is a read replica, which never gets a vote
+     * @param divergence how its data differs from the majority's, or null
      */
     record ClusterMember(String id, @Nullable String address, boolean voter, boolean reachable,
-            @Nullable String version, @Nullable Integer dataVersion, boolean stalled, boolean replica) {
+            @Nullable String version, @Nullable Integer dataVersion, boolean stalled, boolean replica,
+            @Nullable String divergence) {
+
+        /** Creates a member that has not diverged. */
+        public ClusterMember(String id, @Nullable String address, boolean voter, boolean reachable,
+                @Nullable String version, @Nullable Integer dataVersion, boolean stalled, boolean replica) {
+            this(id, address, voter, reachable, version, dataVersion, stalled, replica, null);
+        }
 
         /** Creates a voter or learner. */
         public ClusterMember(String id, @Nullable String address, boolean voter, boolean reachable,

@@ -26,6 +26,9 @@ public interface Members {
      */
     void remove(String member);
 
+    /** Makes a member that has diverged exit. At its next start it saves its data as a backup, and resyncs. */
+    void rebuild(String member);
+
     /** Transfers leadership to a voter. */
     void lead(String member);
 

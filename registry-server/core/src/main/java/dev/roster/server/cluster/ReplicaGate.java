@@ -15,16 +15,14 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether this member serves watch streams. Drains wait neither for a read replica that is down nor for one that
- * is catching up, so a replica may have streams only while it is current. Voters and learners always serve.
+ * is catching up, so a replica may have streams only while it is current. It is always open on voters and learners.
  *
  * <p>Thread-safe, but calls of {@link #check} must not overlap.
  */
-public final class ReplicaGate {
+final class ReplicaGate {
 
-    /** Time between checks. */
-    public static final Duration INTERVAL = Duration.ofMillis(250);
     /** Longer than an election, which must not disconnect all clients. Drains wait longer than this for a replica. */
-    public static final Duration MAX_STALENESS = Duration.ofSeconds(15);
+    static final Duration MAX_STALENESS = Duration.ofSeconds(15);
     private static final Duration CONFIRM_AFTER = Duration.ofSeconds(3);
 
     private static final Logger log = LoggerFactory.getLogger(ReplicaGate.class);
@@ -43,29 +41,29 @@ public final class ReplicaGate {
     }
 
     /** @param barrier completes when this member has applied all writes that were acknowledged before */
-    public ReplicaGate(ClusterView cluster, Supplier<CompletableFuture<?>> barrier, LongSupplier nanoTime) {
+    ReplicaGate(ClusterView cluster, Supplier<CompletableFuture<?>> barrier, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
         this.cluster = cluster;
         this.barrier = barrier;
         this.state = cluster.state().isReplica() ? State.CLOSED : State.OPEN;
     }
 
-    public boolean isOpen() {
+    boolean isOpen() {
         return state == State.OPEN;
     }
 
     /** Returns whether this member will apply all writes acknowledged so far before it accepts another stream. */
-    public boolean catchesUpFirst() {
+    boolean catchesUpFirst() {
         return state == State.CLOSED;
     }
 
     /** Adds an action that ends streams. */
-    public void onClose(Runnable action) {
+    void onClose(Runnable action) {
         onClose.add(action);
     }
 
     /** Opens or closes the gate of a replica. May block. */
-    public void check() {
+    void check() {
         ClusterState now = cluster.state();
         long age = nanoTime.getAsLong() - currentAt;
         if (now.isReady() && !isOpen()) {

@@ -38,7 +38,7 @@ class AdmissionInterceptorTest {
     private final ConcurrencyLimits limits = ConcurrencyLimits.of(1, 1, new Quotas(local.store),
             new SimpleMeterRegistry());
     private final AdmissionInterceptor interceptor = new AdmissionInterceptor(
-            new AdmissionPipeline(new CatchUp(() -> false), limits, new AuditLog(),
+            new AdmissionPipeline(new CatchUp(() -> false, () -> false), limits, new AuditLog(),
                     new TokenUses(local.store, local.clock), List.of()),
             new ProblemResolver(new ProblemTable(List.of()), new ProblemWriter(new JsonMapper())));
 

@@ -1,6 +1,6 @@
 package dev.roster.server.protocol;
 
-import dev.roster.server.cluster.ReplicaGate;
+import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -17,8 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Limits the streams and long polls of all protocols, and ends them when rights end, the member stops or a read replica
- * is no longer current. Thread-safe.
+ * Limits the streams and long polls of all protocols, and ends them when rights end, or the member stops or is no longer current. Thread-safe.
  */
 public final class OpenStreams {
 
@@ -42,9 +41,10 @@ public final class OpenStreams {
     }
 
     /** Acts as if stopped while the gate is closed: the clients of every protocol know how to leave a stopping server. */
-    public void guardWith(ReplicaGate gate) {
+    public void guardWith(ClientGate gate) {
         current = gate::isOpen;
         gate.onClose(this::endAll);
+        gate.onIsolated(this::endAll);
     }
 
     private void endAll() {
@@ -93,6 +93,6 @@ public final class OpenStreams {
 
     private ProblemException stopped() {
         return new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER,
-                stopping ? "This member is stopping" : "This read replica is cut off or behind; use another member"));
+                stopping ? "This member is stopping" : "This member is cut off or behind; use another member"));
     }
 }

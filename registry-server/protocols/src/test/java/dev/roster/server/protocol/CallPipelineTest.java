@@ -334,7 +334,7 @@ class CallPipelineTest {
                 logins, local::revision);
         gates = new CallPipelines(Map.of(Protocol.ETCD, SHOP),
                 new CallPipelines.Parts(callers, limits, bodies, lasting, audit,
-                        new AdmissionPipeline(new CatchUp(() -> true), limits, log, uses, List.of()),
+                        new AdmissionPipeline(new CatchUp(() -> true, () -> false), limits, log, uses, List.of()),
                         new ProblemTable(List.of()), Thread::startVirtualThread, new ProtocolClients(local.clock),
                         meters));
         gate = gates.of(Protocol.ETCD);

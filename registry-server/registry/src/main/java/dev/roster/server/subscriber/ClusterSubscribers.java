@@ -67,7 +67,7 @@ public final class ClusterSubscribers {
      * @param own the streams of this member
      * @param nanoTime measures the wait for acknowledgements
      * @param pause sleeps between polls
-     * @param catchesUpFirst see {@link dev.roster.server.cluster.ReplicaGate#catchesUpFirst}
+     * @param catchesUpFirst see {@link dev.roster.server.cluster.ClientGate#catchesUpFirst}
      */
     public ClusterSubscribers(Subscribers own, Peers peers, Store store, Reauthorization reauthorization,
             LongSupplier nanoTime,

@@ -72,6 +72,10 @@ class ClusterApiTest extends ServerTest {
                 "409 conflict");
         assertThat(refusal(send(json(asAdmin("/api/v1/cluster/members/member-2/promote"), "POST", ""))))
                 .isEqualTo("409 conflict");
+        assertThat(refusal(send(json(asAdmin("/api/v1/cluster/members/member-1/rebuild"), "POST", ""))))
+                .isEqualTo("409 conflict");
+        assertThat(refusal(send(json(asAdmin("/api/v1/cluster/members/member-3/rebuild"), "POST", ""))))
+                .isEqualTo("404 member-not-found");
         assertThat(refusal(send(json(asAdmin("/api/v1/cluster/leader"), "PUT", "{\"id\": \"member-2\"}"))))
                 .isEqualTo("404 member-not-found");
 

@@ -58,6 +58,11 @@ class EtcdMembersTest {
         }
 
         @Override
+        public void rebuild(String member) {
+            throw new AssertionError("etcd has no such call");
+        }
+
+        @Override
         public void lead(String member) {
             make("lead " + member);
         }

@@ -40,9 +40,9 @@ final class ClusterController {
                 state.members().stream()
                         .map(member -> new ClusterStatus.Member(member.id(), member.address(), member.voter(),
                                 member.reachable(), member.version(), member.dataVersion(), member.stalled(),
-                                member.replica()))
+                                member.replica(), member.divergence()))
                         .toList(),
-                state.dataVersion(), state.caughtUp() ? state.isFinalized() : null);
+                state.dataVersion(), state.caughtUp() ? state.isFinalized() : null, state.disagreement());
     }
 
     @PostMapping("/api/v1/cluster/finalize")

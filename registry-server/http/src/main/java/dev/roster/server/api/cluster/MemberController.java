@@ -57,6 +57,13 @@ final class MemberController {
         return after("member", member, members::promote);
     }
 
+    @PostMapping("/api/v1/cluster/members/{member}/rebuild")
+    @RequiresRole(Role.ADMIN)
+    @Audited("member.rebuild")
+    ClusterStatus rebuild(@PathVariable("member") String member) {
+        return after("member", member, members::rebuild);
+    }
+
     @DeleteMapping("/api/v1/cluster/members/{member}")
     @RequiresRole(Role.ADMIN)
     @Audited("member.remove")

@@ -1,6 +1,7 @@
 package dev.roster.server.api.watch;
 
 import dev.roster.api.watch.WatchMove;
+import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.stereotype.Component;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -41,6 +43,7 @@ public final class StreamBalancer {
     private final Peers peers;
     private final JsonMapper json;
     private final ScheduledExecutorService ticker;
+    private final RandomGenerator random;
     private final MovePlanner planner;
     private final Counter moves;
     private int skipped;
@@ -53,6 +56,7 @@ public final class StreamBalancer {
         this.peers = peers;
         this.json = json;
         this.ticker = ticker;
+        this.random = random;
         this.planner = new MovePlanner(clock, random);
         this.moves = Counter.builder("roster.watch.moves")
                 .description("Requests to clients to move their stream to another member").register(meters);
@@ -84,6 +88,18 @@ public final class StreamBalancer {
         }
     }
 
+    /** An isolated member asks all its clients to try another. It cannot know which of the others work. */
+    @Autowired
+    void leaveWhenIsolated(ClientGate gate) {
+        gate.onIsolated(() -> {
+            List<String> others = List.copyOf(peers.others());
+            List<WatchStream> movable = others.isEmpty() ? List.of() : streams.allMovable();
+            for (WatchStream stream : movable) {
+                ask(stream, new WatchMove(others.get(random.nextInt(others.size())), null));
+            }
+        });
+    }
+
     /** Rejects a stream that is moving to another member than this one. */
     void requireTarget(@Nullable String member) {
         if (member != null && !member.equals(peers.self())) {
@@ -109,11 +125,12 @@ public final class StreamBalancer {
     }
 
     private void move(MemberLoad target) {
-        streams.nextMovable().ifPresent(stream -> {
-            String data = json
-                    .writeValueAsString(new WatchMove(target.member(), target.url().isEmpty() ? null : target.url()));
-            moves.increment();
-            stream.add(("event: move\ndata: " + data + "\n\n").getBytes(StandardCharsets.UTF_8));
-        });
+        streams.nextMovable().ifPresent(
+                stream -> ask(stream, new WatchMove(target.member(), target.url().isEmpty() ? null : target.url())));
+    }
+
+    private void ask(WatchStream stream, WatchMove move) {
+        moves.increment();
+        stream.add(("event: move\ndata: " + json.writeValueAsString(move) + "\n\n").getBytes(StandardCharsets.UTF_8));
     }
 }

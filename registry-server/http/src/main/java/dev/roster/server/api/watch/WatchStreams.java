@@ -2,7 +2,7 @@ package dev.roster.server.api.watch;
 
 import dev.roster.server.admission.CallerQuota;
 import dev.roster.server.admission.ConcurrencyLimits;
-import dev.roster.server.cluster.ReplicaGate;
+import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.config.delivery.DeliveryObserver;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
@@ -115,7 +116,7 @@ final class WatchStreams implements SmartLifecycle {
         }
         if (!current.getAsBoolean()) {
             stream.end();
-            throw refused("This read replica is cut off or catching up. Use another member");
+            throw refused("This member is cut off or catching up. Use another member");
         }
         return stream;
     }
@@ -203,6 +204,13 @@ final class WatchStreams implements SmartLifecycle {
         }
     }
 
+    /** Returns the streams whose clients understand {@code move} events. */
+    List<WatchStream> allMovable() {
+        synchronized (movable) {
+            return List.copyOf(movable);
+        }
+    }
+
     /** Returns how long a stream should delay a configuration change. */
     Duration delay() {
         return jitter.delay(streams.size());
@@ -219,7 +227,7 @@ final class WatchStreams implements SmartLifecycle {
     }
 
     @Autowired
-    void guardWith(ReplicaGate gate) {
+    void guardWith(ClientGate gate) {
         current = gate::isOpen;
         gate.onClose(() -> streams.forEach(WatchStream::end));
     }
