@@ -80,6 +80,8 @@ final class ActiveConfiguration {
             useLatest();
         }
         if (entry.entry() instanceof ConfigurationEntry list) {
+            // Or a power failure could leave a list without its entry. The reverse is repaired at the start.
+            raft.syncLog();
             keepInitialList();
             ledger.record(entry.index(), list.term(), list.timestamp(), list.members());
             if (raft.getRole() == RaftServer.Role.LEADER) {

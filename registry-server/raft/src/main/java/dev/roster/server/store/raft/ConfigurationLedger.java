@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -96,6 +97,20 @@ final class ConfigurationLedger {
     void record(long index, long term, long time, Collection<RaftMember> members) {
         if (index > 0 && lists.stream().noneMatch(list -> list.index() == index)) {
             insert(new Configuration(index, term, time, copy(members)));
+        }
+    }
+
+    /**
+     * Records the list in the last entry of the log, if a crash came between the two writes.
+     *
+     * @param initial the list in Atomix's own file
+     */
+    void completeFrom(Indexed<RaftLogEntry> last, Supplier<@Nullable Configuration> initial) {
+        outdatedFrom(last.index(), last.entry().term());
+        if (last.entry() instanceof ConfigurationEntry list) {
+            Optional.ofNullable(initial.get()).filter(before -> before.index() < last.index())
+                    .ifPresent(this::beginWith);
+            record(last.index(), list.term(), list.timestamp(), list.members());
         }
     }
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,9 +29,10 @@ final class LogInspection {
      *
      * @param name prefix of the files
      * @param covered the last entry in the snapshot, 0 if there is none; the snapshot is checked elsewhere
+     * @return the last file
      * @throws MemberStartException if entries are missing
      */
-    static void check(Path directory, String name, HighWaterMark mark, long covered) {
+    static Optional<SegmentFile> check(Path directory, String name, HighWaterMark mark, long covered) {
         List<SegmentFile> segments = new ArrayList<>(
                 SegmentFile.list(directory, name).stream().map(SegmentFile::read).toList());
         dropUnwritten(segments, mark);
@@ -50,6 +52,7 @@ final class LogInspection {
             throw endMissing(directory, 0, mark);
         }
         segments.forEach(segment -> SegmentFile.pad(segment.path(), segment.end()));
+        return Optional.ofNullable(before);
     }
 
     /** Atomix recreates an unwritten segment when it needs one. */

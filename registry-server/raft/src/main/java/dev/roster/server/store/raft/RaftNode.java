@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -117,7 +118,7 @@ final class RaftNode implements AutoCloseable {
             CapturedImage captured,
             StateFiles files, MemberNetwork network, LogMetrics metrics, FatalHandler fatal) {
         PersistentState state = PersistentState.open(directory.raft(), GROUP);
-        LogInspection.check(directory.raft(), GROUP, state.mark(),
+        Optional<SegmentFile> lastFile = LogInspection.check(directory.raft(), GROUP, state.mark(),
                 SnapshotInspection.lastCovered(directory.raft(), GROUP));
         MemberTransport transport = MemberTransport.create(config, directory.raft(), network);
         MemberId self = MemberId.from(config.member());
@@ -134,6 +135,11 @@ final class RaftNode implements AutoCloseable {
             GuardedProtocol protocol = new GuardedProtocol(GROUP, Serializer.using(PROTOCOL),
                     scope);
             RaftStorage storage = storage(directory.raft());
+            lastFile.flatMap(SegmentFile::lastEntry).ifPresent(last -> state.configurations().completeFrom(last, () -> {
+                try (MetaStore file = storage.openMetaStore()) {
+                    return file.loadConfiguration();
+                }
+            }));
             restoreMembers(state, storage);
             ReplicaJoin.checkRole(config, storage);
             DurableRaftContext raft = new DurableRaftContext(GROUP, self, transport.getMembershipService(), protocol,

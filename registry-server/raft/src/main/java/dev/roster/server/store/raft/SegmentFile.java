@@ -3,6 +3,7 @@ package dev.roster.server.store.raft;
 import io.atomix.protocols.raft.partition.impl.RaftNamespaces;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.protocols.raft.storage.log.entry.TimestampedEntry;
+import io.atomix.storage.journal.Indexed;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
@@ -169,6 +170,13 @@ final class SegmentFile {
     /** Returns the term of an entry that this file holds. */
     long termOf(long index) {
         return entryAt(records.get(Math.toIntExact(index - firstIndex()))).term();
+    }
+
+    /** Returns the last whole entry. */
+    Optional<Indexed<RaftLogEntry>> lastEntry() {
+        return isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Indexed<>(lastIndex(), entryAt(records.getLast()), bytes.getInt(records.getLast())));
     }
 
     /** Returns the time of the last timestamped entry, by the leader's clock. */

@@ -206,7 +206,7 @@
  * <li>a leader does not tell such a member who takes part †. Guard: {@code ReplicationGuard}. Tests:
  *     {@code PlayedFollowersTest}.
  * <li>stores a list of members only when it is committed, does not sync it, and never takes it back †. Guard:
- *     {@code ConfigurationLedger}. Tests: {@code ConfigurationLedgerTest}, {@code PlayedLeaderTest},
+ * {@code ConfigurationLedger}, written after the entry is synced. Tests: {@code ConfigurationLedgerTest}, {@code PlayedLeaderTest},
  *     {@code MembershipTest}.
  * <li>leaders step down for the term of a removed member or a learner; a list from an old leader is taken; any peer may
  *     join. Guard: {@code ElectionGuard}, {@code FollowerGuard}, {@code GuardedProtocol}. Tests:

@@ -12,10 +12,12 @@ import dev.roster.server.store.raft.MembershipChange.Remove;
 import dev.roster.server.store.raft.MembershipChange.TransferLeadership;
 import dev.roster.server.store.raft.simulation.Simulated;
 import io.atomix.protocols.raft.RaftServer;
+import io.atomix.protocols.raft.storage.log.entry.ConfigurationEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -26,6 +28,28 @@ import org.junit.jupiter.api.io.TempDir;
 class MembershipFaultsTest {
 
     private static final long SEED = 1;
+
+    @Test
+    void aPowerFailureLeavesAListExactlyIfItLeavesItsEntry(@TempDir Path directory) {
+        for (String failing : List.of("OPEN members.tmp", "SYNC roster-1.log")) {
+            for (int seed = 1; seed <= 6; seed++) {
+                SimulatedCluster.run(directory, seed, cluster -> {
+                    String member = cluster.followers().getFirst();
+                    cluster.loop.run(Duration.ofSeconds(1));
+                    cluster.member(member).process().disk().failIf(operation -> operation.toString().equals(failing));
+                    cluster.change(new MembershipChange.AddLearner("m4"));
+                    cluster.await("its end", () -> !cluster.isRunning(member));
+                    cluster.network.partition(List.of(member));
+
+                    cluster.start(member);
+
+                    DurableRaftContext raft = cluster.member(member).raft();
+                    assertThat(cluster.member(member).replicator().members()).hasSize(
+                            raft.getLogWriter().getLastEntry().entry() instanceof ConfigurationEntry ? 4 : 3);
+                });
+            }
+        }
+    }
 
     @Test
     void twoPromotionsAtOnceDoNotSplitTheCluster(@TempDir Path directory) {
