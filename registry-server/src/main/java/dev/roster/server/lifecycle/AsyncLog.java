@@ -47,7 +47,7 @@ public final class AsyncLog implements ApplicationListener<ApplicationEvent> {
     }
 
     /** Writes the queued lines, for a second at most in each queue. Later lines are lost. */
-    static void flushAndStop() {
+    static synchronized void flushAndStop() {
         queues.forEach(Queue::stop);
     }
 
