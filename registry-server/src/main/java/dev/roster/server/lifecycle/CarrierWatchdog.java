@@ -24,6 +24,9 @@ public final class CarrierWatchdog {
     /** New carriers can get pinned too, by the requests that have queued up. */
     private static final int GROWTH = 4;
 
+    /** Far more than a queue of the scheduler holds at first, 512. */
+    private static final int MAX_TASKS_FOR_A_CARRIER = 65_536;
+
     private static final Logger log = LoggerFactory.getLogger(CarrierWatchdog.class);
 
     private final VirtualThreadSchedulerMXBean scheduler = ManagementFactory
@@ -51,7 +54,7 @@ public final class CarrierWatchdog {
         if (probe != null && probe.isAlive()) {
             stalled = true;
             scheduler.setParallelism(Math.max(carriers, Math.min(MAX_CARRIERS, carriers * GROWTH)));
-            // The scheduler starts a carrier only when it gets a task.
+            startACarrier(probe);
             probe = Thread.startVirtualThread(() -> {});
         } else if (stalled) {
             stalled = false;
@@ -62,6 +65,18 @@ public final class CarrierWatchdog {
             scheduler.setParallelism(usual);
         } else if (scheduler.getQueuedVirtualThreadCount() > 0) {
             probe = Thread.startVirtualThread(() -> {});
+        }
+    }
+
+    /**
+     * The scheduler starts a carrier only for a task that finds its queue empty, or fills it. This thread's queue holds the
+     * probe, so it is filled. The new carrier starts further ones while tasks wait.
+     */
+    private void startACarrier(Thread waiting) {
+        int mounted = scheduler.getMountedVirtualThreadCount();
+        for (int i = 0; i < MAX_TASKS_FOR_A_CARRIER && mounted < scheduler.getParallelism() && waiting.isAlive()
+                && scheduler.getMountedVirtualThreadCount() <= mounted; i++) {
+            Thread.startVirtualThread(() -> {});
         }
     }
 }

@@ -39,6 +39,11 @@ class CarrierWatchdogTest {
             await().atMost(TIMEOUT).until(() -> pinned.get() == carriers);
             Thread.startVirtualThread(() -> RELEASE.complete(true));
 
+            // The second probe waits in one queue behind the first, and the scheduler gets no other task.
+            watchdog.check();
+            watchdog.check();
+            await().atMost(TIMEOUT).until(() -> pinned.get() == 0);
+
             await().atMost(TIMEOUT).untilAsserted(() -> {
                 watchdog.check();
                 assertThat(pinned).hasValue(0);

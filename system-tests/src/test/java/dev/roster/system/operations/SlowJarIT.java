@@ -6,15 +6,18 @@ import static org.awaitility.Awaitility.await;
 import dev.roster.system.Tools;
 import dev.roster.test.FreePorts;
 import dev.roster.test.RosterProcess;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -74,11 +77,22 @@ class SlowJarIT {
                 var responses = files.stream().flatMap(file -> Stream.of(file, file, firstUse)).map(this::get).toList();
                 assertThat(responses).allSatisfy(response -> assertThat(response.join().statusCode()).isLessThan(500));
             }
+        } catch (CompletionException e) {
+            throw new AssertionError("a request got no response:\n" + threadsOf(process), e);
         } finally {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.waitFor();
             http.shutdownNow();
         }
+    }
+
+    /** A hang is rare, so its one occurrence has to show the cause. */
+    private String threadsOf(Process strace) throws IOException {
+        Path dump = directory.resolve("threads");
+        new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                Long.toString(strace.children().findAny().orElseThrow().pid()), "Thread.dump_to_file", dump.toString())
+                .inheritIO().start().onExit().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
+        return Files.readString(directory.resolve("output")) + Files.readString(dump);
     }
 
     private CompletableFuture<HttpResponse<String>> get(String path) {
