@@ -56,7 +56,7 @@ groups:
         for: 0s
         labels: {severity: critical}
         annotations:
-          summary: "{{ $value }} of the members have other data than the majority, and serve nobody"
+          summary: "{{ $value }} of the members have other data than the majority, and serve no client"
           runbook_url: docs/operating/monitoring.md#rostermemberdiverged
       - alert: RosterMembersDisagree
         expr: max without (instance, pod) (roster_cluster_disagreement{job="roster"}) > 0

@@ -11193,7 +11193,7 @@ components:
         replica:
           type: boolean
           description: Whether it is a read replica, which never gets a vote; absent from older servers
-        divergence: {type: string, description: 'How its data differs from that of the majority, so that it serves nobody'}
+        divergence: {type: string, description: 'How its data differs from that of the majority, so that it serves no client'}
     MemberRequest:
       type: object
       additionalProperties: false

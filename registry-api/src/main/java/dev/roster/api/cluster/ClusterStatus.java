@@ -54,7 +54,7 @@ public record ClusterStatus(@Nullable String cluster, String member, @Nullable S
      * @param dataVersion newest data version that it knows; null if it is unreachable, or runs release d517db3
      * @param stalled whether it has been behind, cut off or blocked for 10 s, or has diverged; null from older servers
      * @param replica whether it is a read replica, which never gets a vote; null from older servers
-     * @param divergence how its data differs from the majority's, so that it serves nobody; otherwise null
+     * @param divergence how its data differs from the majority's, so that it serves no client; otherwise null
      */
     public record Member(String id, @Nullable String address, boolean voter, boolean reachable,
             @Nullable String version, @Nullable Integer dataVersion, @Nullable Boolean stalled,

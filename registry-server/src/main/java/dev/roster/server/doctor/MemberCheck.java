@@ -177,7 +177,7 @@ final class MemberCheck {
         String expected = "the same data on all members";
         status.members().stream().filter(member -> member.divergence() != null).forEach(
                 member -> found.add(Finding.bad(CHECK, member.id() + " has diverged: " + member.divergence(), expected,
-                        "It serves nobody. 'bin/roster members rebuild " + member.id()
+                        "It serves no client. 'bin/roster members rebuild " + member.id()
                                 + "' saves its data and resyncs it (docs/operating/recovery.md).")));
         if (status.disagreement() != null) {
             found.add(Finding.bad(CHECK, "no majority agrees on the data: " + status.disagreement(), expected,

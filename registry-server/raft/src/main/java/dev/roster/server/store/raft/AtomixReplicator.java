@@ -481,7 +481,7 @@ public final class AtomixReplicator implements Replicator {
         return health.blockedFor();
     }
 
-    /** Returns how this member's data differs from the majority's, if it has diverged. It then serves nobody. */
+    /** Returns how this member's data differs from the majority's, if it has diverged. It then serves no client. */
     public Optional<String> divergence() {
         return Optional.ofNullable(node.divergence());
     }

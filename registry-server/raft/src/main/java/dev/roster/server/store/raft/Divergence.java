@@ -10,7 +10,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whether this member's data is known to differ from the majority's. It then takes no part in Raft and serves nobody, also
+ * Whether this member's data is known to differ from the majority's. It then takes no part in Raft and serves no client, also
  * after a restart. It changes no file, because it may be the only one with the newest data.
  *
  * <p>The marker file has two lines: the number of its format, and the cause. Thread-safe.
@@ -56,7 +56,7 @@ final class Divergence {
     private void report(String how) {
         cause = how;
         LOG.error(
-                "This member has diverged and serves nobody: {}. It keeps its files, which may hold data that the others"
+                "This member has diverged and serves no client: {}. It keeps its files, which may hold data that the others"
                         + " lack. 'bin/roster members rebuild' saves them and resyncs it; see docs/operating/recovery.md",
                 how);
     }

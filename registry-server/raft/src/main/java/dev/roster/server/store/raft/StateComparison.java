@@ -96,7 +96,8 @@ final class StateComparison {
         this.passes = Counter.builder("roster.cluster.comparisons")
                 .description("Completed comparisons of all keys between the members; leader only").register(meters);
         Gauge.builder("roster.cluster.diverged", this, comparison -> comparison.diverged().size())
-                .description("Members whose data differs from the majority's, and that serve nobody").register(meters);
+                .description("Members whose data differs from the majority's, and that serve no client")
+                .register(meters);
         Gauge.builder("roster.cluster.disagreement", this, comparison -> comparison.disagreement() == null ? 0 : 1)
                 .description("1 while members have different data, and no majority agrees").register(meters);
     }

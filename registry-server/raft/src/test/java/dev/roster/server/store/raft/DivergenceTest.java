@@ -203,7 +203,7 @@ class DivergenceTest {
         });
     }
 
-    /** It serves nobody, also after a restart. The others work, and all report it. */
+    /** It serves no client, also after a restart. The others work, and all report it. */
     private static void assertOnlyDiverged(SimulatedCluster cluster, String wrong) {
         cluster.loop.run(ofSeconds(1));
         assertThat(cluster.propose(wrong, "key", "mine")).isCompletedExceptionally();
