@@ -86,7 +86,7 @@ class OperatorCommandTest {
             "members add|members add wants one name", "secrets|wants one of [keys, rotate, rotate-master]",
             "backup|backup wants one file", "restore --roster.data-dir=x|restore wants one file",
             "join-token --loud|does not know '--loud'", "render|render wants one folder",
-            "members d|wants nothing, or one of [add, lead, promote, remove]",
+            "members d|wants nothing, or one of [add, lead, promote, rebuild, remove]",
             "force-new-cluster now|wants nothing but its options"})
     void saysWhatIsMissingOrTooMuch(String line, String why) {
         assertThat(run(line.split(" "))).isEqualTo(2);
