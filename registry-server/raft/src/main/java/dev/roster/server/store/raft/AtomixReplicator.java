@@ -61,10 +61,6 @@ public final class AtomixReplicator implements Replicator {
     /** A leader looks for a successor when fewer than this many syncs fit into an election timeout. */
     private static final int SLOW_SYNCS_PER_TIMEOUT = 4;
 
-    static {
-        KryoWithoutUnsafe.apply();
-    }
-
     private final RaftConfig config;
     private final LogMetrics metrics;
     private final StateMachine replica;
@@ -182,6 +178,7 @@ public final class AtomixReplicator implements Replicator {
     private static AtomixReplicator start(RaftConfig config, BatchMachine machine, HoldBackRules holdBack,
             long maxStateBytes, Function<Path, DiskWatch> disk, MemberNetwork network, MeterRegistry meters,
             FatalHandler fatal) {
+        KryoWithoutUnsafe.apply();
         MemberDirectory directory = MemberDirectory.open(config.directory(), config.member(),
                 config.version().knows());
         try {
