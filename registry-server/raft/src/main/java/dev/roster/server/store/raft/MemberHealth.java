@@ -44,7 +44,7 @@ final class MemberHealth implements StateComparison.Member, AutoCloseable {
         this.node = node;
         this.versions = versions;
         this.leads = peers.leads();
-        this.raftThread = new RaftThreadWatch(node.raftThread(), interval);
+        this.raftThread = new RaftThreadWatch(node.raftThread(), interval, System::nanoTime);
         this.applies = new ApplyWatch(node::commitIndex, node::lastApplied, System::nanoTime, Thread::getAllStackTraces,
                 meters);
         this.callers = new LeaderCallers(self, this::members, node::stepDown);

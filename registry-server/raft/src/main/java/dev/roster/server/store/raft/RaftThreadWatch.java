@@ -2,10 +2,11 @@ package dev.roster.server.store.raft;
 
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
 
 /**
  * Measures for how long the Raft thread has run no task, as when a sync hangs. Such a member keeps its role and its leader,
- * so nothing else shows the fault. It counts checks rather than time, so that a pause of the whole process does not count.
+ * so nothing else shows the fault. A pause of the whole process counts as one interval.
  *
  * <p>{@link #look} is for one thread that never waits for the disk, the rest for any.
  */
@@ -13,30 +14,31 @@ final class RaftThreadWatch {
 
     private final Executor raftThread;
     private final Duration interval;
+    private final LongSupplier nanoTime;
+    private long lookedAt;
     private volatile boolean probing;
-    private volatile long missed;
+    private volatile Duration blockedFor = Duration.ZERO;
 
     /** @param interval the time between two calls of {@link #look} */
-    RaftThreadWatch(Executor raftThread, Duration interval) {
+    RaftThreadWatch(Executor raftThread, Duration interval, LongSupplier nanoTime) {
         this.raftThread = raftThread;
         this.interval = interval;
+        this.nanoTime = nanoTime;
     }
 
     void look() {
+        long now = nanoTime.getAsLong();
         if (probing) {
-            missed = missed() + 1;
+            blockedFor = blockedFor().plusNanos(Math.min(now - lookedAt, interval.toNanos()));
         } else {
-            missed = 0;
+            blockedFor = Duration.ZERO;
             probing = true;
             raftThread.execute(() -> probing = false);
         }
-    }
-
-    private long missed() {
-        return missed;
+        lookedAt = now;
     }
 
     Duration blockedFor() {
-        return interval.multipliedBy(missed);
+        return blockedFor;
     }
 }
