@@ -160,22 +160,26 @@ public final class LinkWatch {
      */
     private void dropCopies(String name) {
         Key position = FederationKeys.position(name);
-        if (!drop(store.view(), position, KeyRange.of(position))) {
-            return;
+        if (drop(store.view(), position, KeyRange.of(position))
+                && dropInSteps(position, FederationKeys.instances(name))) {
+            dropInSteps(position, FederationKeys.copies(name));
         }
-        for (KeyRange range : List.of(FederationKeys.instances(name), FederationKeys.copies(name))) {
-            for (KeyRange left = range; !left.isEmpty();) {
-                ReadView view = store.view();
-                List<KeyValue> step = view.read(left, DROPPED_AT_ONCE).keys();
-                if (step.isEmpty()) {
-                    break;
-                }
-                KeyRange rest = left.after(step.getLast().key());
-                if (view.find(position).isPresent() || !drop(view, position, new KeyRange(left.from(), rest.from()))) {
-                    return;
-                }
-                left = rest;
+    }
+
+    /** Returns false if the link has come back. */
+    private boolean dropInSteps(Key position, KeyRange range) {
+        KeyRange left = range;
+        while (true) {
+            ReadView view = store.view();
+            List<KeyValue> step = view.read(left, DROPPED_AT_ONCE).keys();
+            if (step.isEmpty()) {
+                return true;
             }
+            KeyRange rest = left.after(step.getLast().key());
+            if (view.find(position).isPresent() || !drop(view, position, new KeyRange(left.from(), rest.from()))) {
+                return false;
+            }
+            left = rest;
         }
     }
 
