@@ -114,7 +114,7 @@ final class MemberReachability {
                         + " or lost its data; leader only")
                 .register(meters));
         this.stalls = new MemberGauges(MultiGauge.builder("roster.cluster.stalled")
-                .description("1 while a member stays behind the leader without progress").register(meters));
+                .description("1 while a member is behind, cut off or blocked, or has diverged").register(meters));
     }
 
     private double leaderless() {
