@@ -55,14 +55,10 @@ public final class AtomixReplicator implements Replicator {
     /** How often command and lease deadlines are checked. */
     private static final Duration TICK = Duration.ofMillis(100);
 
-    /** Retry delay when the disk is full or slow; an operator has to act first. */
+    /** Retry delay when the disk is full; an operator has to free space first. */
     private static final Duration DISK_RETRY = Duration.ofSeconds(30);
 
-    /** A leader looks for a successor when fewer than this many syncs fit into an election timeout. */
-    private static final int SLOW_SYNCS_PER_TIMEOUT = 4;
-
     private final RaftConfig config;
-    private final LogMetrics metrics;
     private final StateMachine replica;
     private final RaftNode node;
     private final Proposer proposer;
@@ -79,7 +75,7 @@ public final class AtomixReplicator implements Replicator {
     private final DiskWatch disk;
     private final StateQuota quota;
     private final MemberHealth health;
-    private long nextHandOver = System.nanoTime();
+    private final DiskHandover diskHandover;
     private volatile boolean closing;
     private volatile boolean proposing;
     private CompletableFuture<?> entryAfterSnapshot = CompletableFuture.completedFuture(null);
@@ -93,7 +89,7 @@ public final class AtomixReplicator implements Replicator {
     private AtomixReplicator(RaftConfig config, MemberDirectory directory, BatchMachine machine,
             HoldBackRules holdBack, long maxStateBytes, DiskWatch disk, MemberNetwork network, MeterRegistry meters,
             FatalHandler fatal) {
-        this.metrics = new LogMetrics(meters);
+        LogMetrics metrics = new LogMetrics(meters);
         this.config = config;
         this.replica = machine.stateMachine();
         this.quota = new StateQuota(replica::bytes, replica::dataVersion, maxStateBytes, meters);
@@ -127,6 +123,8 @@ public final class AtomixReplicator implements Replicator {
         this.expiry = new ExpiryRelay(peers, warden, silence);
         this.members = new MembershipRelay(peers, node.membership(), node.raftThread(), node::takeOver,
                 disk::hasRoom, node.syncs(), replica::dataVersion);
+        this.diskHandover = new DiskHandover(disk, node.syncs(), members, config.electionTimeout(), metrics,
+                System::nanoTime);
         this.peerCalls = new PeerCalls(node.messages(), node.transport()::connectionsTo);
         this.versions = new VersionAgreement(peerCalls, config.version(), node.memberList()::others,
                 node.memberList()::isReplica, replica,
@@ -252,13 +250,8 @@ public final class AtomixReplicator implements Replicator {
                 quota.look();
                 versions.tick();
             }
-
-            if (warden.isLeading() && disk.asksForAnotherLeader()) {
-                handOver();
-            }
-            if (warden.isLeading() && System.nanoTime() - nextHandOver >= 0 && node.syncs().fastest()
-                    .compareTo(config.electionTimeout().dividedBy(SLOW_SYNCS_PER_TIMEOUT)) > 0) {
-                handOverToFaster();
+            if (warden.isLeading()) {
+                diskHandover.look();
             }
             if (leader().filter(leader -> !leader.equals(member())).isPresent()) {
                 silence.followsAnother();
@@ -288,18 +281,6 @@ public final class AtomixReplicator implements Replicator {
         });
     }
 
-    /** Every write waits for the leader's disk, but only for the fastest of the followers'. */
-    private void handOverToFaster() {
-        nextHandOver = System.nanoTime() + DISK_RETRY.toNanos();
-        long millis = node.syncs().fastest().toMillis();
-        var _ = members.handOverToFaster().thenAccept(took -> {
-            if (took) {
-                LOG.warn("This member has handed leadership over, because its syncs take {} ms or more. Check its disk",
-                        millis);
-            }
-        });
-    }
-
     /** Completes if a majority follows this leader, and can send it keep-alives. */
     private CompletableFuture<Void> confirmMajority() {
         return health.isCutOffLeader() ? unavailable() : readBarrier();
@@ -307,16 +288,6 @@ public final class AtomixReplicator implements Replicator {
 
     private static <T> CompletableFuture<T> unavailable() {
         return CompletableFuture.failedFuture(new StoreUnavailableException(Duration.ofSeconds(1)));
-    }
-
-    private void handOver() {
-        LOG.warn("This member is the leader and is low on disk space: transferring leadership");
-        var _ = members.handOver().handle((took, error) -> error == null && took).thenAccept(took -> {
-            metrics.recordHandOver(took);
-            if (!took) {
-                LOG.warn("No other voter with enough disk space took over");
-            }
-        });
     }
 
     @Override

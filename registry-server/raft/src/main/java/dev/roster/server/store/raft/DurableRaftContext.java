@@ -1,6 +1,5 @@
 package dev.roster.server.store.raft;
 
-import dev.roster.server.store.raft.RaftNode.PersistentState;
 import dev.roster.server.store.raft.SyncedSnapshotStore.Boundary;
 import io.atomix.cluster.ClusterMembershipService;
 import io.atomix.cluster.MemberId;
@@ -51,10 +50,6 @@ final class DurableRaftContext extends RaftContext {
 
     private static final PrivateField EXECUTOR = new PrivateField(SingleThreadContext.class, "executor");
 
-    /** In election timeouts: the most that a candidate waits, and how long a leader that has stepped down does not campaign. */
-    private static final int LONGEST_CANDIDACY = 10;
-    private static final int REST = 5;
-
     private final VoteLedger votes;
     private final NonVotingRecovery abstention;
     private final HighWaterMark mark;
@@ -80,11 +75,7 @@ final class DurableRaftContext extends RaftContext {
     private long lastSegment;
     private RaftServer.@Nullable Role becoming;
     private volatile Set<String> diverged = Set.of();
-
-    /** What the last vote took here, or at a member that was asked for it. */
-    private Duration voteTime = Duration.ZERO;
-    private Duration slowestResponse = Duration.ZERO;
-    private boolean resting;
+    private final ElectionTiming timing = new ElectionTiming();
     private @Nullable ApplyGuard applies;
     private @Nullable MemberLog log;
     private @Nullable GuardedLogWriter writer;
@@ -243,40 +234,29 @@ final class DurableRaftContext extends RaftContext {
         }
     }
 
-    /**
-     * A candidate waits longer when votes take long, as on slow disks: it would give up before any arrives. The leader that
-     * it becomes keeps that timeout, after two of which without a majority it steps down.
-     */
+    /** A leader keeps the timeout that it had as a candidate, and steps down after two of them without a majority. */
     @Override
     public Duration getElectionTimeout() {
-        Duration configured = super.getElectionTimeout();
         RaftServer.Role role = becoming == null ? getRole() : becoming;
-        return role != RaftServer.Role.CANDIDATE && becoming != RaftServer.Role.LEADER
-                ? configured
-                : Duration.ofNanos(Math.clamp(2 * voteTime.toNanos(), configured.toNanos(),
-                        LONGEST_CANDIDACY * configured.toNanos()));
+        return role == RaftServer.Role.CANDIDATE || becoming == RaftServer.Role.LEADER
+                ? timing.timeoutOfCandidate(super.getElectionTimeout())
+                : super.getElectionTimeout();
     }
 
-    /** Records how long another member took to respond to a request for its vote. */
-    void noteVoteTime(Duration time) {
-        slowestResponse = time.compareTo(slowestResponse) > 0 ? time : slowestResponse;
+    ElectionTiming timing() {
+        return timing;
     }
 
     /** Steps down, and leaves the next election to the others. */
     void stepDown() {
         if (isLeader()) {
-            resting = true;
-            getThreadContext().schedule(super.getElectionTimeout().multipliedBy(REST), () -> resting = false);
+            timing.rest(getThreadContext(), super.getElectionTimeout());
             transition(RaftServer.Role.FOLLOWER);
             setLeader(null);
         }
     }
 
-    boolean isResting() {
-        return resting;
-    }
-
-    /** Takes this member out of Raft for good; see {@link Divergence}. */
+    /** Takes this member out of Raft permanently; see {@link Divergence}. */
     void diverge(String cause) {
         if (!divergence.isOn()) {
             end();
@@ -563,9 +543,7 @@ final class DurableRaftContext extends RaftContext {
         // Not in Atomix's file too: nothing reads it there, and it would cost another sync.
         long began = System.nanoTime();
         recordVote(candidate);
-        // A member that is asked also stores the term, which takes as long again.
-        voteTime = Duration.ofNanos(Math.max(2 * (System.nanoTime() - began), slowestResponse.toNanos()));
-        slowestResponse = Duration.ZERO;
+        timing.voteStored(System.nanoTime() - began);
     }
 
     /** Votes in the present term. Durable on return. */

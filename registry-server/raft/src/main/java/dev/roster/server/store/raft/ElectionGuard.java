@@ -12,7 +12,6 @@ import io.atomix.protocols.raft.protocol.VoteResponse;
 import io.atomix.protocols.raft.roles.RaftRole;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.storage.journal.Indexed;
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -101,14 +100,14 @@ final class ElectionGuard {
         CompletableFuture<VoteResponse> response = wire.vote(member,
                 VoteRequest.builder().withTerm(request.term()).withCandidate(request.candidate())
                         .withLastLogIndex(last.index()).withLastLogTerm(last.term()).build());
-        var _ = response.thenRunAsync(() -> raft.noteVoteTime(Duration.ofNanos(nanoTime.getAsLong() - began)),
+        var _ = response.thenRunAsync(() -> raft.timing().voteReceived(nanoTime.getAsLong() - began),
                 raft.getThreadContext());
         return response;
     }
 
     /** A member that is shutting down no longer hears the leader, which is no reason to depose it. */
     private boolean mayCampaign() {
-        return !raft.abstention().isOn() && !raft.isEnding() && !raft.isResting()
+        return !raft.abstention().isOn() && !raft.isEnding() && !raft.timing().isResting()
                 && raft.configuration().isVoter(raft.localMemberId());
     }
 

@@ -7,6 +7,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutorService;
@@ -52,7 +53,8 @@ final class MemberHealth implements StateComparison.Member, AutoCloseable {
         this.stalls = new StallWatch(self, node::replication, stallRelay::ask, raftThread::blockedFor,
                 System::nanoTime);
         this.comparison = new StateComparison(this, calls, replica, applied, comparing, System::nanoTime, meters);
-        this.rollCall = new MemberReachability(self, node::rollCall, this::leader, this::stalled, System::nanoTime,
+        this.rollCall = new MemberReachability(self, node::rollCall, this::leader, () -> stalled(comparison.diverged()),
+                System::nanoTime,
                 meters);
         replica.addListener((_, result) -> {
             if (result instanceof CommandResult.Restored) {
@@ -86,15 +88,16 @@ final class MemberHealth implements StateComparison.Member, AutoCloseable {
     }
 
     /** A member that has diverged counts as stalled too, which is all that older tools know. */
-    private Set<String> stalled() {
+    private Set<String> stalled(Map<String, String> diverged) {
         Set<String> stalled = new HashSet<>(stalls.stalled());
-        stalled.addAll(comparison.diverged().keySet());
+        stalled.addAll(diverged.keySet());
         return stalled;
     }
 
     @Override
     public List<MemberStatus> members() {
-        return node.memberList().statuses(stalled(), comparison.diverged(), versions);
+        Map<String, String> diverged = comparison.diverged();
+        return node.memberList().statuses(stalled(diverged), diverged, versions);
     }
 
     /** Returns the other members that may have clients. */

@@ -13,13 +13,11 @@ import io.atomix.protocols.raft.protocol.TransferRequest;
 import io.atomix.protocols.raft.protocol.TransferResponse;
 import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.protocols.raft.storage.system.Configuration;
-import io.atomix.protocols.raft.storage.system.MetaStore;
 import io.atomix.storage.StorageException;
 import io.atomix.storage.StorageLevel;
 import io.atomix.utils.concurrent.ThreadModel;
 import io.atomix.utils.serializer.Namespace;
 import io.atomix.utils.serializer.Serializer;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -135,12 +133,8 @@ final class RaftNode implements AutoCloseable {
             GuardedProtocol protocol = new GuardedProtocol(GROUP, Serializer.using(PROTOCOL),
                     scope);
             RaftStorage storage = storage(directory.raft());
-            lastFile.flatMap(SegmentFile::lastEntry).ifPresent(last -> state.configurations().completeFrom(last, () -> {
-                try (MetaStore file = storage.openMetaStore()) {
-                    return file.loadConfiguration();
-                }
-            }));
-            restoreMembers(state, storage);
+            lastFile.flatMap(SegmentFile::lastEntry).ifPresent(last -> state.completeMembers(last, storage));
+            state.restoreMembers(storage);
             ReplicaJoin.checkRole(config, storage);
             DurableRaftContext raft = new DurableRaftContext(GROUP, self, transport.getMembershipService(), protocol,
                     storage, types,
@@ -179,15 +173,6 @@ final class RaftNode implements AutoCloseable {
             var _ = transport.stop();
             throw e;
         }
-    }
-
-    /** Atomix starts with the member list in its own file, which may be older than the ledger's. */
-    static void restoreMembers(PersistentState state, RaftStorage storage) {
-        state.configurations().latest().ifPresent(latest -> {
-            try (MetaStore file = storage.openMetaStore()) {
-                file.storeConfiguration(latest);
-            }
-        });
     }
 
     static RaftStorage storage(Path raft) {
@@ -474,39 +459,6 @@ final class RaftNode implements AutoCloseable {
             LOG.warn("The Raft {} did not stop cleanly: {}", part, e.toString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    /**
-     * A member's persistent state besides the log and snapshots, each part in its own file.
-     *
-     * @param votes its last vote
-     * @param abstention whether it must not vote
-     * @param mark how much of the log it has acknowledged
-     * @param configurations the member lists
-     * @param committed an entry that it knows to be committed
-     * @param divergence whether its data differs from the majority's
-     */
-    record PersistentState(VoteLedger votes, NonVotingRecovery abstention, HighWaterMark mark,
-            ConfigurationLedger configurations, HighWaterMark committed, Divergence divergence) {
-
-        /**
-         * Opens the files.
-         *
-         * @param log prefix of the files of the log
-         * @throws MemberStartException if one is damaged, missing though there is a log, or can't be written
-         */
-        static PersistentState open(Path directory, String log) {
-            try {
-                return new PersistentState(new VoteLedger(directory.resolve("votes")),
-                        new NonVotingRecovery(directory.resolve("abstains")),
-                        HighWaterMark.open(directory.resolve("mark"), !SegmentFile.list(directory, log).isEmpty()),
-                        ConfigurationLedger.open(directory.resolve("members")),
-                        HighWaterMark.open(directory.resolve("committed"), false),
-                        new Divergence(directory.resolve(Divergence.FILE)));
-            } catch (UncheckedIOException e) {
-                throw MemberDirectory.unusable(directory, MemberDirectory.causeOf(e));
-            }
         }
     }
 }

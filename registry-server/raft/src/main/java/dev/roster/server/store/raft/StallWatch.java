@@ -43,7 +43,6 @@ final class StallWatch {
     private final ProgressTimer own = new ProgressTimer();
     private final Map<String, ProgressTimer> followers = new HashMap<>();
     private long lookedAt;
-
     private long term;
     private long leaderCommitIndex;
     private @Nullable String leader;
@@ -84,7 +83,6 @@ final class StallWatch {
         this.askLeader = askLeader;
         this.nanoTime = nanoTime;
         this.lookedAt = nanoTime.getAsLong();
-
         this.activeAt = lookedAt;
     }
 
@@ -154,7 +152,6 @@ final class StallWatch {
         List<Long> position = List.of(state.commitIndex(), state.lastApplied(), state.snapshotPieces());
         // One entry may take long to apply; ApplyWatch limits that.
         boolean waits = !self.equals(leader) && state.lastApplied() >= state.commitIndex();
-
         boolean behind = own.isStalled(now, waits && state.commitIndex() < leaderCommitIndex, position);
         // Entries that arrive prove nothing here: writes and keep-alives need this member's own connection.
         boolean cutOff = leader != null && !self.equals(leader) && !leaderResponds && isOver(now - activeAt);

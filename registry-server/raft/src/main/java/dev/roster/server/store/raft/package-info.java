@@ -184,7 +184,7 @@
  *     leader is heard. Tests: {@code ElectionFaultsTest}.
  * <li>a candidate that is cut off raises its term without end (Z 11665). Guard: {@code ElectionGuard}. Tests:
  *     {@code ElectionFaultsTest}.
- * <li>a candidate gives up before slow disks have stored a vote. Guard: {@code DurableRaftContext.getElectionTimeout}. Tests:
+ * <li>a candidate gives up before slow disks have stored a vote. Guard: {@code ElectionTiming}. Tests:
  * {@code PartialFailuresTest}.
  * <li>a leader that nobody can call goes on leading. Guard: {@code LeaderCallers}. Tests: {@code PartialFailuresTest}.
  * <li>the term goes back to 0 when its file is lost (Z 14509). Guard: {@code DurableRaftContext} takes that of the last

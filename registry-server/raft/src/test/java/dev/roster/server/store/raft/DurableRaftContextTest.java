@@ -3,7 +3,6 @@ package dev.roster.server.store.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.store.raft.MemberTransport.MemberNetwork;
-import dev.roster.server.store.raft.RaftNode.PersistentState;
 import io.atomix.cluster.MemberId;
 import io.atomix.protocols.raft.impl.DefaultRaftServer;
 import io.atomix.protocols.raft.impl.RaftContext;

@@ -146,7 +146,7 @@ final class ElectionChecks {
         // Atomix sends nothing to members that its failure detector has dropped.
         boolean canPoll = raft.getCluster().getActiveMemberStates().stream()
                 .anyMatch(voter -> raft.getMembershipService().getMember(voter.getMember().memberId()) != null);
-        if (raft.getRole() != Role.FOLLOWER || raft.abstention().isOn() || !canPoll || raft.isResting()
+        if (raft.getRole() != Role.FOLLOWER || raft.abstention().isOn() || !canPoll || raft.timing().isResting()
                 || !raft.configuration().isVoter(raft.localMemberId())) {
             history.timerStarted = Math.max(history.timerStarted, now + TIMEOUT);
         }

@@ -3,7 +3,6 @@ package dev.roster.server.store.raft;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.server.store.raft.MemberTransport.MemberNetwork;
-import dev.roster.server.store.raft.RaftNode.PersistentState;
 import dev.roster.server.store.raft.SnapshotTaker.CapturedImage;
 import io.atomix.cluster.MemberId;
 import io.atomix.primitive.PrimitiveTypeRegistry;
@@ -93,7 +92,7 @@ final class PlayedGroup implements AutoCloseable {
         GuardedProtocol protocol = new GuardedProtocol(NAME, serializer(), transport(SELF).getCommunicationService());
         RaftStorage storage = storage();
         PersistentState state = PersistentState.open(raft(), NAME);
-        RaftNode.restoreMembers(state, storage);
+        state.restoreMembers(storage);
         DurableRaftContext durable = new DurableRaftContext(NAME, SELF, transport(SELF).getMembershipService(),
                 protocol, storage, types, threads(), state,
                 new LogMetrics(new SimpleMeterRegistry()), (message, cause) -> {
