@@ -36,7 +36,9 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
 
     @Test
     void onlyTheEngineKnowsAtomix() {
-        check(noClasses().that().resideOutsideOfPackage(in("store.raft..")).should().dependOnClassesThat()
+        check(noClasses().that().resideOutsideOfPackages(in("store.raft.log"), in("store.raft.transport"),
+                in("store.raft.snapshot"), in("store.raft.consensus"), in("store.raft.compaction"),
+                in("store.raft.membership"), in("store.raft.engine")).should().dependOnClassesThat()
                 .resideInAPackage("io.atomix..")
                 .because(
                         "Atomix is unsafe as it is published: what it promises is only true behind the guards of the engine"));

@@ -12,7 +12,7 @@ import dev.roster.server.security.audit.AuditTrail;
 import dev.roster.server.security.audit.AuditWriter;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.raft.AtomixReplicator;
+import dev.roster.server.store.raft.engine.AtomixReplicator;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.security.SecureRandom;

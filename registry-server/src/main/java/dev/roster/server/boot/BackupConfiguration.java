@@ -7,7 +7,7 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.raft.AtomixReplicator;
+import dev.roster.server.store.raft.engine.AtomixReplicator;
 import java.time.Duration;
 import java.time.InstantSource;
 import org.springframework.context.annotation.Bean;

@@ -3,8 +3,8 @@ package dev.roster.server.boot;
 import dev.roster.server.cluster.LeaseExpiry;
 import dev.roster.server.cluster.LeaseExpiry.LeaseExpiryState;
 import dev.roster.server.store.Outcome;
-import dev.roster.server.store.raft.AtomixReplicator;
 import dev.roster.server.store.raft.ExpiryState;
+import dev.roster.server.store.raft.engine.AtomixReplicator;
 
 /** Adapts the Raft engine to {@link LeaseExpiry}. */
 final class EngineLeaseExpiry implements LeaseExpiry {

@@ -1,7 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.store.raft.AtomixReplicator;
+import dev.roster.server.store.raft.engine.AtomixReplicator;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;

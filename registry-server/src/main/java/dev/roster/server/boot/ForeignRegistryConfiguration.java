@@ -10,7 +10,7 @@ import dev.roster.server.registry.TrafficSplits;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistryIndexes;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.raft.AtomixReplicator;
+import dev.roster.server.store.raft.engine.AtomixReplicator;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.concurrent.Executor;

@@ -11,7 +11,7 @@ import dev.roster.server.kv.Scans;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.raft.AtomixReplicator;
+import dev.roster.server.store.raft.engine.AtomixReplicator;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;

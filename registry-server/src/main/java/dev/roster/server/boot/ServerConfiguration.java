@@ -21,7 +21,7 @@ import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.raft.AtomixReplicator;
+import dev.roster.server.store.raft.engine.AtomixReplicator;
 import dev.roster.server.trust.MasterKeyCheck;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.binder.MeterBinder;

@@ -6,7 +6,7 @@ import dev.roster.server.cluster.UsageSurvey;
 import dev.roster.server.cluster.UsageSurvey.Level;
 import dev.roster.server.cluster.UsageSurvey.Usage;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.raft.AtomixReplicator;
+import dev.roster.server.store.raft.engine.AtomixReplicator;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.context.annotation.Bean;

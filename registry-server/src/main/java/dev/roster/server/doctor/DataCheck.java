@@ -3,7 +3,7 @@ package dev.roster.server.doctor;
 import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.store.DataVersion;
-import dev.roster.server.store.raft.DiskWatch;
+import dev.roster.server.store.raft.disk.DiskWatch;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.channels.FileChannel;

@@ -4,7 +4,7 @@ import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.settings.ProcessMemory;
 import dev.roster.server.store.DataVersion;
-import dev.roster.server.store.raft.AtomixReplicator;
+import dev.roster.server.store.raft.engine.AtomixReplicator;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;

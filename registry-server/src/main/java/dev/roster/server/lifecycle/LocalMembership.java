@@ -2,10 +2,10 @@ package dev.roster.server.lifecycle;
 
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
-import dev.roster.server.store.raft.AtomixReplicator;
 import dev.roster.server.store.raft.MembershipChange;
 import dev.roster.server.store.raft.MembershipRefusedException;
 import dev.roster.server.store.raft.MembershipRefusedException.Reason;
+import dev.roster.server.store.raft.engine.AtomixReplicator;
 import java.time.Duration;
 
 /** Hands over leadership and removes this member through the Raft engine. */

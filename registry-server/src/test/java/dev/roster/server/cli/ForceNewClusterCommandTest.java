@@ -11,7 +11,7 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
-import dev.roster.server.store.raft.LoneMember;
+import dev.roster.server.store.raft.engine.LoneMember;
 import dev.roster.server.store.state.ReplicatedStore;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -115,7 +115,8 @@ class LoneServerAlertsIT {
         VirtualMachine debugged = attach(port);
         try {
             EventRequest breakpoint = debugged.eventRequestManager().createBreakpointRequest(debugged
-                    .classesByName("dev.roster.server.store.raft.StoreService").getFirst().methodsByName("apply")
+                    .classesByName("dev.roster.server.store.raft.snapshot.StoreService").getFirst()
+                    .methodsByName("apply")
                     .getFirst().location());
             breakpoint.setSuspendPolicy(EventRequest.SUSPEND_EVENT_THREAD);
             breakpoint.enable();

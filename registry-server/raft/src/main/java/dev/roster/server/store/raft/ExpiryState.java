@@ -13,5 +13,5 @@ import java.time.Duration;
 public record ExpiryState(int leases, int overdue, boolean heldBack, Duration heldFor) {
 
     /** The state of a member that is not in charge of expiry. */
-    static final ExpiryState NONE = new ExpiryState(0, 0, false, Duration.ZERO);
+    public static final ExpiryState NONE = new ExpiryState(0, 0, false, Duration.ZERO);
 }

@@ -36,7 +36,7 @@ public record HoldBackRules(boolean enabled, double threshold, int minimum, Dura
     }
 
     /** Returns whether the number of expired leases exceeds the thresholds. */
-    boolean areUnusual(int lapsed, int of) {
+    public boolean areUnusual(int lapsed, int of) {
         return enabled && lapsed >= minimum && lapsed > threshold * of;
     }
 }

@@ -8,7 +8,7 @@ import io.micrometer.core.instrument.Timer;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Metrics of the log: sync times, batch sizes, command latencies and snapshots. */
-final class LogMetrics {
+public final class LogMetrics {
 
     private final Timer syncs;
     private final DistributionSummary batchCommands;
@@ -23,7 +23,7 @@ final class LogMetrics {
     private final Counter failedSnapshots;
     private final AtomicLong snapshotBytes;
 
-    LogMetrics(MeterRegistry registry) {
+    public LogMetrics(MeterRegistry registry) {
         syncs = Timer.builder("roster.store.log.sync")
                 .description("Duration of fsync of the log; look here first when writes are slow")
                 .publishPercentileHistogram().register(registry);
@@ -59,38 +59,38 @@ final class LogMetrics {
                 .description("Leadership transfers because of a full disk: done or refused").register(registry);
     }
 
-    void recordHandOver(boolean done) {
+    public void recordHandOver(boolean done) {
         (done ? handOvers : refusedHandOvers).increment();
     }
 
-    void recordLog(long bytes, long lag) {
+    public void recordLog(long bytes, long lag) {
         logBytes.set(bytes);
         applyLag.set(Math.max(0, lag));
     }
 
-    void recordSnapshot(long nanos, long bytes) {
+    public void recordSnapshot(long nanos, long bytes) {
         snapshots.record(nanos, java.util.concurrent.TimeUnit.NANOSECONDS);
         snapshotBytes.set(bytes);
     }
 
-    void recordFailedSnapshot() {
+    public void recordFailedSnapshot() {
         failedSnapshots.increment();
     }
 
-    void recordSync(Runnable sync) {
+    public void recordSync(Runnable sync) {
         syncs.record(sync);
     }
 
-    void recordBatch(int commands, int bytes) {
+    public void recordBatch(int commands, int bytes) {
         batchCommands.record(commands);
         batchBytes.record(bytes);
     }
 
-    void recordCommand(long nanos) {
+    public void recordCommand(long nanos) {
         commands.record(nanos, java.util.concurrent.TimeUnit.NANOSECONDS);
     }
 
-    void recordQueued(int commands) {
+    public void recordQueued(int commands) {
         queued.set(commands);
     }
 }

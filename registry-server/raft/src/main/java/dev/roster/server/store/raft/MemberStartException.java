@@ -10,11 +10,11 @@ public final class MemberStartException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     /** The remedy for incomplete or corrupt member data. */
-    static final String TAKE_STATE_ANEW = "Remove this member's data directory and let it resync from the other "
+    public static final String TAKE_STATE_ANEW = "Remove this member's data directory and let it resync from the other "
             + "members; standalone, restore a backup.";
 
     /** The remedy for an I/O error, which says nothing about the data. */
-    static final String CHECK_THE_DISK = "Check the disk and the limit of open files, then start again.";
+    public static final String CHECK_THE_DISK = "Check the disk and the limit of open files, then start again.";
 
     private final String reason;
     private final String action;
@@ -29,7 +29,7 @@ public final class MemberStartException extends RuntimeException {
         this(message, action, null);
     }
 
-    MemberStartException(String message, String action, @Nullable Throwable cause) {
+    public MemberStartException(String message, String action, @Nullable Throwable cause) {
         super(message, cause);
         this.reason = message;
         this.action = isDiskError(cause) && action.equals(TAKE_STATE_ANEW)
@@ -38,7 +38,7 @@ public final class MemberStartException extends RuntimeException {
     }
 
     /** Returns whether the file system has reported an error, rather than returned content that is wrong. */
-    static boolean isDiskError(@Nullable Throwable failure) {
+    public static boolean isDiskError(@Nullable Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof IOException && !(cause instanceof EOFException)
                     && !(cause instanceof CharacterCodingException)) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param program the program version, null if unknown
  * @param knows the newest data version that it can read
  * @param oneWayMessages whether it understands one-way proposals and commit notices
- * @param namesItsCalls whether it calls its leader every second, with its name; see {@link LeaderCallers}
+ * @param namesItsCalls whether it calls its leader every second, with its name; see {@code LeaderCallers}
  */
 public record MemberVersion(@Nullable String program, DataVersion knows, boolean oneWayMessages,
         boolean namesItsCalls) {
@@ -27,13 +27,13 @@ public record MemberVersion(@Nullable String program, DataVersion knows, boolean
     }
 
     /** Encodes a line each for the data version, the program version and the two flags. Readers ignore lines that later versions add. */
-    byte[] toBytes() {
+    public byte[] toBytes() {
         return (knows.number() + "\n" + (program == null ? "" : program) + "\n" + (oneWayMessages ? ONE_WAY : "")
                 + "\n" + (namesItsCalls ? NAMED_CALLS : "") + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     /** Decodes another member's report; fails if it is malformed. */
-    static MemberVersion of(byte[] bytes) {
+    public static MemberVersion of(byte[] bytes) {
         String[] lines = new String(bytes, StandardCharsets.UTF_8).split("\n", -1);
         String program = lines.length > 1 ? lines[1] : "";
         return new MemberVersion(program.isEmpty() ? null : program, new DataVersion(Integer.parseInt(lines[0])),

@@ -25,7 +25,7 @@ public final class MembershipRefusedException extends RuntimeException {
         LEADER_CHANGED
     }
 
-    MembershipRefusedException(Reason reason, String message) {
+    public MembershipRefusedException(Reason reason, String message) {
         super(message);
         this.reason = reason;
     }

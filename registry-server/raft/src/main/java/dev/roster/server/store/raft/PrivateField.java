@@ -3,11 +3,11 @@ package dev.roster.server.store.raft;
 import java.lang.reflect.Field;
 
 /** A private field of Atomix 3.1.12, which has few extension points, or of a Netty handler that it creates. */
-final class PrivateField {
+public final class PrivateField {
 
     private final Field field;
 
-    PrivateField(Class<?> type, String name) {
+    public PrivateField(Class<?> type, String name) {
         try {
             field = type.getDeclaredField(name);
         } catch (NoSuchFieldException e) {
@@ -16,11 +16,11 @@ final class PrivateField {
         field.setAccessible(true);
     }
 
-    Class<?> type() {
+    public Class<?> type() {
         return field.getType();
     }
 
-    Object get(Object owner) {
+    public Object get(Object owner) {
         try {
             return field.get(owner);
         } catch (IllegalAccessException e) {
@@ -28,7 +28,7 @@ final class PrivateField {
         }
     }
 
-    void set(Object owner, Object value) {
+    public void set(Object owner, Object value) {
         try {
             field.set(owner, value);
         } catch (IllegalAccessException e) {

@@ -74,12 +74,12 @@ public record RaftConfig(String member, List<MemberAddress> members, String bind
     }
 
     /** Returns this member's own address. */
-    MemberAddress self() {
+    public MemberAddress self() {
         return members.stream().filter(m -> m.id().equals(member)).findFirst().orElseThrow();
     }
 
     /** Returns whether this member is permanently the only one; with auto-join, others may join at any time. */
-    boolean isStandalone() {
+    public boolean isStandalone() {
         return members.size() == 1 && !joinsByItself;
     }
 }

@@ -1,0 +1,124 @@
+package dev.roster.server.store.raft.consensus;
+
+import dev.roster.server.store.raft.log.HighWaterMark;
+import dev.roster.server.store.raft.snapshot.SyncedSnapshotStore.Boundary;
+import io.atomix.cluster.MemberId;
+import io.atomix.protocols.raft.protocol.AppendRequest;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps a leader from overwriting what this member knows to be committed. Raft rules that out, unless a majority has lost
+ * data, as when volumes are restored from older copies. Atomix forgets the commit index at a restart, and trusts everything
+ * before a snapshot.
+ *
+ * <p>The member ignores such a leader. It diverges only when that leader has a majority without it: otherwise one member
+ * with other data could stop all the rest. Used by the Raft thread, except for {@link #applied}.
+ */
+public final class CommittedHistory {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CommittedHistory.class);
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+
+    private final DurableRaftContext raft;
+
+    /** An entry that is committed; at most {@link #INTERVAL} old, and not synced. */
+    private final HighWaterMark stored;
+    private volatile Boundary applied = Boundary.NONE;
+    private @Nullable Contradiction contradiction;
+
+    private record Contradiction(MemberId leader, long term, long index) {}
+
+    CommittedHistory(DurableRaftContext raft, HighWaterMark stored) {
+        this.raft = raft;
+        this.stored = stored;
+    }
+
+    /**
+     * Starts noting commits and judging leaders.
+     *
+     * @param hasMajority completes if that member leads, and has committed an entry of its own
+     */
+    public void start(Function<MemberId, CompletableFuture<?>> hasMajority) {
+        raft.getThreadContext().schedule(INTERVAL, INTERVAL, () -> {
+            Boundary last = applied;
+            if (raft.isEnding()) {
+                return;
+            }
+            if (last.index() > stored.index()) {
+                raft.remember(() -> stored.raise(last.index(), last.term()));
+            }
+            Contradiction found = contradiction;
+            if (found != null && ignores(found.term())) {
+                var _ = hasMajority.apply(found.leader()).thenRunAsync(() -> {
+                    if (ignores(found.term())) {
+                        raft.diverge("the leader " + found.leader() + " has another log entry " + found.index()
+                                + " than the one that was committed here, as if a majority had been restored from older copies");
+                    }
+                }, raft.getThreadContext());
+            }
+        });
+    }
+
+    void applied(long index, long term) {
+        applied = new Boundary(index, term);
+    }
+
+    /** Returns whether the leader of this term has contradicted this member's history, and no later term has begun. */
+    public boolean ignores(long term) {
+        return contradiction != null && contradiction.term() == term && term == raft.getTerm();
+    }
+
+    /** Returns whether a request may be handled. If not, neither may any other of its term. */
+    boolean admits(AppendRequest request) {
+        if (request.term() >= raft.getTerm() && !ignores(request.term())) {
+            long index = firstContradiction(request);
+            if (index > 0) {
+                raft.adoptTerm(request.term());
+                raft.setLeader(null);
+                contradiction = new Contradiction(request.leader(), request.term(), index);
+                LOG.error(
+                        "This member ignores the leader {}, whose log entry {} is not the one that was committed here",
+                        request.leader(), index);
+            }
+        }
+        return !ignores(request.term());
+    }
+
+    private long firstContradiction(AppendRequest request) {
+        Boundary known = applied.index() >= stored.index() ? applied : new Boundary(stored.index(), stored.term());
+        Boundary snapshot = raft.snapshots().boundary();
+        long index = request.prevLogIndex();
+        // A leader sends term 0 for an entry that it has compacted.
+        if (request.prevLogTerm() > 0 && (contradicts(index, request.prevLogTerm(), known)
+                || contradicts(index, request.prevLogTerm(), snapshot))) {
+            return index;
+        }
+        for (var entry : request.entries()) {
+            index++;
+            if (contradicts(index, entry.term(), known) || contradicts(index, entry.term(), snapshot)
+                    || (index < known.index() && differsFromLog(index, entry.term()))) {
+                return index;
+            }
+        }
+        return 0;
+    }
+
+    /** Terms never decrease along a log. */
+    private static boolean contradicts(long index, long term, Boundary committed) {
+        return committed.index() > 0 && ((index <= committed.index() && term > committed.term())
+                || (index >= committed.index() && term < committed.term()));
+    }
+
+    private boolean differsFromLog(long index, long term) {
+        if (index < raft.memberLog().firstIndex() || index > raft.memberLog().lastIndex()) {
+            return false;
+        }
+        raft.getLogReader().reset(index);
+        return raft.getLogReader().next().entry().term() != term;
+    }
+}

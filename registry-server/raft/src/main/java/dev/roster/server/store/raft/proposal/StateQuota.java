@@ -1,0 +1,161 @@
+package dev.roster.server.store.raft.proposal;
+
+import dev.roster.server.store.Command;
+import dev.roster.server.store.Command.CommitParts;
+import dev.roster.server.store.Command.Compact;
+import dev.roster.server.store.Command.ExpireLeases;
+import dev.roster.server.store.Command.GrantLease;
+import dev.roster.server.store.Command.RaiseDataVersion;
+import dev.roster.server.store.Command.Restore;
+import dev.roster.server.store.Command.RevokeLeases;
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Operation.UpdateKey;
+import dev.roster.server.store.StoreException.InvalidCommandException;
+import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.Txn;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Rejects new data before the state outgrows the heap or, before data version 6, the 2 GiB limit of a snapshot.
+ * Values count even if they are read from a file, since those written after the last snapshot are in the heap.
+ *
+ * <p>Commands that free space are accepted: lease revocation, compaction, and transactions that delete. The latter also
+ * write, such as an audit entry or a version that displaces older ones; a reserve covers that.
+ *
+ * <p>The size is that of the locally applied state, excluding queued commands. {@link #look} is called by one thread;
+ * everything else is thread-safe.
+ */
+public final class StateQuota {
+
+    private static final Logger LOG = LoggerFactory.getLogger(StateQuota.class);
+
+    /**
+     * Largest limit before data version 6. What is left of 2 GiB is for the reserve, for history (128 MiB), for cached
+     * batch outcomes (64 MiB), and for the commands that wait in the queues of members (64 MiB each).
+     */
+    static final long MAX_INLINE_BYTES = 1536L << 20;
+
+    /** Largest limit: the manifest of such a state still fits into one message. */
+    public static final long MAX_BYTES = 512L << 30;
+
+    /** Least limit: a smaller one would be reached by what the server itself writes. */
+    public static final long MIN_BYTES = 1L << 20;
+
+    /** The limit of a member that is started without one. */
+    public static final long DEFAULT_BYTES = 1024L << 20;
+
+    /** Heap reserved for history (128 MiB), the server itself (50 MiB), and requests and commands in flight. */
+    private static final long OTHER_BYTES = 256L << 20;
+
+    /** The limit in a heap that is hardly larger than that. */
+    private static final long LEAST_FITTING_BYTES = 16L << 20;
+
+    /** Transactions that delete may exceed the limit by (limit / this). */
+    private static final long RESERVE_PART = 16;
+
+    /** Long, because space must be freed first. */
+    private static final Duration RETRY = Duration.ofSeconds(30);
+
+    private final LongSupplier stateBytes;
+    private final List<LongSupplier> copies = new CopyOnWriteArrayList<>();
+    private final Supplier<DataVersion> dataVersion;
+    private final long configured;
+    private boolean full;
+
+    /**
+     * Makes a quota.
+     *
+     * @param stateBytes what keys, values and leases take now
+     * @param limit bytes that they may take, {@link #MIN_BYTES} to {@link #MAX_BYTES}
+     */
+    public StateQuota(LongSupplier stateBytes, Supplier<DataVersion> dataVersion, long limit, MeterRegistry meters) {
+        if (limit < MIN_BYTES || limit > MAX_BYTES) {
+            throw new InvalidCommandException("limit", limit, MIN_BYTES + " to " + MAX_BYTES + " bytes");
+        }
+        this.stateBytes = stateBytes;
+        this.dataVersion = dataVersion;
+        this.configured = limit;
+        Gauge.builder("roster.store.state.size", this, StateQuota::size).baseUnit("bytes")
+                .description("Memory used by keys, values and leases, with their decoded copies").register(meters);
+        Gauge.builder("roster.store.state.limit", this, StateQuota::limit).baseUnit("bytes")
+                .description("Memory limit for keys, values and leases").register(meters);
+    }
+
+    /**
+     * Returns the largest limit that fits a heap. A snapshot that comes from a leader, or a backup, is in memory beside the state
+     * that it replaces, so the state may have half of what is left.
+     */
+    public static long fitting(long heap) {
+        return Math.clamp((heap - OTHER_BYTES) / 2, LEAST_FITTING_BYTES, MAX_BYTES);
+    }
+
+    public void countCopy(LongSupplier bytes) {
+        copies.add(bytes);
+    }
+
+    public long size() {
+        long size = stateBytes.getAsLong();
+        for (LongSupplier copy : copies) {
+            size += copy.getAsLong();
+        }
+        return size;
+    }
+
+    public long limit() {
+        return DataVersion.SCALE.isAfter(dataVersion.get()) ? Math.min(configured, MAX_INLINE_BYTES) : configured;
+    }
+
+    /** Logs when the state becomes full and, with hysteresis, when it has room again. */
+    public void look() {
+        long limit = limit();
+        long size = size();
+        if (!full && size >= limit) {
+            full = true;
+            LOG.error(
+                    "The store is full: it holds {} MiB, {} MiB are allowed. New data is rejected; reads and deletions continue",
+                    size >> 20, limit >> 20);
+        } else if (full && size < limit - limit / RESERVE_PART) {
+            full = false;
+            LOG.info("The store has room again: it holds {} MiB. New data is accepted", size >> 20);
+        }
+    }
+
+    /** Tells whether this command would add data that there is no room for. */
+    public boolean refuses(Command command) {
+        long limit = limit();
+        long size = size();
+        return size >= limit && switch (command) {
+            case GrantLease _,Restore _,CommitParts _ -> true;
+            case RevokeLeases _,ExpireLeases _,Compact _,RaiseDataVersion _ -> false;
+            case Txn txn -> has(txn, StateQuota::puts)
+                    && (size >= limit + limit / RESERVE_PART || !has(txn, DeleteKeys.class::isInstance));
+        };
+    }
+
+    /** Returns the exception for a rejected command. */
+    public StateFullException refusal() {
+        return new StateFullException(limit(), RETRY);
+    }
+
+    private static boolean puts(Operation operation) {
+        return operation instanceof PutKey || (operation instanceof UpdateKey update && update.value() != null);
+    }
+
+    private static boolean has(Txn txn, Predicate<Operation> wanted) {
+        return Stream.concat(txn.then().stream(), txn.otherwise().stream())
+                .anyMatch(operation -> operation instanceof Txn inner ? has(inner, wanted) : wanted.test(operation));
+    }
+}
