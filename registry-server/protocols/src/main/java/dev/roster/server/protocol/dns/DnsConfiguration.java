@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.dns;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
@@ -12,8 +13,10 @@ import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistryIndexes;
 import dev.roster.server.security.Caller;
+import dev.roster.server.store.StoreException.StoreUnavailableException;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
@@ -30,13 +33,13 @@ class DnsConfiguration {
 
     @Bean
     Zone dnsZone(DnsProperties dns, SharedSettings shared, RegistryIndexes indexes, Ports ports,
-            Optional<NamedQueries> queries) {
+            Optional<NamedQueries> queries, ClientGate gate) {
         NamespaceName namespace = new NamespaceName(dns.namespace());
         RegistryIndex index = indexes.of(namespace);
         Caller asker = dns.caller();
-        return new Zone(dns.rules(shared.datacenter()), () -> index.recent(asker),
+        return new Zone(dns.rules(shared.datacenter()), () -> whileServing(gate, index).recent(asker),
                 () -> ports.url(Protocol.DNS).map(URI::getHost), ThreadLocalRandom::current,
-                name -> queries.flatMap(all -> all.run(asker, namespace, name)));
+                name -> queries.flatMap(all -> whileServing(gate, all).run(asker, namespace, name)));
     }
 
     @Bean
@@ -48,5 +51,13 @@ class DnsConfiguration {
                 new DnsClientLimits(dns.ranges(), dns.udpRate(), System::nanoTime),
                 pipeline::problem, from -> pipeline.noteClient(Caller.ANONYMOUS, from.getHostAddress()), meters)
                 .routes();
+    }
+
+    /** Queries bypass the pipeline, which would reject them. A resolver asks its next server after {@code SERVFAIL}. */
+    private static <T> T whileServing(ClientGate gate, T source) {
+        if (gate.isAside()) {
+            throw new StoreUnavailableException(Duration.ofSeconds(1));
+        }
+        return source;
     }
 }
