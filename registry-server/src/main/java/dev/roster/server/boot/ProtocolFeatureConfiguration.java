@@ -1,6 +1,7 @@
 package dev.roster.server.boot;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.GitRevisions;
@@ -102,14 +103,17 @@ class ProtocolFeatureConfiguration {
 
     @Bean
     @ConditionalOnProtocol(Protocol.APOLLO)
-    AccessKeys apolloAccessKeys(Store store, SecretVault vault) {
-        return new AccessKeys(store, vault, new NamespaceName(protocols.apollo().keysNamespace()));
+    AccessKeys apolloAccessKeys(Store store, SecretVault vault, ClientGate gate) {
+        return new AccessKeys(new StaleWithoutQuorum(store, gate), vault,
+                new NamespaceName(protocols.apollo().keysNamespace()));
     }
 
     @Bean
     @ConditionalOnProtocol(Protocol.APOLLO)
-    ApolloConfigs apolloConfigs(Store store, ConfigSecrets secrets, AccessKeys keys, CallPipelines gates) {
-        return new ApolloConfigs(store, secrets, keys, gates.of(Protocol.APOLLO).namespace());
+    ApolloConfigs apolloConfigs(Store store, ConfigSecrets secrets, AccessKeys keys, CallPipelines gates,
+            ClientGate gate) {
+        return new ApolloConfigs(new StaleWithoutQuorum(store, gate), secrets, keys,
+                gates.of(Protocol.APOLLO).namespace());
     }
 
     @Bean
@@ -159,7 +163,7 @@ class ProtocolFeatureConfiguration {
 
     @Bean
     @ConditionalOnProtocol(Protocol.NACOS)
-    NacosItems nacosItems(Store store, ConfigSecrets secrets) {
-        return new NacosItems(store, secrets);
+    NacosItems nacosItems(Store store, ConfigSecrets secrets, ClientGate gate) {
+        return new NacosItems(new StaleWithoutQuorum(store, gate), secrets);
     }
 }

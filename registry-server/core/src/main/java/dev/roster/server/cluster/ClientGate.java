@@ -50,6 +50,7 @@ public final class ClientGate {
     private long quorumAt;
     private long nextIsolated;
     private volatile State state = State.SERVING;
+    private volatile boolean withoutQuorum;
 
     private enum State {
         SERVING, ASIDE, RETURNING
@@ -69,6 +70,11 @@ public final class ClientGate {
     /** Returns whether this member rejects all calls of clients. */
     public boolean isAside() {
         return state != State.SERVING;
+    }
+
+    /** Returns whether this member serves although it has been out of date for longer than an election takes. */
+    public boolean servesWithoutQuorum() {
+        return withoutQuorum;
     }
 
     /** Returns whether this member accepts streams. */
@@ -111,6 +117,7 @@ public final class ClientGate {
         } else if (wasReady) {
             checkOthers(now, time);
         }
+        withoutQuorum = wasReady && !isAside() && time - readyAt >= PATIENCE.toNanos();
         if (now.isReplica()) {
             replica.check();
         }

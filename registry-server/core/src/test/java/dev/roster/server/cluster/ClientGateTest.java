@@ -73,8 +73,14 @@ class ClientGateTest {
         leader = null;
         others = Verdict.NO_QUORUM;
 
+        assertThat(servesAfter(2)).isTrue();
+        assertThat(gate.servesWithoutQuorum()).as("during an election").isFalse();
         assertThat(servesAfter(600)).isTrue();
         assertThat(closed + isolated).isZero();
+        assertThat(gate.servesWithoutQuorum()).isTrue();
+        leader = "b";
+        servesAfter(1);
+        assertThat(gate.servesWithoutQuorum()).isFalse();
     }
 
     @Test
