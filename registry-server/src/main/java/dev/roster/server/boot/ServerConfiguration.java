@@ -80,7 +80,7 @@ class ServerConfiguration {
     @Bean
     OtherVoters otherVoters(Peers peers, ClusterView cluster, AtomixReplicator replicator) {
         OtherVoters voters = new OtherVoters(peers, cluster);
-        voters.open(replicator::hasRoom);
+        voters.open(replicator::hasRoom, replicator::blockedFor);
         return voters;
     }
 

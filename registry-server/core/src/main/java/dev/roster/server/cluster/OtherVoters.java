@@ -1,14 +1,19 @@
 package dev.roster.server.cluster;
 
 import dev.roster.server.cluster.ClusterView.ClusterMember;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Asks the other voters whether they accept writes, and so whether a quorum works without this member. Thread-safe. */
 public final class OtherVoters {
 
     private static final String SUBJECT = "health/takes-writes";
+
+    /** Long before this member counts as stalled, a healthy one would step aside on its word. */
+    private static final Duration BLOCKED_AFTER = Duration.ofSeconds(2);
 
     private final Peers peers;
     private final ClusterView cluster;
@@ -27,9 +32,14 @@ public final class OtherVoters {
         this.cluster = cluster;
     }
 
-    /** Starts responding to the other members. */
-    public void open(BooleanSupplier hasRoom) {
-        peers.answer(SUBJECT, _ -> new byte[]{(byte) (hasRoom.getAsBoolean() && cluster.state().isReady() ? 1 : 0)});
+    /**
+     * Starts responding to the other members.
+     *
+     * @param blockedFor for how long this member's Raft thread has run no task
+     */
+    public void open(BooleanSupplier hasRoom, Supplier<Duration> blockedFor) {
+        peers.answer(SUBJECT, _ -> new byte[]{(byte) (hasRoom.getAsBoolean()
+                && blockedFor.get().compareTo(BLOCKED_AFTER) < 0 && cluster.state().isReady() ? 1 : 0)});
     }
 
     /** Completes within the timeout of {@link Peers}, and never fails. */

@@ -91,7 +91,8 @@ final class MemberHealth implements StateComparison.Member, AutoCloseable {
         comparison.tick();
         if (System.nanoTime() - callersLookedAt >= CALLERS_INTERVAL.toNanos()) {
             callersLookedAt = System.nanoTime();
-            callers.look(leads());
+            // The others stop calling a blocked leader because they have elected another.
+            callers.look(leads() && blockedFor().compareTo(CALLERS_INTERVAL) < 0);
             node.noteDiverged(comparison.diverged().keySet());
         }
     }
