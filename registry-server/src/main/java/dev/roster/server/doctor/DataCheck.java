@@ -4,6 +4,7 @@ import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.raft.disk.DiskWatch;
+import dev.roster.server.store.raft.disk.Divergence;
 import java.io.IOException;
 import java.io.Reader;
 import java.nio.channels.FileChannel;
@@ -141,6 +142,11 @@ final class DataCheck {
         if (!format.matches("[1-9][0-9]{0,8}") || Integer.parseInt(format) > DataVersion.NEWEST.number()) {
             return Finding.bad("data", found, expected,
                     "Start the version that wrote it, or downgrade by restoring a backup (docs/operating/upgrade.md).");
+        }
+        if (Files.exists(directory.resolve(DataDirectory.LOG_FOLDER).resolve(Divergence.FILE))) {
+            return Finding.bad("data", found + "; it has diverged", "the same data as the other members",
+                    "It serves no client. Run 'bin/roster members rebuild " + owner
+                            + "' against another member (docs/operating/recovery.md).");
         }
         return new Finding(owner.equals(member) ? Level.GOOD : Level.BAD, "data", found, expected,
                 "Set roster.cluster.member to " + owner + ", or roster.data-dir to another directory.");

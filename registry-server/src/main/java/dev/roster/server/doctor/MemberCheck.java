@@ -191,7 +191,8 @@ final class MemberCheck {
         if (replicas.isEmpty()) {
             return Optional.empty();
         }
-        List<String> down = replicas.stream().filter(one -> !one.reachable() || Boolean.TRUE.equals(one.stalled()))
+        List<String> down = replicas.stream().filter(one -> one.divergence() == null)
+                .filter(one -> !one.reachable() || Boolean.TRUE.equals(one.stalled()))
                 .map(one -> one.id() + (one.reachable() ? " is stalled" : " is unreachable")).toList();
         String found = "read replicas: " + replicas.size() + (down.isEmpty() ? "" : "; " + String.join(", ", down));
         return Optional.of(

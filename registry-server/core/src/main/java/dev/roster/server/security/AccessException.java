@@ -200,8 +200,8 @@ public abstract sealed class AccessException extends RuntimeException {
         /** For a member whose replica may lack the user or token, or have an old password. */
         static UndecidedException withoutLeader() {
             return new UndecidedException(
-                    "This member cannot verify the credentials now: it is still starting, or the"
-                            + " cluster has no leader",
+                    "This member cannot verify the credentials now: it is still starting, is blocked or has"
+                            + " diverged, or the cluster has no leader. Ask another member, or try again",
                     false, Duration.ofSeconds(2));
         }
 
