@@ -7,7 +7,7 @@ import dev.roster.test.RosterProcessBuilder;
 public record ProtocolPorts(int eureka, int config, int consul, int dns, int apollo, int nacos, int zookeeper) {
 
     /** Switches the protocols on, at free ports. */
-    static ProtocolPorts enable(RosterProcessBuilder member) {
+    public static ProtocolPorts enable(RosterProcessBuilder member) {
         member.property("roster.protocol.enabled", "eureka,config,consul,dns,apollo,nacos,zookeeper");
         return new ProtocolPorts(draw(member, "eureka"), draw(member, "config"), draw(member, "consul"),
                 draw(member, "dns"), draw(member, "apollo"), drawForNacos(member), draw(member, "zookeeper"));

@@ -5,11 +5,15 @@ import static dev.roster.system.operations.MemberCalls.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.MemberFaults;
 import dev.roster.system.Tools;
+import dev.roster.system.cloud.ProtocolPorts;
 import dev.roster.test.RosterCluster;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -17,13 +21,20 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.SimpleResolver;
+import org.xbill.DNS.Type;
 
 /**
- * Members whose disk or output blocks. {@code strace} stands in for the disk: it delays syncs, and unlike a real hang, no
- * other operation. The members run without {@code sun.misc.Unsafe}, as on a later JDK.
+ *  Members whose disk or output blocks. The members run without {@code sun.misc.Unsafe}, as on a later JDK.
  */
 @Tag("faults")
 class BlockedMemberIT {
+
+    private static final List<ProtocolPorts> PORTS = new ArrayList<>();
 
     private static RosterCluster cluster;
     private static MemberCalls calls;
@@ -31,8 +42,12 @@ class BlockedMemberIT {
     @BeforeAll
     static void start() {
         Tools.require("strace");
-        cluster = RosterCluster.start(3, member -> member.jvmOptions("--sun-misc-unsafe-memory-access=deny")
-                .wrappedBy("bash", "-c", "exec \"$@\" > >(exec cat)", "bash"));
+        cluster = RosterCluster.start(3,
+                member -> {
+                    MemberFaults.withOutputReader(member).jvmOptions("--sun-misc-unsafe-memory-access=deny")
+                            .property("roster.protocol.anonymous-role", "reader");
+                    PORTS.add(ProtocolPorts.enable(member));
+                });
         calls = new MemberCalls(cluster);
     }
 
@@ -43,16 +58,16 @@ class BlockedMemberIT {
     }
 
     @Test
-    void aLeaderWhoseDiskHangsSendsItsClientsAwayUntilItIsCurrentAgain() throws IOException {
+    void aLeaderWhoseDiskHangsSendsItsClientsAwayUntilItIsCurrentAgain() throws Exception {
         RosterProcess leader = cluster.awaitLeader();
         RosterProcess other = cluster.followers().getFirst();
         calls.put(leader, "setting", "old");
+        await().atMost(PATIENCE).until(() -> dnsCode(leader) == Rcode.NXDOMAIN);
         Stream<String> events = calls.watch(leader, "{\"services\": [{\"name\": \"orders\"}]}");
         CompletableFuture<List<String>> stream = CompletableFuture.supplyAsync(events::toList,
                 task -> Thread.ofVirtual().start(task));
 
-        Process hang = delaySyncs(leader, "600s");
-        try {
+        try (AutoCloseable _ = MemberFaults.delaySyncs(leader, "600s")) {
             await("a write that the leader misses").atMost(PATIENCE).until(() -> {
                 calls.put(other, "setting", "new " + System.nanoTime());
                 return !leader.isReady();
@@ -64,21 +79,44 @@ class BlockedMemberIT {
             assertThat(read.body()).contains("no-leader");
             assertThat(Stream.of("readers", "writers", "liveness").map(probe -> calls.probe(leader, probe)))
                     .containsExactly(503, 503, 200);
-            assertThat(leader.log()).contains("its Raft thread has been blocked");
-        } finally {
-            hang.destroy();
-            hang.onExit().join();
+            assertThat(dnsCode(leader)).isEqualTo(Rcode.SERVFAIL);
+            assertThat(leader.log()).contains("its Raft thread has been blocked").doesNotContain("member port");
         }
         leader.awaitReady();
         assertThat(calls.get(leader, "setting").body()).isEqualTo(calls.get(other, "setting").body());
     }
 
     @Test
-    void writesGoOnWhileNobodyReadsTheOutput() throws IOException {
+    void withoutAQuorumTheHealthyMemberServesConfigurationOnEveryProtocol() throws Exception {
         RosterProcess leader = cluster.awaitLeader();
-        long reader = ProcessHandle.of(leader.pid()).orElseThrow().children().findAny().orElseThrow().pid();
-        signal("STOP", reader);
-        try {
+        RosterProcess healthy = cluster.followers().getFirst();
+        calls.send(healthy, "PUT", NAMESPACE + "/configs/orders",
+                "{\"format\": \"properties\", \"content\": \"size=XL\"}");
+        ProtocolPorts ports = portsOf(healthy);
+        List<String> reads = List.of(ports.config() + "/orders/default",
+                ports.apollo() + "/configs/orders/default/application",
+                ports.nacos() + "/nacos/v1/cs/configs?group=DEFAULT_GROUP&dataId=orders.properties");
+        assertThat(reads).allSatisfy(read -> assertThat(calls.getFromPort(read)).contains("XL"));
+        int logged = healthy.log().length();
+
+        try (AutoCloseable _ = MemberFaults.delaySyncs(cluster.followers().getLast(), "600s");
+                AutoCloseable _ = MemberFaults.delaySyncs(leader, "600s")) {
+            await("a write that fails").atMost(PATIENCE)
+                    .until(() -> calls.send(healthy, "PUT", NAMESPACE + "/keys/setting", "x").statusCode() >= 500);
+
+            for (String read : reads) {
+                await(read).atMost(PATIENCE).until(() -> calls.getFromPort(read).contains("XL"));
+            }
+            assertThat(healthy.log().substring(logged)).doesNotContain("sends its clients to the others");
+        }
+        cluster.members().forEach(member -> calls.put(member, "setting", "again"));
+        cluster.members().forEach(RosterProcess::awaitReady);
+    }
+
+    @Test
+    void writesGoOnWhileNobodyReadsTheOutput() throws Exception {
+        RosterProcess leader = cluster.awaitLeader();
+        try (AutoCloseable _ = MemberFaults.blockOutput(leader)) {
             // Several times what fits into the pipe.
             for (int i = 0; i < 600; i++) {
                 int status = calls.send(leader, "PUT", NAMESPACE + "/services/logged/instances/i" + i,
@@ -86,20 +124,18 @@ class BlockedMemberIT {
                 assertThat(status).isLessThan(300);
             }
             assertThat(leader.log()).doesNotContain("i599");
-        } finally {
-            signal("CONT", reader);
         }
         await("the queued lines").atMost(PATIENCE).until(() -> leader.log().contains("i599"));
     }
 
-    static Process delaySyncs(RosterProcess member, String time) throws IOException {
-        return new ProcessBuilder(Tools.require("strace").toString(), "-f", "-qq", "-o", "/dev/null", "-e",
-                "trace=fsync,fdatasync", "-e", "inject=fsync,fdatasync:delay_enter=" + time, "-p",
-                Long.toString(member.pid())).inheritIO().start();
+    private static ProtocolPorts portsOf(RosterProcess member) {
+        return PORTS.get(cluster.members().indexOf(member));
     }
 
-    private static void signal(String name, long pid) throws IOException {
-        assertThat(new ProcessBuilder("kill", "-" + name, Long.toString(pid)).start().onExit().join().exitValue())
-                .isZero();
+    private static int dnsCode(RosterProcess member) throws IOException {
+        return new SimpleResolver(new InetSocketAddress("127.0.0.1", portsOf(member).dns()))
+                .send(Message.newQuery(
+                        org.xbill.DNS.Record.newRecord(Name.fromString("orders.service.consul."), Type.A, DClass.IN)))
+                .getRcode();
     }
 }

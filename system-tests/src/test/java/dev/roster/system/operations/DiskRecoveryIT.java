@@ -4,6 +4,7 @@ import static dev.roster.system.operations.MemberCalls.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.MemberFaults;
 import dev.roster.test.RosterCluster;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
@@ -27,14 +28,14 @@ class DiskRecoveryIT {
     private Path directory;
 
     @Test
-    void disksThatSyncInHalfASecondElectALeader() throws IOException {
+    void disksThatSyncInHalfASecondElectALeader() throws Exception {
         try (RosterCluster cluster = RosterCluster.start(); MemberCalls calls = new MemberCalls(cluster)) {
             RosterProcess leader = cluster.awaitLeader();
             List<RosterProcess> followers = cluster.followers();
-            List<Process> brakes = new ArrayList<>();
+            List<AutoCloseable> brakes = new ArrayList<>();
             try {
                 for (RosterProcess follower : followers) {
-                    brakes.add(BlockedMemberIT.delaySyncs(follower, "500ms"));
+                    brakes.add(MemberFaults.delaySyncs(follower, "500ms"));
                 }
                 for (int i = 0; i < 5; i++) {
                     calls.put(leader, "setting", "before");
@@ -45,7 +46,9 @@ class DiskRecoveryIT {
 
                 assertThat(calls.get(followers.getFirst(), "setting").body()).isEqualTo("after");
             } finally {
-                brakes.forEach(Process::destroy);
+                for (AutoCloseable brake : brakes) {
+                    brake.close();
+                }
             }
         }
     }
@@ -83,6 +86,8 @@ class DiskRecoveryIT {
             String[] admin = {"--url=" + away.address(),
                     "--token-file=" + Files.writeString(directory.resolve("token"), cluster.token())};
             assertThat(run(admin, "doctor").output()).contains(name + " has diverged", "members rebuild " + name);
+            assertThat(run(new String[]{"--roster.data-dir=" + newest.dataDirectory()}, "doctor",
+                    "--roster.cluster.member=" + name).output()).contains("it has diverged");
             assertThat(run(admin, "members").output()).contains("diverged: the leader");
 
             assertThat(run(admin, "members", "rebuild", name).exitCode()).isZero();

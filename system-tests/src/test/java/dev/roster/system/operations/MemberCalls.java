@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import dev.roster.test.RosterCluster;
 import dev.roster.test.RosterProcess;
 import java.io.FileNotFoundException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -63,6 +64,12 @@ final class MemberCalls implements AutoCloseable {
 
     HttpResponse<String> get(RosterProcess member, String key) {
         return send(member, "GET", NAMESPACE + "/keys/" + key + "?raw", "");
+    }
+
+    /** Returns the body of an anonymous request, such as {@code 8888/orders/default}. */
+    String getFromPort(String portAndPath) {
+        return http.sendAsync(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + portAndPath))
+                .timeout(Duration.ofSeconds(30)).build(), BodyHandlers.ofString()).join().body();
     }
 
     @Override

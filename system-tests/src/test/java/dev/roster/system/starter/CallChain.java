@@ -83,7 +83,7 @@ final class CallChain implements AutoCloseable {
     /** Starts one more instance. */
     Application add(String name, String version, String... arguments) throws IOException, InterruptedException {
         Path home = Files.createTempDirectory(directory, name);
-        Application application = new Application(roster, namespace, name, line, home, jars(name));
+        Application application = new Application(roster, namespace, name, line, home, jars(line, libraries, name));
         applications.add(application);
         firstInstances.putIfAbsent(name, application);
         Path token = tokens.putIfAbsent(name, home.resolve("token"));
@@ -97,7 +97,7 @@ final class CallChain implements AutoCloseable {
                 commonArguments, List.of(arguments)).flatMap(List::stream).toArray(String[]::new));
     }
 
-    private List<Path> jars(String name) throws IOException {
+    static List<Path> jars(BootLine line, String libraries, String name) {
         String unwanted = name.equals("edge") ? ".*(tomcat(?!-embed-el)|webmvc|jdbc).*" : ".*(gateway|jdbc).*";
         return line.jars(libraries).stream()
                 .filter(jar -> !jar.getFileName().toString().matches(unwanted)).toList();
