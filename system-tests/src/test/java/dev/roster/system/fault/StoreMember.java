@@ -185,10 +185,11 @@ final class StoreMember implements AutoCloseable {
         }
     }
 
-    /** Returns what the process said of its end, if it ended by itself. */
+    /** Returns what the process said of its end, if it ended by itself, and of members whose data differs. */
     List<String> fatalities() throws IOException {
         try (Stream<String> lines = Files.lines(log())) {
-            return lines.filter(line -> line.startsWith("FATAL") || line.startsWith("REFUSED")).toList();
+            return lines.filter(line -> line.startsWith("FATAL") || line.startsWith("REFUSED")
+                    || line.contains("has diverged") || line.contains("have different data")).toList();
         }
     }
 

@@ -100,6 +100,8 @@ class RollingUpgradeIT {
             judge(churn, followers);
             publishers.judge(cluster.client());
             assertSameEverywhere(cluster, api, churn.newest());
+            cluster.members().forEach(
+                    member -> assertThat(member.log()).doesNotContain("has diverged", "have different data"));
             assertThat(calls.failures()).isEmpty();
         }
     }
