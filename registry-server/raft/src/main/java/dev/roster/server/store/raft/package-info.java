@@ -163,6 +163,8 @@
  *     vote leaves. Tests: {@code DurableRaftContextTest}, {@code VoteLedgerTest}.
  * <li>a term or vote that can't be written silently ends the election timer †. Guard: {@code DurableRaftContext} stops
  *     the member. Tests: {@code PlayedLeaderTest}.
+ * <li>goes on with a half-written member list in its file, and then follows no new leader. Guard:
+ *     {@code DurableRaftContext} stops the member. Tests: {@code DiskErrorSweepTest}.
  * <li>a leader that has compacted the entry before sends its term as 0. Followers take that for "nothing before", and
  *     commit wrong entries, drop their log or leave a gap. Guard: {@code AppendAdmission}, {@code GuardedLogWriter}.
  *     Tests: {@code GuardedProtocolTest}, {@code GuardedLogWriterTest}, {@code AppendAdmissionTest}.

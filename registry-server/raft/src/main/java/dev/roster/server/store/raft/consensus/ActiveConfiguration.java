@@ -128,6 +128,10 @@ public final class ActiveConfiguration {
     }
 
     private void useLatest() {
+        raft.remember(this::switchToLatest);
+    }
+
+    private void switchToLatest() {
         Configuration present = raft.getCluster().getConfiguration();
         Configuration latest = ledger.latest().orElseGet(raft.getMetaStore()::loadConfiguration);
         if (latest == null || (present != null && ConfigurationLedger.isSame(present, latest))) {

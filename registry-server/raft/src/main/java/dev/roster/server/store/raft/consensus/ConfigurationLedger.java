@@ -105,13 +105,15 @@ public final class ConfigurationLedger {
     /**
      * Records the list in the last entry of the log, if a crash came between the two writes.
      *
-     * @param initial the list in Atomix's own file
+     * @param initial the list in Atomix's own file. A crash may leave that half-written once this ledger has a list
      */
     void completeFrom(Indexed<RaftLogEntry> last, Supplier<@Nullable Configuration> initial) {
         outdatedFrom(last.index(), last.entry().term());
         if (last.entry() instanceof ConfigurationEntry list) {
-            Optional.ofNullable(initial.get()).filter(before -> before.index() < last.index())
-                    .ifPresent(this::beginWith);
+            if (lists.isEmpty()) {
+                Optional.ofNullable(initial.get()).filter(before -> before.index() < last.index())
+                        .ifPresent(this::beginWith);
+            }
             record(last.index(), list.term(), list.timestamp(), list.members());
         }
     }

@@ -45,6 +45,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -544,7 +545,8 @@ public final class DurableRaftContext extends RaftContext {
         if (commitIndex > syncedIndex) {
             syncLog();
         }
-        long previous = super.setCommitIndex(commitIndex);
+        // Atomix stores a member list when it is committed.
+        long previous = remembered(() -> super.setCommitIndex(commitIndex));
         if (isLeader()) {
             commitListener.run();
             notices.committed();
@@ -577,8 +579,16 @@ public final class DurableRaftContext extends RaftContext {
 
     /** Runs a write of persistent state and stops on I/O errors. Atomix would log them and go on without timers. */
     public void remember(Runnable write) {
-        try {
+        var _ = remembered(() -> {
             write.run();
+            return true;
+        });
+    }
+
+    /** Does the same for a write with a result. */
+    <T> T remembered(Supplier<T> write) {
+        try {
+            return write.get();
         } catch (RuntimeException e) {
             if (MemberStartException.isDiskError(e)) {
                 fatal.fatal("What this member has to remember could not be written. Check the disk, then start again.",

@@ -122,7 +122,7 @@ public final class FollowerGuard {
             }
             raft.configuration().received(request);
         });
-        return raft.getRaftRole().onConfigure(request);
+        return raft.remembered(() -> raft.getRaftRole().onConfigure(request));
     }
 
     /** A name may be given to a learner after a replica was dropped, or the reverse. Neither takes the other's role. */

@@ -3,6 +3,7 @@ package dev.roster.server.store.raft.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.raft.MembershipChange;
 import dev.roster.server.store.raft.simulation.Simulated;
 import dev.roster.server.store.raft.simulation.SimulatedDisk;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ class DiskErrorSweepTest {
 
     @Test
     void start(@TempDir Path directory) {
-        sweep("start and restore", directory, (cluster, member, faults) -> {
+        sweep("start and restore", step(), directory, (cluster, member, faults) -> {
             cluster.compactLeadersLog();
             assertThat(cluster.succeeds(cluster.member(member).replicator().takeSnapshot())).isTrue();
             cluster.put(member, "after the snapshot", "1");
@@ -48,7 +49,7 @@ class DiskErrorSweepTest {
 
     @Test
     void snapshot(@TempDir Path directory) {
-        sweep("snapshot and compaction", directory, (cluster, member, faults) -> {
+        sweep("snapshot and compaction", step(), directory, (cluster, member, faults) -> {
             assertThat(cluster.succeeds(cluster.member(member).replicator().takeSnapshot())).isTrue();
             cluster.compactLeadersLog();
             cluster.loop.run(Duration.ofMillis(100));
@@ -59,7 +60,7 @@ class DiskErrorSweepTest {
 
     @Test
     void pull(@TempDir Path directory) {
-        sweep("transfer and restore", directory, (cluster, member, faults) -> {
+        sweep("transfer and restore", step(), directory, (cluster, member, faults) -> {
             Runnable heal = cluster.network.partition(List.of(member));
             cluster.compactLeadersLog();
             faults.accept(cluster.member(member).process().disk());
@@ -67,14 +68,29 @@ class DiskErrorSweepTest {
         });
     }
 
-    private void sweep(String name, Path directory, Procedure procedure) {
+    @Test
+    void membershipChange(@TempDir Path directory) {
+        for (boolean leads : List.of(false, true)) {
+            sweep("membership change on a " + (leads ? "leader" : "follower"), 1, directory, (cluster, member, faults) -> {
+                cluster.change(new MembershipChange.AddLearner("m4"));
+                if (leads) {
+                    cluster.change(new MembershipChange.TransferLeadership(member));
+                }
+                cluster.loop.run(Duration.ofSeconds(1));
+                faults.accept(cluster.member(member).process().disk());
+                var _ = cluster.ask(new MembershipChange.Remove("m4"));
+            });
+        }
+    }
+
+    private void sweep(String name, int step, Path directory, Procedure procedure) {
         List<String> failures = new ArrayList<>();
         for (boolean stateFiles : List.of(true, false)) {
             List<String> operations = new ArrayList<>();
             run(directory, stateFiles, procedure, -1, operations);
             int points = 0;
             int stops = 0;
-            for (int point = step() / 2; point < operations.size(); point += step()) {
+            for (int point = step / 2; point < operations.size(); point += step) {
                 points++;
                 try {
                     stops += run(directory, stateFiles, procedure, point, new ArrayList<>()) ? 1 : 0;
@@ -97,13 +113,18 @@ class DiskErrorSweepTest {
                 cluster.allowReplicas();
             }
             String member = cluster.followers().getFirst();
+            String other = cluster.leader();
             procedure.run(cluster, member, disk -> disk.failIf(operation -> {
                 seen.add(operation.toString());
                 return seen.size() - 1 == point;
             }));
             cluster.loop.run(Duration.ofSeconds(1));
-            cluster.put(cluster.leader(), "last", "1");
+            cluster.put(other, "last", "1");
             awaitSameState(cluster, member, "1");
+            if (point >= 0 && seen.get(point).equals("WRITE roster.conf")) {
+                // It could not read the half-written file again, and would fail at the next election.
+                assertThat(cluster.isRunning(member)).as("runs on").isFalse();
+            }
             cluster.stoppedByDisk(member).ifPresent(why -> assertThat(Throwables.getStackTrace(why)
                     + cluster.loop.trace().stream().filter(line -> line.contains(" ERROR ")).toList())
                     .contains(SimulatedDisk.ERROR));
