@@ -170,7 +170,7 @@
  *     Tests: {@code GuardedProtocolTest}, {@code GuardedLogWriterTest}, {@code AppendAdmissionTest}.
  * <li>with an empty log behind a snapshot, a member votes for any candidate. Guard: {@code ElectionGuard} takes index
  *     and term from the snapshot's seal. Tests: {@code GuardedProtocolTest}.
- * <li>a last log file without entries hides the others from a vote. Guard: {@code LogInspection} removes it. Tests:
+ * <li>a last log file without entries hides the others from a vote, and gets entries of any index appended. Guard: {@code LogInspection} removes it. Tests:
  *     {@code LogInspectionTest}.
  * <li>a deposed leader takes over the new leader's term and leads on in it: entries of two leaders can't be told apart.
  *     Guard: {@code FollowerGuard} has it step down first. Tests: {@code DeposedLeaderTest}.

@@ -50,6 +50,10 @@ public final class LogInspection {
         }
         if (before != null) {
             checkEnd(before, mark, covered);
+            if (before.isEmpty() && !before.endsCleanly()) {
+                // The repair has left the file without entries.
+                return check(directory, name, mark, covered);
+            }
         } else if (mark.index() > covered) {
             throw endMissing(directory, 0, mark);
         }

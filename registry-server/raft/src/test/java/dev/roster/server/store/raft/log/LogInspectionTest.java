@@ -235,6 +235,22 @@ class LogInspectionTest {
         }
     }
 
+    /** Atomix would take the log for empty, and append a leader's entries at its end whatever their index. */
+    @Test
+    void removesALastFileWhoseOnlyEntryWasTorn() throws IOException {
+        write(ENTRIES);
+        Path last = segments().getLast();
+        long first = SegmentFile.read(last).firstIndex();
+        mark.lower(first - 1, TERM);
+        SegmentFile.read(last).eraseAfter(first);
+        flipByteOf(last, SegmentFile.HEADER_BYTES + SegmentFile.RECORD_HEADER_BYTES);
+
+        inspect();
+
+        assertThat(segments()).doesNotContain(last);
+        assertThat(open()).isEqualTo(first - 1);
+    }
+
     /** A log that ends before a leader's snapshot is begun anew behind it: its files are deleted one by one. */
     @Test
     void acceptsALogThatEndsBeforeTheMarkWhereASnapshotStandsForTheRest() throws IOException {
