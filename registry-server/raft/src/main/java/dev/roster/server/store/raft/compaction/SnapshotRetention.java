@@ -83,7 +83,8 @@ public final class SnapshotRetention {
         if (first < usual) {
             deferred = snapshot;
         }
-        raft.memberLog().compact(Math.max(first, earliest));
+        // A file that could not be deleted stays in the log, closed.
+        raft.remember(() -> raft.memberLog().compact(Math.max(first, earliest)));
     }
 
     private LongStream held() {

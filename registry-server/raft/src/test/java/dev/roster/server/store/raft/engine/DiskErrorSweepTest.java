@@ -71,15 +71,16 @@ class DiskErrorSweepTest {
     @Test
     void membershipChange(@TempDir Path directory) {
         for (boolean leads : List.of(false, true)) {
-            sweep("membership change on a " + (leads ? "leader" : "follower"), 1, directory, (cluster, member, faults) -> {
-                cluster.change(new MembershipChange.AddLearner("m4"));
-                if (leads) {
-                    cluster.change(new MembershipChange.TransferLeadership(member));
-                }
-                cluster.loop.run(Duration.ofSeconds(1));
-                faults.accept(cluster.member(member).process().disk());
-                var _ = cluster.ask(new MembershipChange.Remove("m4"));
-            });
+            sweep("membership change on a " + (leads ? "leader" : "follower"), 1, directory,
+                    (cluster, member, faults) -> {
+                        cluster.change(new MembershipChange.AddLearner("m4"));
+                        if (leads) {
+                            cluster.change(new MembershipChange.TransferLeadership(member));
+                        }
+                        cluster.loop.run(Duration.ofSeconds(1));
+                        faults.accept(cluster.member(member).process().disk());
+                        var _ = cluster.ask(new MembershipChange.Remove("m4"));
+                    });
         }
     }
 
@@ -121,8 +122,8 @@ class DiskErrorSweepTest {
             cluster.loop.run(Duration.ofSeconds(1));
             cluster.put(other, "last", "1");
             awaitSameState(cluster, member, "1");
-            if (point >= 0 && seen.get(point).equals("WRITE roster.conf")) {
-                // It could not read the half-written file again, and would fail at the next election.
+            if (point >= 0 && seen.get(point).matches("WRITE roster.conf|DELETE roster-\\d+.log")) {
+                // Atomix could not read that file again, and would fail much later.
                 assertThat(cluster.isRunning(member)).as("runs on").isFalse();
             }
             cluster.stoppedByDisk(member).ifPresent(why -> assertThat(Throwables.getStackTrace(why)
