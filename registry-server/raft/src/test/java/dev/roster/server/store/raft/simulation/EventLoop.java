@@ -33,7 +33,8 @@ public final class EventLoop {
     private long sequence;
     private long blocked;
     private boolean inEvent;
-    private SimulatedProcess process = new SimulatedProcess("test");
+    private final SimulatedProcess test = new SimulatedProcess("test");
+    private SimulatedProcess process = test;
     private Thread thread = Thread.currentThread();
     private Throwable uncaught;
 
@@ -142,6 +143,14 @@ public final class EventLoop {
             process = outerProcess;
             thread = outerThread;
         }
+    }
+
+    /** Runs checks as the test, also while a process that waits runs the loop: its disk may be failing. */
+    void asTest(Runnable checks) {
+        var _ = in(test, () -> {
+            checks.run();
+            return true;
+        });
     }
 
     SimulatedProcess process() {

@@ -65,7 +65,7 @@ public final class SimulatedExecutor extends AbstractExecutorService implements 
             awake = false;
         } else {
             run(ready.poll());
-            process.taskDone();
+            loop.asTest(process::taskDone);
             awake = !ready.isEmpty() || loop.effectTime() > loop.nanoTime();
             if (awake) {
                 loop.after(loop.random().nextInt(WAKE_UP_NANOS / 4), this::runNext);
