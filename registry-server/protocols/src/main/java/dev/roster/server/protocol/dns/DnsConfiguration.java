@@ -2,6 +2,9 @@ package dev.roster.server.protocol.dns;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ClientGate;
+import dev.roster.server.problem.ProblemException;
+import dev.roster.server.problem.ProblemKind;
+import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
@@ -13,10 +16,8 @@ import dev.roster.server.protocol.port.Routes;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistryIndexes;
 import dev.roster.server.security.Caller;
-import dev.roster.server.store.StoreException.StoreUnavailableException;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
@@ -56,7 +57,7 @@ class DnsConfiguration {
     /** Queries bypass the pipeline, which would reject them. A resolver asks its next server after {@code SERVFAIL}. */
     private static <T> T whileServing(ClientGate gate, T source) {
         if (gate.isAside()) {
-            throw new StoreUnavailableException(Duration.ofSeconds(1));
+            throw new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER, "This member has stepped aside"));
         }
         return source;
     }
