@@ -1,5 +1,7 @@
 package dev.roster.server;
 
+import ch.qos.logback.classic.AsyncAppender;
+import ch.qos.logback.classic.Logger;
 import dev.roster.api.Problem;
 import dev.roster.server.boot.RosterServer;
 import dev.roster.server.protocol.Protocol;
@@ -20,6 +22,7 @@ import java.util.Base64;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.UseMainMethod;
@@ -70,6 +73,21 @@ public abstract class ServerTest {
         for (Protocol protocol : Protocol.values()) {
             registry.add("roster.protocol." + protocol.label() + ".port", () -> 0);
         }
+    }
+
+    /**
+     * Takes out the queues that {@code main} has put in front of the log, for the whole JVM. A test that reads the output would
+     * race with them, and one that expects a secret to be absent would prove nothing.
+     */
+    @BeforeEach
+    void logSynchronously() {
+        Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.iteratorForAppenders().forEachRemaining(appender -> {
+            if (appender instanceof AsyncAppender queue) {
+                queue.iteratorForAppenders().forEachRemaining(root::addAppender);
+                root.detachAppender(queue);
+            }
+        });
     }
 
     @BeforeEach
