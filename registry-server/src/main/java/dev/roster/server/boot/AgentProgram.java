@@ -21,6 +21,7 @@ import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.job.Job;
 import dev.roster.server.job.JobExecutor;
 import dev.roster.server.job.JobScheduler;
+import dev.roster.server.lifecycle.AsyncLog;
 import dev.roster.server.lifecycle.JsonLogs;
 import dev.roster.server.lifecycle.StartupMemoryTrim;
 import dev.roster.server.protocol.Protocol;
@@ -134,7 +135,8 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
     }
 
     private static SpringApplicationBuilder builder() {
-        return new SpringApplicationBuilder(AgentProgram.class).listeners(new JsonLogs()).bannerMode(Banner.Mode.OFF)
+        return new SpringApplicationBuilder(AgentProgram.class).listeners(new JsonLogs(), new AsyncLog())
+                .bannerMode(Banner.Mode.OFF)
                 .logStartupInfo(false)
                 .properties("spring.config.name=roster", "spring.main.keep-alive=true");
     }
