@@ -3,6 +3,7 @@ package dev.roster.server.lifecycle;
 import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
+import dev.roster.server.store.Blocked;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -17,9 +18,6 @@ public final class Readiness {
 
     /** Serves reads and rejects new data. It fails only the probe for writers, not the overall health. */
     static final Status READ_ONLY = new Status("READ_ONLY");
-
-    private static final Duration BLOCKED_AFTER = Duration.ofSeconds(5);
-    private static final Duration RESTART_AFTER = Duration.ofMinutes(1);
 
     private final ClusterView cluster;
     private final BooleanSupplier prepared;
@@ -57,13 +55,13 @@ public final class Readiness {
 
     /** Down when a restart is worth trying. It never is while no quorum works elsewhere, so not all members restart. */
     public Health engine() {
-        return gate.isAside() && blockedFor.get().compareTo(RESTART_AFTER) >= 0
+        return gate.isAside() && Blocked.WORTH_A_RESTART.isReachedBy(blockedFor.get())
                 ? Health.down().build()
                 : Health.up().build();
     }
 
     private boolean isBlocked(ClusterState state) {
-        return state.isStalled() && blockedFor.get().compareTo(BLOCKED_AFTER) >= 0;
+        return state.isStalled() && Blocked.READ_ONLY.isReachedBy(blockedFor.get());
     }
 
     /** Whether the disk takes new data. */

@@ -1,6 +1,7 @@
 package dev.roster.server.cluster;
 
 import dev.roster.server.cluster.ClusterView.ClusterMember;
+import dev.roster.server.store.Blocked;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -11,9 +12,6 @@ import java.util.function.Supplier;
 public final class OtherVoters {
 
     private static final String SUBJECT = "health/takes-writes";
-
-    /** Long before this member counts as stalled, a healthy one would step aside on its word. */
-    private static final Duration BLOCKED_AFTER = Duration.ofSeconds(2);
 
     private final Peers peers;
     private final ClusterView cluster;
@@ -39,7 +37,7 @@ public final class OtherVoters {
      */
     public void open(BooleanSupplier hasRoom, Supplier<Duration> blockedFor) {
         peers.answer(SUBJECT, _ -> new byte[]{(byte) (hasRoom.getAsBoolean()
-                && blockedFor.get().compareTo(BLOCKED_AFTER) < 0 && cluster.state().isReady() ? 1 : 0)});
+                && !Blocked.NO_PART_OF_A_QUORUM.isReachedBy(blockedFor.get()) && cluster.state().isReady() ? 1 : 0)});
     }
 
     /** Completes within the timeout of {@link Peers}, and never fails. */

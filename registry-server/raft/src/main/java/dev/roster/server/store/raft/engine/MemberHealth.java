@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft.engine;
 
+import dev.roster.server.store.Blocked;
 import dev.roster.server.store.CommandResult;
 import dev.roster.server.store.raft.MemberStatus;
 import dev.roster.server.store.raft.consensus.AppliedIndex;
@@ -91,8 +92,7 @@ final class MemberHealth implements StateComparison.Member, AutoCloseable {
         comparison.tick();
         if (System.nanoTime() - callersLookedAt >= CALLERS_INTERVAL.toNanos()) {
             callersLookedAt = System.nanoTime();
-            // The others stop calling a blocked leader because they have elected another.
-            callers.look(leads() && blockedFor().compareTo(CALLERS_INTERVAL) < 0);
+            callers.look(leads() && !Blocked.MAY_BE_REPLACED.isReachedBy(blockedFor()));
             node.noteDiverged(comparison.diverged().keySet());
         }
     }

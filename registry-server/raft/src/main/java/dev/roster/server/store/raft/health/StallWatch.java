@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft.health;
 
+import dev.roster.server.store.Blocked;
 import dev.roster.server.store.raft.consensus.ReplicationState;
 import dev.roster.server.store.raft.membership.StallRelay.Report;
 import java.time.Duration;
@@ -31,8 +32,7 @@ public final class StallWatch {
 
     private static final Logger LOG = LoggerFactory.getLogger(StallWatch.class);
 
-    /** Longer than an election and a slow sync together. */
-    public static final Duration STALLED_AFTER = Duration.ofSeconds(10);
+    public static final Duration STALLED_AFTER = Blocked.STALLED.after();
 
     private static final Duration LOOK_INTERVAL = Duration.ofSeconds(1);
 
