@@ -29,12 +29,8 @@ public final class CatchUp {
 
     /** Throws {@code no-leader}, after which clients ask another member, unless this one may serve the call. */
     void require(Call.Kind kind) {
-        if (kind != Call.Kind.STATUS && aside.getAsBoolean()) {
-            throw new ProblemException(ProblemReport
-                    .of(ProblemKind.NO_LEADER, "This member is blocked, cut off or has diverged. Ask another one")
-                    .withRetryAfter(RETRY)
-                    // Behind a load balancer, only a new connection reaches another member.
-                    .withHeader("Connection", "close"));
+        if (kind != Call.Kind.STATUS) {
+            requireServing();
         }
         if (kind == Call.Kind.READ && !done) {
             if (!caughtUp.getAsBoolean()) {
@@ -43,6 +39,17 @@ public final class CatchUp {
                         .withRetryAfter(RETRY));
             }
             done = true;
+        }
+    }
+
+    /** Throws {@code no-leader} while this member has stepped aside. For an edge that bypasses the pipeline. */
+    public void requireServing() {
+        if (aside.getAsBoolean()) {
+            throw new ProblemException(ProblemReport
+                    .of(ProblemKind.NO_LEADER, "This member is blocked, cut off or has diverged. Ask another one")
+                    .withRetryAfter(RETRY)
+                    // Behind a load balancer, only a new connection reaches another member.
+                    .withHeader("Connection", "close"));
         }
     }
 }

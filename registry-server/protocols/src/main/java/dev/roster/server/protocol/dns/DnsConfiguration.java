@@ -1,10 +1,7 @@
 package dev.roster.server.protocol.dns;
 
+import dev.roster.server.admission.CatchUp;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.cluster.ClientGate;
-import dev.roster.server.problem.ProblemException;
-import dev.roster.server.problem.ProblemKind;
-import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.CallPipelines;
 import dev.roster.server.protocol.Protocol;
@@ -34,7 +31,7 @@ class DnsConfiguration {
 
     @Bean
     Zone dnsZone(DnsProperties dns, SharedSettings shared, RegistryIndexes indexes, Ports ports,
-            Optional<NamedQueries> queries, ClientGate gate) {
+            Optional<NamedQueries> queries, CatchUp gate) {
         NamespaceName namespace = new NamespaceName(dns.namespace());
         RegistryIndex index = indexes.of(namespace);
         Caller asker = dns.caller();
@@ -55,10 +52,8 @@ class DnsConfiguration {
     }
 
     /** Queries bypass the pipeline, which would reject them. A resolver asks its next server after {@code SERVFAIL}. */
-    private static <T> T whileServing(ClientGate gate, T source) {
-        if (gate.isAside()) {
-            throw new ProblemException(ProblemReport.of(ProblemKind.NO_LEADER, "This member has stepped aside"));
-        }
+    private static <T> T whileServing(CatchUp gate, T source) {
+        gate.requireServing();
         return source;
     }
 }
