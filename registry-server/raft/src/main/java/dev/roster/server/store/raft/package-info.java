@@ -65,7 +65,7 @@
  *     commits. Tests: {@code DiskSyncTest}, {@code SyncTraceIT}.
  * <li>followers answer before they have synced. Guard: {@code FollowerGuard}. Tests: {@code DiskSyncTest},
  *     {@code SyncTraceIT}.
- * <li>never syncs the name of a new log file. Guard: {@code DurableRaftContext.syncLog} syncs the directory. Tests:
+ * <li>never syncs the name of a new log file. Guard: {@code LogGuard.sync} syncs the directory. Tests:
  *     {@code DiskSyncTest}.
  * <li>drops all files behind a damaged one; takes a damaged end for the end; does not start with a file that was never
  *     written. Guard: {@code LogInspection}, {@code HighWaterMark}. Tests: {@code LogInspectionTest},

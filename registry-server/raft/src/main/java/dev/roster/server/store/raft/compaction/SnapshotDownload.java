@@ -163,7 +163,7 @@ final class SnapshotDownload {
     }
 
     private void advance() {
-        raft.noteSnapshotPiece();
+        raft.peers().noteSnapshotPiece();
         int next = ++piece;
         if (next == head.manifest().pieces()) {
             phase = Phase.COMPLETE;

@@ -97,7 +97,7 @@ final class SnapshotPuller {
             drop();
         }
         if (catchingUp) {
-            catchingUp = download != null || raft.getCommitIndex() < raft.leaderCommitIndex();
+            catchingUp = download != null || raft.getCommitIndex() < raft.peers().leaderCommitIndex();
             sendHolds();
         }
     }
@@ -139,7 +139,7 @@ final class SnapshotPuller {
         if (download != null) {
             download.proceed();
         }
-        return raft.snapshotPiecesReceived();
+        return raft.peers().snapshotPiecesReceived();
     }
 
     private void follow(Offer offer) {
@@ -147,7 +147,7 @@ final class SnapshotPuller {
         if (raft.getRole() == RaftServer.Role.CANDIDATE) {
             raft.transition(RaftServer.Role.FOLLOWER);
         }
-        raft.noteLeaderCommitIndex(offer.committed());
+        raft.peers().noteLeaderCommitIndex(offer.committed());
         // This also records the leader and resets the election timer.
         FollowerGuard.dropPieces(raft, offer.leader());
     }

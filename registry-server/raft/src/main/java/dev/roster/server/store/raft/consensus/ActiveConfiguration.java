@@ -84,7 +84,7 @@ public final class ActiveConfiguration {
         }
         if (entry.entry() instanceof ConfigurationEntry list) {
             // Or a power failure could leave a list without its entry. The reverse is repaired at the start.
-            raft.syncLog();
+            raft.logGuard().sync();
             keepInitialList();
             ledger.record(entry.index(), list.term(), list.timestamp(), list.members());
             if (raft.getRole() == RaftServer.Role.LEADER) {

@@ -158,7 +158,7 @@ public final class CommitNotices {
         if (term == raft.getTerm() && raft.knownLeader() != null && !raft.isEnding()) {
             noticedIndex = term == noticedTerm ? Math.max(noticedIndex, index) : index;
             noticedTerm = term;
-            raft.noteLeaderCommitIndex(index);
+            raft.peers().noteLeaderCommitIndex(index);
             commitNoticed();
         }
     }
@@ -173,7 +173,7 @@ public final class CommitNotices {
         long index = Math.min(noticedIndex, last.index());
         if (index > raft.getCommitIndex()) {
             // A member that has just started is ready when it has applied the leader's index, not its own last.
-            raft.setFirstCommitIndex(raft.leaderCommitIndex());
+            raft.setFirstCommitIndex(raft.peers().leaderCommitIndex());
             raft.setCommitIndex(index);
             raft.getServiceManager().applyAll(index);
         }

@@ -5,14 +5,12 @@ import dev.roster.server.store.raft.LogMetrics;
 import dev.roster.server.store.raft.MemberStartException;
 import dev.roster.server.store.raft.PrivateField;
 import dev.roster.server.store.raft.disk.Divergence;
-import dev.roster.server.store.raft.disk.MemberDirectory;
 import dev.roster.server.store.raft.disk.NonVotingRecovery;
 import dev.roster.server.store.raft.disk.RecentSyncs;
 import dev.roster.server.store.raft.disk.VoteLedger;
 import dev.roster.server.store.raft.log.GuardedLogWriter;
 import dev.roster.server.store.raft.log.HighWaterMark;
 import dev.roster.server.store.raft.log.MemberLog;
-import dev.roster.server.store.raft.log.SegmentFile;
 import dev.roster.server.store.raft.snapshot.SyncedSnapshotStore;
 import dev.roster.server.store.raft.snapshot.SyncedSnapshotStore.Boundary;
 import io.atomix.cluster.ClusterMembershipService;
@@ -24,14 +22,11 @@ import io.atomix.protocols.raft.impl.RaftContext;
 import io.atomix.protocols.raft.impl.RaftServiceManager;
 import io.atomix.protocols.raft.protocol.AppendRequest;
 import io.atomix.protocols.raft.protocol.RaftServerProtocol;
-import io.atomix.protocols.raft.session.RaftSession;
 import io.atomix.protocols.raft.session.RaftSessionRegistry;
 import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.protocols.raft.storage.log.RaftLog;
 import io.atomix.protocols.raft.storage.log.RaftLogReader;
 import io.atomix.protocols.raft.storage.log.RaftLogWriter;
-import io.atomix.protocols.raft.storage.log.entry.CommandEntry;
-import io.atomix.protocols.raft.storage.log.entry.ConfigurationEntry;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import io.atomix.protocols.raft.storage.snapshot.SnapshotStore;
 import io.atomix.protocols.raft.storage.system.Configuration;
@@ -40,11 +35,7 @@ import io.atomix.storage.journal.JournalReader;
 import io.atomix.utils.concurrent.SingleThreadContext;
 import io.atomix.utils.concurrent.ThreadContextFactory;
 import java.time.Duration;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Guards against these defects of Atomix 3.1.12. {@code withFlushOnCommit} never reaches the journal, so the commit
  * index is raised only after the log is synced (on a leader before any acknowledgement, since the commit index
- * completes commands). Followers respond to appends before syncing, so {@link FollowerGuard} calls {@link #syncLog}. A
+ * completes commands). Followers respond to appends before syncing, so {@link FollowerGuard} calls {@link LogGuard#sync}. A
  * term's vote is forgotten once a leader is found, so the {@link VoteLedger} keeps it. See also
  * {@link GuardedLogWriter} (truncation), {@link HighWaterMark} (end of the log), {@link SyncedSnapshotStore}
  * (snapshots) and {@link SequencedSessions} (order of commands).
@@ -77,22 +68,15 @@ public final class DurableRaftContext extends RaftContext {
     private final FatalHandler fatal;
     private final ThreadContextFactory threads;
     private final SequencedSessions sequencedSessions;
-    private final Set<MemberId> abstaining = ConcurrentHashMap.newKeySet();
     private final CommitNotices notices = new CommitNotices(this, System::nanoTime);
+    private final PeerKnowledge peers = new PeerKnowledge(this::isLeader);
     private Runnable commitListener = () -> {};
-    private long syncedIndex;
-    private boolean syncQueued;
     private volatile boolean ending;
-    private volatile Appended lastBatch = new Appended(ReadIndex.UNKNOWN, 0);
-    private final AtomicLong leaderCommitIndex = new AtomicLong();
-    private final AtomicLong snapshotPieces = new AtomicLong();
-    private final AtomicBoolean leaderHeard = new AtomicBoolean();
-    private long lastSegment;
     private RaftServer.@Nullable Role becoming;
-    private volatile Set<String> diverged = Set.of();
     private final ElectionTiming timing = new ElectionTiming();
     private @Nullable ApplyGuard applies;
     private @Nullable MemberLog log;
+    private @Nullable LogGuard guard;
     private @Nullable GuardedLogWriter writer;
     private @Nullable RaftLogReader reader;
     private @Nullable SyncedSnapshotStore snapshots;
@@ -180,9 +164,16 @@ public final class DurableRaftContext extends RaftContext {
     @Override
     public RaftLogWriter getLogWriter() {
         if (writer == null) {
-            writer = new GuardedLogWriter(super.getLogWriter(), new Guard());
+            writer = new GuardedLogWriter(super.getLogWriter(), logGuard());
         }
         return writer;
+    }
+
+    LogGuard logGuard() {
+        if (guard == null) {
+            guard = new LogGuard(this);
+        }
+        return guard;
     }
 
     /** Tells whether the log has no entry: all of it is in a snapshot, or there was never any. */
@@ -296,13 +287,24 @@ public final class DurableRaftContext extends RaftContext {
         return syncs;
     }
 
-    /** Records which members have diverged. For any thread. */
-    public void noteDiverged(Set<String> members) {
-        diverged = members;
+    public PeerKnowledge peers() {
+        return peers;
     }
 
-    public boolean hasDiverged(MemberId member) {
-        return diverged.contains(member.id());
+    HighWaterMark mark() {
+        return mark;
+    }
+
+    LogMetrics metrics() {
+        return metrics;
+    }
+
+    FatalHandler fatal() {
+        return fatal;
+    }
+
+    boolean becomesLearner() {
+        return becoming == RaftServer.Role.PASSIVE;
     }
 
     public CommitNotices notices() {
@@ -335,68 +337,6 @@ public final class DurableRaftContext extends RaftContext {
         }
     }
 
-    /** Returns the highest commit index that a leader has sent, also in a rejected append. For any thread. */
-    public long leaderCommitIndex() {
-        return leaderCommitIndex.get();
-    }
-
-    public void noteLeaderCommitIndex(long index) {
-        leaderCommitIndex.accumulateAndGet(index, Math::max);
-        leaderHeard.set(true);
-    }
-
-    /** Tells whether this member leads, or has heard a leader since the last call. A learner never forgets a silent one. */
-    public boolean hasHeardLeader() {
-        return leaderHeard.getAndSet(false) || isLeader();
-    }
-
-    /** Returns how many pieces of snapshots leaders have sent since the start. For any thread. */
-    public long snapshotPiecesReceived() {
-        return snapshotPieces.get();
-    }
-
-    public void noteSnapshotPiece() {
-        snapshotPieces.incrementAndGet();
-        leaderHeard.set(true);
-    }
-
-    /** Records whether another member acknowledges what it was sent, or abstains. */
-    void noteCounts(MemberId member, boolean counts) {
-        if (counts) {
-            abstaining.remove(member);
-        } else {
-            abstaining.add(member);
-        }
-    }
-
-    /** Returns whether another member's log counts toward a majority, as far as this leader knows. */
-    public boolean counts(MemberId member) {
-        return !abstaining.contains(member) && !hasDiverged(member);
-    }
-
-    /** Syncs the log unless nothing was appended since the last sync. */
-    void syncLog() {
-        Indexed<RaftLogEntry> last = getLogWriter().getLastEntry();
-        if (last != null && last.index() > syncedIndex) {
-            try {
-                long began = System.nanoTime();
-                metrics.recordSync(memberLog()::sync);
-                syncs.add(System.nanoTime() - began);
-                if (memberLog().hasSegmentAfter(lastSegment)) {
-                    // Syncing a new file does not sync its directory entry.
-                    MemberDirectory.syncDirectory(getStorage().directory().toPath());
-                    lastSegment = last.index();
-                }
-                mark.raise(last.index(), last.entry().term());
-            } catch (RuntimeException | Error e) {
-                // After a failed sync the kernel may have dropped the pages: what was written can't be trusted any more.
-                fatal.fatal("The log could not be synced to disk. Check the disk, then start again.", e);
-                throw e;
-            }
-            syncedIndex = last.index();
-        }
-    }
-
     /**
      * Stops accepting entries from a leader. Atomix interrupts its threads when it closes, and an interrupted write
      * leaves a closed file and a stack trace.
@@ -422,13 +362,6 @@ public final class DurableRaftContext extends RaftContext {
         return list == null || list.index() > getCommitIndex() ? 0 : list.index();
     }
 
-    /** The position of a batch that this member appended as the leader. */
-    record Appended(long term, long index) {}
-
-    Appended lastBatch() {
-        return lastBatch;
-    }
-
     public @Nullable MemberId knownLeader() {
         RaftMember leader = getLeader();
         return leader == null ? null : leader.memberId();
@@ -448,103 +381,12 @@ public final class DurableRaftContext extends RaftContext {
         setTerm(term);
     }
 
-    /**
-     * Returns whether committed entries would be lost. Entries covered by a snapshot may be dropped: this log may lack
-     * them or hold different ones.
-     *
-     * @param last the last entry that stays in the log
-     * @param snapshot the last entry that the snapshot covers
-     */
-    static boolean dropsCommitted(long last, long snapshot, long committed) {
-        return Math.max(last, snapshot) < committed;
-    }
-
-    /** Keeps the rest of this member's state consistent with log appends and truncations. */
-    private final class Guard implements GuardedLogWriter.Log {
-
-        @Override
-        public long firstIndex() {
-            return memberLog().firstIndex();
-        }
-
-        @Override
-        public boolean mayBeCut() {
-            return becoming != RaftServer.Role.PASSIVE;
-        }
-
-        @Override
-        public void beforeCut(long index) {
-            if (dropsCommitted(index, snapshots().boundary().index(), getCommitIndex())) {
-                IllegalStateException e = new IllegalStateException(
-                        "entries after " + index + " were to be cut off, up to " + getCommitIndex() + " are committed");
-                fatal.fatal("A leader asked this member to drop committed entries. Nothing was dropped. "
-                        + MemberStartException.TAKE_STATE_ANEW, e);
-                throw e;
-            }
-            try {
-                mark.lower(index, 0);
-            } catch (RuntimeException e) {
-                failed(e);
-                throw e;
-            }
-        }
-
-        @Override
-        public void afterCut(long index) {
-            syncedIndex = Math.min(syncedIndex, index);
-            memberLog().cutAfter(index);
-            configuration.cutAfter(index);
-            String name = getStorage().prefix();
-            SegmentFile.holding(getStorage().directory().toPath(), name, index + 1)
-                    .ifPresent(file -> SegmentFile.read(file).eraseAfter(index));
-            MemberDirectory.syncDirectory(getStorage().directory().toPath());
-            lastSegment = 0;
-        }
-
-        @Override
-        public GuardedLogWriter.End end() {
-            return memberLog().end();
-        }
-
-        @Override
-        public void appended(Indexed<RaftLogEntry> entry) {
-            configuration.appended(entry);
-            // Atomix changes the members in a leader's list in place, so that entry is read from the file.
-            if (!(entry.entry() instanceof ConfigurationEntry)) {
-                memberLog().tail().add(entry);
-            }
-            if (getRole() == RaftServer.Role.LEADER && entry.entry() instanceof CommandEntry command) {
-                RaftSession session = getSessions().getSession(command.session());
-                if (session != null) {
-                    notices.awaitedBy(session.memberId(), entry.index());
-                }
-                lastBatch = new Appended(entry.entry().term(), entry.index());
-            }
-            if (getRole() == RaftServer.Role.LEADER && !syncQueued && !getCluster().getRemoteMemberStates().isEmpty()) {
-                // Atomix has yet to queue the task that sends the entry. Queued twice, the sync runs after that task,
-                // in parallel with the followers' syncs.
-                syncQueued = true;
-                getThreadContext().execute(() -> getThreadContext().execute(() -> {
-                    syncQueued = false;
-                    syncLog();
-                }));
-            }
-        }
-
-        @Override
-        public void failed(RuntimeException cause) {
-            fatal.fatal("The log could not be written. Check the disk, then start again.", cause);
-        }
-    }
-
     @Override
     public long setCommitIndex(long commitIndex) {
         if (commitIndex <= getCommitIndex()) {
             return super.setCommitIndex(commitIndex);
         }
-        if (commitIndex > syncedIndex) {
-            syncLog();
-        }
+        logGuard().syncUpTo(commitIndex);
         // Atomix stores a member list when it is committed.
         long previous = remembered(() -> super.setCommitIndex(commitIndex));
         if (isLeader()) {

@@ -50,7 +50,7 @@ public final class FollowerGuard {
             return rejected();
         }
         raft.adoptTerm(request.term());
-        raft.noteLeaderCommitIndex(request.commitIndex());
+        raft.peers().noteLeaderCommitIndex(request.commitIndex());
         return switch (AppendAdmission.of(request.prevLogIndex(), request.prevLogTerm(), raft.memberLog().firstIndex(),
                 Math.max(raft.getCommitIndex(), raft.snapshots().boundary().index()))) {
             case AS_IT_IS -> append(request);
@@ -81,7 +81,7 @@ public final class FollowerGuard {
             if (!response.succeeded()) {
                 return response;
             }
-            raft.syncLog();
+            raft.logGuard().sync();
             raft.notices().commitNoticed();
             raft.regainVote(request);
             // The leader keeps sending, but does not count this member toward a majority.
@@ -148,7 +148,7 @@ public final class FollowerGuard {
                     .withError(RaftError.Type.ILLEGAL_MEMBER_STATE).build());
         }
         raft.adoptTerm(request.term());
-        raft.noteSnapshotPiece();
+        raft.peers().noteSnapshotPiece();
         if (request.term() != termOfPieces) {
             dropPieces(raft, request.leader());
         }

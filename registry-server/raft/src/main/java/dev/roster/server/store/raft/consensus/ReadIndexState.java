@@ -32,7 +32,7 @@ public record ReadIndexState(DurableRaftContext raft) implements ReadIndex.State
 
     @Override
     public ReadIndex.@Nullable Leadership leadership() {
-        DurableRaftContext.Appended last = raft.lastBatch();
+        LogGuard.Appended last = raft.logGuard().lastBatch();
         Configuration list = raft.getCluster().getConfiguration();
         if (raft.getRole() != RaftServer.Role.LEADER || list == null
                 || list.index() > Math.min(raft.getCommitIndex(), last.index()) || last.term() != raft.getTerm()) {

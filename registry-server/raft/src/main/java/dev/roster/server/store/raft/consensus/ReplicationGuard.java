@@ -91,7 +91,7 @@ final class ReplicationGuard {
                 if (round instanceof CompletableFuture<?> future && future.getNumberOfDependents() == 0) {
                     rounds.removeIf(round::equals);
                 }
-                raft.noteCounts(member,
+                raft.peers().noteCounts(member,
                         response.lastLogIndex() > 0 || request.prevLogIndex() + request.entries().size() == 0);
                 state.setSnapshotIndex(NEEDS_NO_SNAPSHOT);
             } else if (state.getSnapshotIndex() == snapshotSent) {

@@ -37,13 +37,15 @@ public record ReplicationState(@Nullable String leader, long term, long leaderCo
         if (raft.isLeader()) {
             for (RaftMemberContext other : raft.getCluster().getRemoteMemberStates()) {
                 MemberId id = other.getMember().memberId();
-                if (reachable.test(id) && raft.counts(id)) {
+                if (reachable.test(id) && raft.peers().counts(id)) {
                     followers.put(id.id(), new Follower(other.getMatchIndex(), other.getNextSnapshotOffset()));
                 }
             }
         }
         MemberId leader = raft.knownLeader();
-        return new ReplicationState(leader == null ? null : leader.id(), raft.getTerm(), raft.leaderCommitIndex(),
-                raft.getCommitIndex(), raft.getLastApplied(), raft.snapshotPiecesReceived(), followers, silentReplicas);
+        return new ReplicationState(leader == null ? null : leader.id(), raft.getTerm(),
+                raft.peers().leaderCommitIndex(),
+                raft.getCommitIndex(), raft.getLastApplied(), raft.peers().snapshotPiecesReceived(), followers,
+                silentReplicas);
     }
 }

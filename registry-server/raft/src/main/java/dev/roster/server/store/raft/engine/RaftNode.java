@@ -128,12 +128,12 @@ public final class RaftNode implements AutoCloseable {
         this.replica = config.replica()
                 ? new ReplicaJoin(raft, list, identity, transport.getCommunicationService(), fatal)
                 : null;
-        this.membership = new Membership(raft, member -> list.isReachable(member) && raft.counts(member));
+        this.membership = new Membership(raft, member -> list.isReachable(member) && raft.peers().counts(member));
         this.deadReplicas = new DeadReplicas(raft, membership);
         this.admission = new AutoJoin(config.joinsByItself(), transport.getCommunicationService(), raft.localMemberId(),
                 System::nanoTime);
         this.outsiders = new OutsiderWatch(inquiry, list::contacts, identity::id, identity.left(),
-                this::configurationIndex, config.replica() ? () -> leader() != null : raft::hasHeardLeader,
+                this::configurationIndex, config.replica() ? () -> leader() != null : raft.peers()::hasHeardLeader,
                 System::nanoTime, fatal);
         this.timer = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().daemon().name("roster-store-members").factory());
@@ -378,7 +378,7 @@ public final class RaftNode implements AutoCloseable {
     }
 
     void noteDiverged(Set<String> members) {
-        raft.noteDiverged(members);
+        raft.peers().noteDiverged(members);
     }
 
     void stepDown() {

@@ -67,7 +67,8 @@ public final class DeadReplicas {
                 found.add(name);
             }
             // One that has diverged stays listed, so that it is reported until it is rebuilt or removed.
-            if (silence.checks >= DROP_AFTER.dividedBy(INTERVAL) && !raft.hasDiverged(replica.getMember().memberId())) {
+            if (silence.checks >= DROP_AFTER.dividedBy(INTERVAL)
+                    && !raft.peers().hasDiverged(replica.getMember().memberId())) {
                 // If another change is in progress, the next check tries again.
                 var _ = membership.removeReplica(new MembershipChange.RemoveReplica(name)).thenRun(
                         () -> LOG.warn("Dropped the read replica {}, which has not responded for {} s", name,

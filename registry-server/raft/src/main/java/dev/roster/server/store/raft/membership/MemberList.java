@@ -125,6 +125,6 @@ public final class MemberList {
         double lag = known == null ? Double.NaN : Math.max(0, raft.getCommitIndex() - known.getMatchIndex());
         return new MemberReachability.Entry(id.id(), type == RaftMember.Type.ACTIVE,
                 type == ActiveConfiguration.REPLICA, isReachable(id),
-                isSelf(id.id()) ? !raft.abstention().isOn() : raft.counts(id), lag);
+                isSelf(id.id()) ? !raft.abstention().isOn() : raft.peers().counts(id), lag);
     }
 }

@@ -99,7 +99,7 @@ public final class ReplicaJoin {
             return;
         }
         raft.getThreadContext().schedule(raft.getHeartbeatInterval(), this::check);
-        if (raft.hasHeardLeader() || !serving) {
+        if (raft.peers().hasHeardLeader() || !serving) {
             silence = Duration.ZERO;
             logged.clear();
             return;

@@ -106,10 +106,10 @@ class DurableRaftContextTest {
 
     @Test
     void committedEntriesMayBeCutOffOnlyWhereASnapshotStandsForThem() {
-        assertThat(DurableRaftContext.dropsCommitted(5, 0, 10)).isTrue();
-        assertThat(DurableRaftContext.dropsCommitted(5, 9, 10)).isTrue();
-        assertThat(DurableRaftContext.dropsCommitted(5, 10, 10)).isFalse();
-        assertThat(DurableRaftContext.dropsCommitted(10, 0, 10)).isFalse();
+        assertThat(LogGuard.dropsCommitted(5, 0, 10)).isTrue();
+        assertThat(LogGuard.dropsCommitted(5, 9, 10)).isTrue();
+        assertThat(LogGuard.dropsCommitted(5, 10, 10)).isFalse();
+        assertThat(LogGuard.dropsCommitted(10, 0, 10)).isFalse();
     }
 
     private DurableRaftContext context(VoteLedger votes) {

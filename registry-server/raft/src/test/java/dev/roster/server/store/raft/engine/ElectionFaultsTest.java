@@ -50,7 +50,8 @@ class ElectionFaultsTest {
             String leader = cluster.leader();
             String behind = cluster.followers().get(0);
             // With a snapshot, the follower could catch up in one step.
-            Object node = new PrivateField(AtomixReplicator.class, "node").get(cluster.member(leader).replicator());
+            RaftNode node = ((MemberEngine) new PrivateField(AtomixReplicator.class, "engine")
+                    .get(cluster.member(leader).replicator())).node;
             ((Snapshots) new PrivateField(RaftNode.class, "snapshots").get(node)).close();
             cluster.kill(behind);
             for (int i = 0; i < 30; i++) {

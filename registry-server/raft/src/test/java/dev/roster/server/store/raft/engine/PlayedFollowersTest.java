@@ -84,10 +84,10 @@ class PlayedFollowersTest {
     @Test
     void countsOnNobodyWhoAbstains() {
         answer = Answer.ABSTAINS;
-        await("it knows").until(() -> !leader.counts(OTHER) && !leader.counts(THIRD));
+        await("it knows").until(() -> !leader.peers().counts(OTHER) && !leader.peers().counts(THIRD));
 
         answer = Answer.HAS_ALL;
-        await("it knows").until(() -> leader.counts(OTHER) && leader.counts(THIRD));
+        await("it knows").until(() -> leader.peers().counts(OTHER) && leader.peers().counts(THIRD));
     }
 
     @Test

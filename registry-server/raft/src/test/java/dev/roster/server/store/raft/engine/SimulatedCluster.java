@@ -163,7 +163,8 @@ final class SimulatedCluster {
             process.kill();
             return;
         }
-        Member member = new Member(process, replicator, (DurableRaftContext) field(field(replicator, "node"), "raft"));
+        RaftNode node = ((MemberEngine) field(replicator, "engine")).node;
+        Member member = new Member(process, replicator, (DurableRaftContext) field(node, "raft"));
         Runnable raftChecks = checksRaft ? invariants.observe(name, member.raft()) : () -> {};
         Runnable stateChecks = states.observe(name, member);
         process.afterEachTask(() -> {
