@@ -10,6 +10,7 @@ import dev.roster.server.trust.MasterKeys;
 import dev.roster.system.Tools;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -279,7 +280,11 @@ class ClusterAlertsIT {
                 .wrappedBy(Tools.require("faketime").toString(), "-m", "--exclude-monotonic", "-f", "+10d")
                 .environment("FAKETIME_FORCE_MONOTONIC_FIX", "0")
                 .property("roster.secrets.master-key", MasterKeys.random(new SecureRandom()));
-        third.restart();
+        third.start();
+        // Without the master key it never becomes ready, but it serves whoever still asks it.
+        await("its data").atMost(Duration.ofMinutes(2)).ignoreExceptionsInstanceOf(UncheckedIOException.class)
+                .until(() -> program.send(third.address(), "GET", DEFAULT + "/keys/missed-0", "").statusCode() == 200);
+        assertThat(third.isReady()).isFalse();
         program.expect(503, third.address(), "GET", DEFAULT + "/configs/shop-0", "");
 
         prometheus.awaitFiring("RosterSecretUnreadable", third);

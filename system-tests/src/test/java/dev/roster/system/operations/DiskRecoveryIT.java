@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionException;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -82,7 +83,9 @@ class DiskRecoveryIT {
             await("the verdict").atMost(PATIENCE).failFast("it was ready", newest::isReady)
                     .until(() -> calls.send(away, "GET", "/api/v1/cluster", "").body().contains("\"divergence\""));
             assertThat(calls.get(away, "setting").body()).isEqualTo("monday");
-            assertThat(calls.probe(newest, "liveness")).isEqualTo(200);
+            // The others may have the verdict before its HTTP port is open.
+            await("its liveness").atMost(PATIENCE).ignoreExceptionsInstanceOf(CompletionException.class)
+                    .until(() -> calls.probe(newest, "liveness") == 200);
             String[] admin = {"--url=" + away.address(),
                     "--token-file=" + Files.writeString(directory.resolve("token"), cluster.token())};
             assertThat(run(admin, "doctor").output()).contains(name + " has diverged", "members rebuild " + name);
