@@ -150,7 +150,7 @@ public final class FairCpuExecutor implements AutoCloseable {
                 task.mayGoOn.release();
                 continue;
             }
-            Share share = begun < MAX_BEGUN ? nextInTurn() : null;
+            Share share = begun < MAX_BEGUN && !threads.isShutdown() ? nextInTurn() : null;
             if (share == null) {
                 return;
             }
@@ -226,7 +226,7 @@ public final class FairCpuExecutor implements AutoCloseable {
 
     /** Ends the threads; tasks that have begun are interrupted. */
     @Override
-    public void close() {
+    public synchronized void close() {
         threads.shutdownNow();
     }
 
