@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -80,9 +81,12 @@ final class SnapshotPuller {
     }
 
     void open() {
-        var _ = messages.subscribe(SnapshotMessages.OFFER, Offer::decode, this::onOffer,
-                SnapshotMessages::encodeProgress,
-                raft.getThreadContext());
+        var _ = messages.<Offer, Long>subscribe(SnapshotMessages.OFFER, Offer::decode,
+                offer -> CompletableFuture.completedFuture(offer)
+                        .thenComposeAsync(_ -> raft.history().compareWith(offer.leader(), offer.term()),
+                                raft.getThreadContext())
+                        .thenApplyAsync(_ -> onOffer(offer), raft.getThreadContext()),
+                SnapshotMessages::encodeProgress);
     }
 
     /** Returns the name of the state file that is being pulled. */

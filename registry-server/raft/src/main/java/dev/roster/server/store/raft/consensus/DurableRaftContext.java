@@ -90,7 +90,7 @@ public final class DurableRaftContext extends RaftContext {
         this.abstention = state.abstention();
         this.mark = state.mark();
         this.committedMark = state.committed();
-        this.history = new CommittedHistory(this, committedMark);
+        this.history = new CommittedHistory(this, committedMark, state.terms());
         this.divergence = state.divergence();
         this.configuration = new ActiveConfiguration(this, state.configurations());
         this.metrics = metrics;

@@ -139,7 +139,9 @@ public final class GuardedProtocol extends RaftServerCommunicator {
     @Override
     public void registerInstallHandler(Function<InstallRequest, CompletableFuture<InstallResponse>> handler) {
         super.registerInstallHandler(
-                request -> fromLeader(request.term(), guard -> guard.follower().onInstall(request)));
+                request -> fromLeader(request.term(),
+                        guard -> guard.raft().history().compareWith(request.leader(), request.term()))
+                        .thenCompose(_ -> fromLeader(request.term(), guard -> guard.follower().onInstall(request))));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft.consensus;
 
+import dev.roster.server.store.raft.MemberStartException;
 import dev.roster.server.store.raft.disk.Divergence;
 import dev.roster.server.store.raft.disk.MemberDirectory;
 import dev.roster.server.store.raft.disk.NonVotingRecovery;
@@ -21,10 +22,11 @@ import java.nio.file.Path;
  * @param mark how much of the log it has acknowledged
  * @param configurations the member lists
  * @param committed an entry that it knows to be committed
+ * @param terms the file of its {@link CommittedTerms}
  * @param divergence whether its data differs from the majority's
  */
 public record PersistentState(VoteLedger votes, NonVotingRecovery abstention, HighWaterMark mark,
-        ConfigurationLedger configurations, HighWaterMark committed, Divergence divergence) {
+        ConfigurationLedger configurations, HighWaterMark committed, Path terms, Divergence divergence) {
 
     /**
      * Opens the files.
@@ -38,7 +40,7 @@ public record PersistentState(VoteLedger votes, NonVotingRecovery abstention, Hi
                     new NonVotingRecovery(directory.resolve("abstains")),
                     HighWaterMark.open(directory.resolve("mark"), !SegmentFile.list(directory, log).isEmpty()),
                     ConfigurationLedger.open(directory.resolve("members")),
-                    HighWaterMark.open(directory.resolve("committed"), false),
+                    HighWaterMark.open(directory.resolve("committed"), false), directory.resolve("terms"),
                     new Divergence(directory.resolve(Divergence.FILE)));
         } catch (UncheckedIOException e) {
             throw MemberDirectory.unusable(directory, MemberDirectory.causeOf(e));

@@ -364,7 +364,7 @@ public final class RaftNode implements AutoCloseable {
 
     /** See {@code CommittedHistory.start}. */
     void guardHistory(Function<MemberId, CompletableFuture<?>> hasMajority) {
-        raft.history().start(hasMajority);
+        raft.history().start(scope, hasMajority);
     }
 
     /** Returns the cause if this member has diverged. */

@@ -119,7 +119,7 @@ class DurableRaftContextTest {
                         new NonVotingRecovery(directory.resolve("abstains")),
                         HighWaterMark.open(directory.resolve("mark"), false),
                         ConfigurationLedger.open(directory.resolve("members")),
-                        HighWaterMark.open(directory.resolve("committed"), false),
+                        HighWaterMark.open(directory.resolve("committed"), false), directory.resolve("terms"),
                         new Divergence(directory.resolve("diverged"))),
                 new LogMetrics(meters), (message, cause) -> {
                     throw new AssertionError(message, cause);

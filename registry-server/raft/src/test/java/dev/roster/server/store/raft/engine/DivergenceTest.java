@@ -144,6 +144,49 @@ class DivergenceTest {
     }
 
     @Test
+    void aRestoredLeadersSnapshotDoesNotReplaceNewerData(@TempDir Path directory) {
+        for (boolean pulled : List.of(false, true)) {
+            run(directory, cluster -> {
+                if (pulled) {
+                    cluster.allowReplicas();
+                }
+                String newest = cluster.leader();
+                String restored = cluster.followers().getFirst();
+                String away = cluster.followers().getLast();
+                cluster.put(restored, "setting", "monday");
+                cluster.loop.run(ofSeconds(1));
+                Path copy = copyOf(cluster, restored);
+                cluster.kill(away);
+                for (int i = 0; i < 5; i++) {
+                    cluster.put(newest, "setting", "tuesday");
+                }
+                // The restored members will use this term again.
+                cluster.change(new MembershipChange.TransferLeadership(restored));
+                cluster.loop.run(ofSeconds(2));
+                long last = cluster.member(newest).raft().memberLog().lastIndex();
+                cluster.kill(newest);
+                restore(cluster, restored, copy);
+                cluster.forgetHistory();
+                cluster.start(restored);
+                cluster.start(away);
+                for (int i = 0; i < 20; i++) {
+                    cluster.put(away, "later", "1");
+                }
+                cluster.compactLeadersLog();
+                assertThat(cluster.member(cluster.leader()).raft().memberLog().firstIndex()).isGreaterThan(last + 1);
+
+                cluster.start(newest);
+
+                cluster.await("the verdict", () -> divergence(cluster, newest).isPresent());
+                assertThat(divergence(cluster, newest).orElseThrow()).contains("has another log entry");
+                assertOnlyDiverged(cluster, newest);
+                assertThat(cluster.member(newest).raft().memberLog().lastIndex()).isEqualTo(last);
+                assertThat(cluster.member(newest).raft().snapshots().boundary().index()).isZero();
+            });
+        }
+    }
+
+    @Test
     void aReturningMemberWithALaterTermDoesNotStopTheMajority(@TempDir Path directory) {
         for (int seed = 1; seed <= 5; seed++) {
             SimulatedCluster.run(directory, seed, cluster -> {
