@@ -38,9 +38,11 @@ public final class CommittedHistory {
     private final HighWaterMark stored;
     private final Path termsFile;
     private final AtomicBoolean termsChanged = new AtomicBoolean();
-    private final CompletableFuture<ClusterCommunicationService> messages = new CompletableFuture<>();
     private final CommittedTerms terms;
     private volatile Boundary applied = Boundary.NONE;
+
+    /** Set before the member joins its cluster. */
+    private volatile @Nullable ClusterCommunicationService messages;
     private long comparedTerm;
     private @Nullable Contradiction contradiction;
 
@@ -63,7 +65,7 @@ public final class CommittedHistory {
         var _ = service.<byte[], byte[]>subscribe(TERMS, Function.identity(), _ -> known().encode(),
                 Function.identity(),
                 Runnable::run);
-        messages.complete(service);
+        messages = service;
         raft.getThreadContext().schedule(INTERVAL, INTERVAL, () -> {
             Boundary last = applied;
             if (raft.isEnding()) {
@@ -108,11 +110,12 @@ public final class CommittedHistory {
      * thread, when {@link #ignores} has the result. A leader of an earlier release cannot be compared, and is trusted.
      */
     public CompletableFuture<Void> compareWith(MemberId leader, long term) {
-        if (term <= comparedTerm || term < raft.getTerm()) {
+        ClusterCommunicationService service = messages;
+        if (service == null || term <= comparedTerm || term < raft.getTerm()) {
             return CompletableFuture.completedFuture(null);
         }
-        return messages.thenCompose(service -> service.send(TERMS, new byte[0], Function.identity(),
-                CommittedTerms::decode, leader, INTERVAL.multipliedBy(2)))
+        return service.send(TERMS, new byte[0], Function.identity(),
+                CommittedTerms::decode, leader, INTERVAL.multipliedBy(2))
                 .exceptionallyCompose(error -> error.getCause() instanceof ClusterScope.NoHandlerException
                         ? CompletableFuture.completedFuture(new CommittedTerms())
                         : CompletableFuture.failedFuture(error))
