@@ -2,6 +2,7 @@ package dev.roster.server.web;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.Nulls;
+import dev.roster.server.platform.Nesting;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
@@ -29,7 +30,7 @@ import tools.jackson.databind.type.LogicalType;
 public final class StrictJson {
 
     /** Deepest nesting of a body; the deepest that we know has five levels. */
-    private static final int MAX_DEPTH = 32;
+    private static final int MAX_DEPTH = Nesting.MAX_DEPTH;
 
     /** Longest name of a field, in characters; the longest that we know are keys of metadata. */
     private static final int MAX_NAME_CHARACTERS = 1024;

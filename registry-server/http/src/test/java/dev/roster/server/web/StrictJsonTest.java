@@ -3,6 +3,7 @@ package dev.roster.server.web;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import dev.roster.server.platform.Nesting;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -60,7 +61,7 @@ class StrictJsonTest {
 
     @Test
     void refusesDeepNestingBeforeItCosts() {
-        String deep = "{\"children\":[".repeat(20) + "]}".repeat(20);
+        String deep = "{\"children\":[".repeat(Nesting.MAX_DEPTH / 2 + 1) + "]}".repeat(Nesting.MAX_DEPTH / 2 + 1);
 
         assertThatExceptionOfType(JacksonException.class).isThrownBy(() -> json.readValue(deep, Sample.class))
                 .withMessageContaining("nesting depth");

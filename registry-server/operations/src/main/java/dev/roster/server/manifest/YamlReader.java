@@ -2,6 +2,7 @@ package dev.roster.server.manifest;
 
 import dev.roster.server.manifest.Mistakes.Mistake;
 import dev.roster.server.manifest.YamlValue.Shape;
+import dev.roster.server.platform.Nesting;
 import dev.roster.server.platform.TypingHints;
 import dev.roster.server.problem.ProblemReport;
 import java.io.StringReader;
@@ -9,12 +10,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.StreamSupport;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.events.CollectionEndEvent;
+import org.yaml.snakeyaml.events.CollectionStartEvent;
+import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -30,7 +33,6 @@ final class YamlReader {
     private static final int MAX_VALUES = 100_000;
     /** Longer texts count as several values. */
     private static final int CHARACTERS_PER_VALUE = 64;
-    private static final int MAX_DEPTH = 20;
 
     private int values;
     private String file = "";
@@ -46,11 +48,7 @@ final class YamlReader {
         }
         String source = text.stripLeading().startsWith("{") ? asYaml(text) : text;
         try {
-            // Nodes take far more memory than their text, so count before composing.
-            if (StreamSupport.stream(yaml.parse(new StringReader(source)).spliterator(), false).skip(2L * MAX_VALUES)
-                    .findAny().isPresent()) {
-                throw tooLarge();
-            }
+            measure(yaml, source);
             List<YamlValue> documents = new ArrayList<>();
             yaml.composeAll(new StringReader(source))
                     .forEach(root -> documents.add(value("the document", root, root, 0)));
@@ -68,6 +66,21 @@ final class YamlReader {
         }
     }
 
+    /** Nodes take far more memory than their text, and the parser slows down with each open bracket. */
+    private void measure(Yaml yaml, String source) {
+        long events = 0;
+        int depth = 0;
+        for (Event event : yaml.parse(new StringReader(source))) {
+            if (++events > 2L * MAX_VALUES) {
+                throw tooLarge();
+            }
+            depth += event instanceof CollectionStartEvent ? 1 : event instanceof CollectionEndEvent ? -1 : 0;
+            if (depth > Nesting.MAX_DEPTH) {
+                throw mistake(event.getStartMark(), "nested too deeply: more than " + Nesting.MAX_DEPTH + " levels");
+            }
+        }
+    }
+
     /** YAML 1.1 reads JSON, except for tabs between its tokens and escaped slashes. */
     private static String asYaml(String json) {
         return json.replace('\t', ' ').replaceAll("(\\\\\\\\)|\\\\(/)", "$1$2");
@@ -80,7 +93,7 @@ final class YamlReader {
         if (values > MAX_VALUES) {
             throw tooLarge();
         }
-        if (depth > MAX_DEPTH) {
+        if (depth > Nesting.MAX_DEPTH) {
             throw mistake(at, "nested too deeply, or an alias contains itself");
         }
         if (!node.getTag().startsWith(Tag.PREFIX) || node.getTag().equals(Tag.BINARY)) {

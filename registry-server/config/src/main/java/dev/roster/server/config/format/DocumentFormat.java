@@ -1,5 +1,6 @@
 package dev.roster.server.config.format;
 
+import dev.roster.server.platform.Nesting;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,7 +24,7 @@ public enum DocumentFormat {
      *
      * <p>Far beyond what configuration needs, harmless for every reader.
      */
-    static final int MAX_DEPTH = 50;
+    static final int MAX_DEPTH = Nesting.MAX_DEPTH;
 
     /** Maximum warnings for a document. Finding the position of each one scans the text. */
     static final int MAX_HINTS = 20;

@@ -20,7 +20,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The long poll that notifies clients of changed namespaces. A notification id is a store revision. Any id other than
@@ -96,7 +95,7 @@ public final class Notifications {
 
     private static Map<String, Long> parse(String notifications) {
         try {
-            JsonNode list = JsonMapper.shared().readTree(notifications);
+            JsonNode list = OpenApiRequest.JSON.readTree(notifications);
             if (!list.isArray() || list.isEmpty() || list.size() > MAX_NAMESPACES) {
                 throw malformed();
             }

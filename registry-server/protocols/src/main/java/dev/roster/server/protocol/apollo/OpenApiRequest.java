@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.transfer.ApolloName;
+import dev.roster.server.platform.Nesting;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.protocol.port.HttpExchange;
 import java.net.URLDecoder;
@@ -15,6 +16,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -24,6 +27,9 @@ import tools.jackson.databind.json.JsonMapper;
  * @param names by their kind, such as {@code apps}
  */
 record OpenApiRequest(HttpExchange exchange, String shape, Map<String, String> names) {
+
+    static final JsonMapper JSON = new JsonMapper(JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(Nesting.MAX_DEPTH).build()).build());
 
     private static final Pattern SLASH = Pattern.compile("/");
 
@@ -68,7 +74,7 @@ record OpenApiRequest(HttpExchange exchange, String shape, Map<String, String> n
     /** Returns the scalar fields of the body as text, without those that are null. */
     Map<String, String> fields() {
         try {
-            return JsonMapper.shared().readTree(exchange.body()).propertyStream()
+            return JSON.readTree(exchange.body()).propertyStream()
                     .filter(field -> field.getValue().isValueNode() && !field.getValue().isNull())
                     .collect(Collectors.toMap(Map.Entry::getKey, field -> field.getValue().asString()));
         } catch (JacksonException e) {

@@ -1,5 +1,6 @@
 package dev.roster.server.protocol.consul;
 
+import dev.roster.server.platform.Nesting;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +29,9 @@ public final class Fields {
     private static final int MAX_TOKENS = 50_000;
 
     private static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build()).build());
+            .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS)
+                    .maxNestingDepth(Nesting.MAX_DEPTH).build())
+            .build());
 
     private final List<String> names = new ArrayList<>();
     private final Map<String, JsonNode> members = new HashMap<>();

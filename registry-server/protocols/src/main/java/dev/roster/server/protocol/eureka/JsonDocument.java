@@ -1,5 +1,6 @@
 package dev.roster.server.protocol.eureka;
 
+import dev.roster.server.platform.Nesting;
 import dev.roster.server.problem.ProblemKind;
 import java.io.OutputStream;
 import java.util.function.Consumer;
@@ -17,7 +18,9 @@ final class JsonDocument implements Document {
     private static final int MAX_TOKENS = 4096;
 
     private static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build()).build());
+            .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS)
+                    .maxNestingDepth(Nesting.MAX_DEPTH).build())
+            .build());
 
     private final JsonGenerator json;
 

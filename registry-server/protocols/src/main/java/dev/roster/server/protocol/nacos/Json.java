@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.nacos;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.platform.Nesting;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
@@ -14,7 +15,9 @@ public final class Json {
     private static final int MAX_TOKENS = 65_536;
 
     private static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder()
-            .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build()).build());
+            .streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS)
+                    .maxNestingDepth(Nesting.MAX_DEPTH).build())
+            .build());
 
     private Json() {}
 

@@ -1,11 +1,14 @@
 package dev.roster.server.protocol.etcd.v2;
 
+import dev.roster.server.platform.Nesting;
 import dev.roster.server.protocol.port.HttpExchange;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.function.Consumer;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -16,7 +19,8 @@ final class Json {
     /** Maximum body size for a member, a user or a role. As a tree in memory, a body takes many times its size. */
     private static final int MAX_BODY_BYTES = 64 * 1024;
 
-    private static final JsonMapper MAPPER = JsonMapper.shared();
+    private static final JsonMapper MAPPER = new JsonMapper(JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(Nesting.MAX_DEPTH).build()).build());
 
     private Json() {}
 
