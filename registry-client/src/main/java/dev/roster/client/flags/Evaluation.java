@@ -15,13 +15,15 @@ final class Evaluation {
     private final String flagKey;
     private final Function<String, @Nullable Object> context;
     private final InstantSource clock;
+    private final long mostSteps;
     private long steps;
 
     /** Inside {@code map}, {@code some} and the like, the current element replaces the context. */
     private int loops;
     private @Nullable Object element;
 
-    Evaluation(String flagKey, Function<String, @Nullable Object> context, InstantSource clock) {
+    Evaluation(String flagKey, Function<String, @Nullable Object> context, InstantSource clock, long mostSteps) {
+        this.mostSteps = mostSteps;
         this.flagKey = flagKey;
         this.context = context;
         this.clock = clock;
@@ -45,9 +47,13 @@ final class Evaluation {
         return value;
     }
 
+    long steps() {
+        return steps;
+    }
+
     void charge(long count) {
         steps += count;
-        if (steps > MAX_STEPS) {
+        if (steps > mostSteps) {
             throw new TooManyStepsException();
         }
     }

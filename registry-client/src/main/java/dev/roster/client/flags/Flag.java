@@ -44,14 +44,23 @@ public final class Flag {
      * @param clock read only by rules that use {@code $flagd.timestamp}
      */
     public FlagResult evaluate(Function<String, @Nullable Object> context, InstantSource clock) {
+        return targeting == null ? fallback : evaluate(context, clock, new StepBudget());
+    }
+
+    /** Evaluates the flag as one of many that share a budget. */
+    public FlagResult evaluate(Function<String, @Nullable Object> context, InstantSource clock, StepBudget budget) {
         if (targeting == null) {
             return fallback;
         }
+        long allowance = budget.allowance();
+        Evaluation evaluation = new Evaluation(key, context, clock, allowance);
         Object chosen;
         try {
-            chosen = targeting.apply(new Evaluation(key, context, clock));
+            chosen = targeting.apply(evaluation);
         } catch (Evaluation.TooManyStepsException e) {
-            return FlagResult.error("GENERAL", "The rule of " + key + " takes over " + Evaluation.MAX_STEPS + " steps");
+            return FlagResult.error("GENERAL", "The rule of " + key + " takes over " + allowance + " steps");
+        } finally {
+            budget.spend(evaluation.steps());
         }
         FlagResult result = chosen == null ? fallback : matches.get(Coercion.text(chosen));
         return result != null

@@ -70,7 +70,8 @@ class FlagSetTest {
     void evaluatesOperators(String rule, String expected) {
         Rule compiled = new RuleCompiler(Map.of(), new ArrayList<>()).compile("", json(rule), Set.of());
 
-        assertThat(compiled.apply(new Evaluation("f", FlagJson.fields(json(CONTEXT))::get, CLOCK)))
+        assertThat(
+                compiled.apply(new Evaluation("f", FlagJson.fields(json(CONTEXT))::get, CLOCK, Evaluation.MAX_STEPS)))
                 .isEqualTo(json(expected));
     }
 

@@ -2,6 +2,7 @@ package dev.roster.server.rollout.flags;
 
 import dev.roster.client.flags.Flag;
 import dev.roster.client.flags.FlagResult;
+import dev.roster.client.flags.StepBudget;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
@@ -49,13 +50,14 @@ public final class FlagEvaluator {
         List<ItemKey> items = names.stream().map(name -> CompiledSets.item(namespace, name)).toList();
         items.forEach(item -> caller.require(Role.READER, item.place()));
         ConfigView view = new ConfigView(store.view());
+        StepBudget budget = new StepBudget();
         Map<String, Evaluated> results = new TreeMap<>();
         for (ItemKey item : items.reversed()) {
             Map<String, Flag> flags = sets.get(view, item).flags();
             for (String wanted : key == null ? flags.keySet() : Set.of(key)) {
                 Flag flag = flags.get(wanted);
                 if (flag != null && !results.containsKey(wanted)) {
-                    results.put(wanted, new Evaluated(flag, flag.evaluate(context::get, clock)));
+                    results.put(wanted, new Evaluated(flag, flag.evaluate(context::get, clock, budget)));
                     uses.note(item, wanted);
                 }
             }
