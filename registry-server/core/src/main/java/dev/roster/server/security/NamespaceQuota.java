@@ -2,8 +2,10 @@ package dev.roster.server.security;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
@@ -11,6 +13,7 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
+import java.util.Optional;
 
 /**
  * A namespace's limits on shared resources. Server-wide and per-caller limits apply as well.
@@ -32,6 +35,9 @@ public record NamespaceQuota(int instances, int items, int streams, int requests
 
     /** The default quota. */
     public static final NamespaceQuota UNLIMITED = new NamespaceQuota(NONE, NONE, NONE, NONE);
+
+    /** With this much room left, concurrent requests are not checked against each other. */
+    public static final int AMPLE_ROOM = 1000;
 
     private static final String PREFIX = "security/quota/";
 
@@ -66,6 +72,17 @@ public record NamespaceQuota(int instances, int items, int streams, int requests
     /** Returns the quota of a namespace. */
     public static NamespaceQuota of(ReadView view, NamespaceName namespace) {
         return view.find(key(namespace)).map(NamespaceQuota::read).orElse(UNLIMITED);
+    }
+
+    /**
+     * Returns the condition that keeps concurrent creations within a quota: each takes a revision, so a key that is too new may
+     * be one too many. Empty while there is more room than requests can run at once.
+     */
+    public static Optional<Compare> grownByAtMost(long keys, KeyRange range, ReadView view) {
+        return keys >= AMPLE_ROOM
+                ? Optional.empty()
+                : Optional.of(new Compare(range, Compare.Field.CREATED, Compare.Relation.LESS,
+                        view.revision().value() + keys + 1, null));
     }
 
     private static NamespaceQuota read(KeyValue entry) {

@@ -1,6 +1,7 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
 import java.time.Duration;
@@ -70,6 +71,14 @@ final class InstanceCount {
             return known.instances() >= most;
         }
         return count(range, view, 1, most) >= most;
+    }
+
+    /** Returns how many more keys a range can take now; at least {@link NamespaceQuota#AMPLE_ROOM} if that many. */
+    long room(KeyRange range, ReadView view, int most) {
+        Count known = counts.get(range);
+        return known != null && known.leavesRoom(view, most - NamespaceQuota.AMPLE_ROOM - 1L, clock.instant())
+                ? NamespaceQuota.AMPLE_ROOM + 1L
+                : most - count(range, view, 1, most);
     }
 
     /** @param least the smallest count that is cached, so that nonexistent names cannot fill the cache */

@@ -3,6 +3,8 @@ package dev.roster.server.registry;
 import dev.roster.server.registry.RegistryException.NamespaceFullException;
 import dev.roster.server.registry.RegistryException.ServiceFullException;
 import dev.roster.server.security.NamespaceQuota;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import java.time.InstantSource;
@@ -10,6 +12,13 @@ import java.util.Optional;
 
 /** Decides whether a new instance fits, and whether its service can be remembered. Thread-safe. */
 final class RegistrationLimits {
+
+    /**
+     * Limit (Service discovery): Largest quota of instances that a burst of registrations cannot exceed; a larger one it can for 2 s.
+     *
+     * <p>Near the quota, every member scans the namespace for each new instance.
+     */
+    private static final int MAX_EXACT_QUOTA = 10_000;
     private final RegistryRules rules;
     private final InstanceCount count;
 
@@ -18,15 +27,29 @@ final class RegistrationLimits {
         this.count = new InstanceCount(clock);
     }
 
-    /** Rejects a new instance that would exceed the limit of its service or namespace. */
-    void checkInstance(ServiceKey service, ReadView view) {
+    /**
+     * Rejects a new instance that would exceed the limit of its service or namespace.
+     *
+     * @return the condition that keeps concurrent registrations within the namespace's quota, if it needs one
+     */
+    Optional<Compare> checkInstance(ServiceKey service, ReadView view) {
         if (count.isFull(service, view, ServiceCatalog.MAX_INSTANCES)) {
             throw new ServiceFullException(service);
         }
-        int most = quota(service, view);
-        if (count.isFull(service.namespace(), view, most)) {
+        int quota = NamespaceQuota.of(view, service.namespace()).instances();
+        int most = Math.min(rules.maxInstances(), quota);
+        if (quota > MAX_EXACT_QUOTA) {
+            if (count.isFull(service.namespace(), view, most)) {
+                throw new NamespaceFullException(service.namespace(), most);
+            }
+            return Optional.empty();
+        }
+        KeyRange range = RegistryKeys.all(service.namespace());
+        long room = count.room(range, view, most);
+        if (room <= 0) {
             throw new NamespaceFullException(service.namespace(), most);
         }
+        return NamespaceQuota.grownByAtMost(room - 1, range, view);
     }
 
     /**

@@ -14,9 +14,9 @@ import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -120,7 +120,7 @@ public final class ServiceCatalog {
      * @param shared the lease to join, unless the instance is persistent, the lease is full or the data version too old
      * @throws ServiceFullException if the service has {@link #MAX_INSTANCES} others
      * @throws NamespaceFullException if the namespace has as many as its quota or {@link RegistryRules#maxInstances}
-     *     allow; the count is cached, so a burst may exceed it for two seconds
+     *     allow
      * @throws RegistrationContendedException if every attempt lost to a concurrent change
      */
     public Registered register(Caller caller, InstanceKey instance, Registration registration,
@@ -231,19 +231,18 @@ public final class ServiceCatalog {
     /** Reads the current state, and rejects a new instance that would exceed a limit. */
     private Seen look(ReadView view, InstanceKey instance, Registration registration) {
         KeyValue present = view.find(RegistryKeys.of(instance)).orElse(null);
-        if (present == null) {
-            limits.checkInstance(instance.service(), view);
-        }
-        return seen(view, instance, registration, present, view.find(hostOf(instance, registration)).orElse(null));
+        Compare room = present == null ? limits.checkInstance(instance.service(), view).orElse(null) : null;
+        Seen seen = seen(view, instance, registration, present, view.find(hostOf(instance, registration)).orElse(null));
+        return new Seen(seen.instance, seen.host, seen.unhealthy, seen.remember, room);
     }
 
     /** Only a new instance can replace an unhealthy record, or be the first of its service. */
     private Seen seen(ReadView view, InstanceKey instance, Registration registration, @Nullable KeyValue present,
             @Nullable KeyValue host) {
         return present != null
-                ? new Seen(present, host, null, null)
+                ? new Seen(present, host, null, null, null)
                 : new Seen(null, host, view.find(RegistryKeys.unhealthy(instance)).orElse(null),
-                        limits.remember(instance.service(), registration, view).orElse(null));
+                        limits.remember(instance.service(), registration, view).orElse(null), null);
     }
 
     private static Key hostOf(InstanceKey instance, Registration registration) {
@@ -376,7 +375,7 @@ public final class ServiceCatalog {
 
     /** The stored keys that a registration depends on, and the write that remembers a new service. */
     private record Seen(@Nullable KeyValue instance, @Nullable KeyValue host, @Nullable KeyValue unhealthy,
-            @Nullable Operation remember) {}
+            @Nullable Operation remember, @Nullable Compare room) {}
 
     /** The result of one attempt: the registration, or the conflicting state. */
     private record Attempt(@Nullable Registered registered, Seen present) {}
@@ -396,6 +395,9 @@ public final class ServiceCatalog {
         TxnResult result = leases.commit(txn, lease, left).orElse(null);
         if (result == null) {
             return new Attempt(null, seen);
+        }
+        if (!result.succeeded() && seen.room() != null) {
+            return new Attempt(null, look(Outcome.await(store.linearizableView()), which, registration));
         }
         if (!result.succeeded()) {
             ReadView view = seen.unhealthy() == null ? store.view() : Outcome.await(store.linearizableView());
@@ -420,6 +422,9 @@ public final class ServiceCatalog {
         if (unhealthy != null) {
             compares.add(GuardedWrite.unchanged(unhealthy.key(), unhealthy));
             changes.add(new DeleteKeys(unhealthy.key()).withoutPrevious());
+        }
+        if (seen.room() != null) {
+            compares.add(seen.room());
         }
         if (seen.remember() != null) {
             changes.add(seen.remember());
