@@ -55,7 +55,8 @@ class GrantsController {
         rights.require(Role.ADMIN, ns);
         GrantForm question = new GrantForm("", "", role, kind, things.strip());
         model.addAttribute("question", question);
-        if (kind == Kind.ALL || (kind == null && !question.things().isEmpty())) {
+        if (kind == Kind.ALL || kind == Kind.OWNER || kind == Kind.ON_CALL
+                || (kind == null && !question.things().isEmpty())) {
             response.setStatus(400);
             model.addAttribute("flaw", Flaw.of("things", "grants.flaw.kind"));
             return "console/access/who";

@@ -36,7 +36,7 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
     }
 
     private Stream<Grant> onEachKind() {
-        return EnumSet.complementOf(EnumSet.of(Kind.ALL)).stream().map(each -> new Grant(role, each, name));
+        return EnumSet.range(Kind.SERVICES, Kind.KV).stream().map(each -> new Grant(role, each, name));
     }
 
     /** What there is in a namespace. */
@@ -50,6 +50,10 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
         /** Keys with their values. In a name, {@code %} and two hexadecimal digits stand for a byte, such as {@code %2A} for a star. */
         KV,
         /** All of the above, by a name, which is required. Only for requests: responses have one grant per kind. */
-        ALL
+        ALL,
+        /** The service, items, flags and routing rules of the named application, and reading the shared items. */
+        OWNER,
+        /** Stopping and undoing changes without review, for the named application or all. Takes the role editor. */
+        ON_CALL
     }
 }

@@ -48,6 +48,11 @@ public abstract sealed class AccessException extends RuntimeException {
                             : ", which an admin of the namespace grants"));
         }
 
+        /** Denies a user who is on call more than that allows, such as {@code not enable a flag}. */
+        public static ForbiddenException ofOnCall(String limit) {
+            return new ForbiddenException("a user who is on call may " + limit + ": ask an admin, or use a change set");
+        }
+
         /** Denies access to the secrets of something, such as {@code namespace shop}. */
         static ForbiddenException ofSecrets(String of) {
             return new ForbiddenException("the right to read the secrets of " + of

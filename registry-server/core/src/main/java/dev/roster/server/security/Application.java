@@ -7,7 +7,9 @@ import dev.roster.server.store.ReadView;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * An application identity (service account). It has the basic rights of an application without any grant.
@@ -23,11 +25,6 @@ public record Application(ApplicationName name, List<String> profiles, String cr
 
     /** Maximum number of profiles of one application. */
     public static final int MAX_PROFILES = 20;
-
-    /** Name of the item that all applications of a namespace share. */
-    private static final String SHARED = "application";
-    /** Prefix of the items that hold feature flags. */
-    private static final String FLAG_SET = "roster.flags.";
 
     /** The profile of Spring Boot when there is none. */
     private static final String NO_PROFILE = "default";
@@ -62,12 +59,18 @@ public record Application(ApplicationName name, List<String> profiles, String cr
                 new Grant(Role.READER, Kind.SERVICES, null), new Grant(Role.APPLICATION, Kind.KEYS, own),
                 // Application names have no colon, so this prefix cannot match another application.
                 new Grant(Role.APPLICATION, Kind.KEYS, own + ":*")));
-        for (String item : List.of(SHARED, own)) {
+        for (String item : List.of(ApplicationItems.SHARED, own)) {
             grants.add(new Grant(Role.READER, Kind.ITEMS, item));
-            grants.add(new Grant(Role.READER, Kind.ITEMS, FLAG_SET + item));
+            grants.add(new Grant(Role.READER, Kind.ITEMS, ApplicationItems.FLAG_SET + item));
             grants.add(new Grant(Role.READER, Kind.ITEMS, item + "-" + NO_PROFILE));
             profiles.forEach(profile -> grants.add(new Grant(Role.READER, Kind.ITEMS, item + "-" + profile)));
         }
         return grants;
+    }
+
+    /** Returns the names of a namespace's applications. */
+    static Set<String> names(ReadView view, NamespaceName namespace) {
+        return view.read(StoredApplication.all(namespace), Integer.MAX_VALUE).keys().stream()
+                .map(stored -> StoredApplication.of(stored).application().name().name()).collect(Collectors.toSet());
     }
 }

@@ -99,6 +99,19 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         AuditContext.allowed(needed, () -> rights.reasons(needed, place));
     }
 
+    /** Returns whether the caller is a user who is on call for an item. */
+    public boolean isOnCall(AccessScope item) {
+        return !isApplication() && rights.onCall(item).isPresent();
+    }
+
+    /** Requires that the caller is on call for an item. */
+    public void requireOnCall(AccessScope item) {
+        if (!isOnCall(item)) {
+            throw ForbiddenException.ofGrant(Role.EDITOR, item);
+        }
+        AuditContext.allowed(Role.EDITOR, () -> rights.onCall(item).stream().toList());
+    }
+
     /** Requires a role in a scope, where a denial must suggest that narrow grant and not the role as a whole. */
     public void requireGrant(Role needed, AccessScope place) {
         if (!may(needed, place)) {

@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +24,13 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9.:_-]{0,127}\\*?");
     private static final Pattern TEXT = Pattern.compile("(\\S+)(?: ([a-z]+)(?:/(\\S+))?)?");
+
+    /** No item can have such a name, so earlier releases read these two grants and give nothing by them. */
+    private static final String OWNER = "owner:";
+    private static final String ON_CALL = "on-call:";
+
+    /** Leaves room for the prefixes of its items. */
+    private static final Pattern APPLICATION = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,109}");
 
     /** Rejects invalid combinations with {@link InvalidArgumentException}. */
     public Grant {
@@ -48,6 +56,55 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
     /** Creates a grant on a whole namespace. */
     public Grant(Role role) {
         this(role, null, null);
+    }
+
+    /** Returns the grant of a role on an application's service, items, flags and routing rules. */
+    public static Grant owning(Role role, @Nullable String application) {
+        return new Grant(role, Kind.ITEMS, OWNER + checkedApplication(application));
+    }
+
+    /**
+     * Returns the grant to stop and undo changes without review.
+     *
+     * @param application null for all items of the namespace
+     */
+    public static Grant onCall(Role role, @Nullable String application) {
+        if (role != Role.EDITOR) {
+            throw new InvalidArgumentException("role", role.label(), "editor, with the kind on_call");
+        }
+        return new Grant(role, Kind.ITEMS, ON_CALL + (application == null ? "" : checkedApplication(application)));
+    }
+
+    private static String checkedApplication(@Nullable String name) {
+        if (name == null || !APPLICATION.matcher(name).matches()) {
+            throw new InvalidArgumentException("name", name, "the name of one application, of at most 110 characters");
+        }
+        return name;
+    }
+
+    /** Returns the application that it makes its holder an owner of. */
+    public Optional<String> owned() {
+        return application(OWNER).filter(application -> !application.isEmpty());
+    }
+
+    /** Returns the application that it puts its holder on call for; an empty name for the whole namespace. */
+    public Optional<String> onCallFor() {
+        return application(ON_CALL).filter(_ -> role == Role.EDITOR);
+    }
+
+    private Optional<String> application(String prefix) {
+        return Optional.ofNullable(name).filter(text -> kind == Kind.ITEMS && text.startsWith(prefix))
+                .map(text -> text.substring(prefix.length()))
+                .filter(application -> application.isEmpty() || APPLICATION.matcher(application).matches());
+    }
+
+    /** Returns the ordinary grants that come with owning an application, or with being on call. */
+    Stream<Grant> implied() {
+        return Stream.concat(owned().stream().flatMap(application -> ApplicationItems.grants(role, application)),
+                onCallFor().stream().flatMap(application -> application.isEmpty()
+                        ? Stream.of(new Grant(Role.READER, Kind.ITEMS, null),
+                                new Grant(Role.READER, Kind.SERVICES, null))
+                        : ApplicationItems.grants(Role.READER, application)));
     }
 
     /** Returns a grant on a key, a prefix or all keys; empty for any other range, which no grant can express. */

@@ -10,9 +10,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,10 @@ public final class GrantSet {
 
     private final List<Grant> grants;
     private final Role whole;
+
+    /** The role on the profile items of each application that is owned, or on call. */
+    private final Map<String, Role> profiles = new HashMap<>();
+    private final Set<String> applications;
     private final Map<Kind, Names> kinds = new EnumMap<>(Kind.class);
     private final Map<Grant, KeyRange> onKeys = new LinkedHashMap<>();
     /** Built lazily, since most callers never use keys. */
@@ -68,6 +75,11 @@ public final class GrantSet {
     }
 
     GrantSet(Collection<Grant> grants) {
+        this(grants, Set::of);
+    }
+
+    /** @param applications gives the names of the namespace's applications, whose items are no profiles of an owned one */
+    GrantSet(Collection<Grant> grants, Supplier<Set<String>> applications) {
         this.grants = grants.stream().distinct().sorted(ORDER).toList();
         Role onWhole = Role.NONE;
         for (Grant grant : this.grants) {
@@ -80,6 +92,17 @@ public final class GrantSet {
             grant.keys().ifPresent(range -> onKeys.put(grant, range));
         }
         this.whole = onWhole;
+        for (Grant grant : this.grants) {
+            grant.implied().forEach(implied -> {
+                String application = grant.owned().or(grant::onCallFor).orElseThrow();
+                if ((application + "-*").equals(implied.name())) {
+                    profiles.merge(application, implied.role(), Names::higher);
+                } else {
+                    kinds.computeIfAbsent(Objects.requireNonNull(implied.kind()), _ -> new Names()).add(implied);
+                }
+            });
+        }
+        this.applications = profiles.isEmpty() ? Set.of() : applications.get();
     }
 
     /** Returns the grants, sorted by their text. */
@@ -87,9 +110,21 @@ public final class GrantSet {
         return grants;
     }
 
+    /** Returns the grants, followed by the ordinary ones that owning and being on call imply. */
+    public List<Grant> withImplied() {
+        return Stream.concat(grants.stream(), grants.stream().flatMap(Grant::implied)).distinct().toList();
+    }
+
+    /** Returns the grant that puts the holder on call for an item. */
+    Optional<Grant> onCall(String item) {
+        return grants.stream().filter(grant -> grant.onCallFor().filter(application -> application.isEmpty()
+                || ApplicationItems.belongs(item, application, applications::contains)).isPresent()).findFirst();
+    }
+
     /** Returns a grant that gives a role in a scope; empty if none does. */
     Optional<Grant> giving(Role needed, @Nullable Kind kind, @Nullable String name) {
-        return grants.stream().filter(grant -> grant.role().includes(needed) && grant.covers(kind, name)).findFirst()
+        return grants.stream().filter(grant -> Stream.concat(Stream.of(grant), grant.implied())
+                .anyMatch(one -> one.role().includes(needed) && one.covers(kind, name))).findFirst()
                 .or(() -> routedService(kind, name).filter(_ -> needed == Role.READER)
                         .flatMap(service -> giving(needed, Kind.SERVICES, service)));
     }
@@ -115,6 +150,14 @@ public final class GrantSet {
     Role on(@Nullable Kind kind, @Nullable String name) {
         Names names = kind == null ? null : kinds.get(kind);
         Role role = names == null ? whole : Names.higher(whole, names.on(name));
+        if (kind == Kind.ITEMS && name != null) {
+            for (Map.Entry<String, Role> owned : profiles.entrySet()) {
+                if (name.startsWith(owned.getKey())
+                        && ApplicationItems.belongs(name, owned.getKey(), applications::contains)) {
+                    role = Names.higher(role, owned.getValue());
+                }
+            }
+        }
         return role == Role.NONE && routedService(kind, name)
                 .filter(service -> on(Kind.SERVICES, service).includes(Role.READER)).isPresent() ? Role.READER : role;
     }

@@ -191,6 +191,15 @@ public final class Grants {
                 "the grants of " + holder + " are being changed concurrently, try again"));
     }
 
+    /** Returns whether a namespace has an application, or is named in a grant or in a user's right to secrets. */
+    public static boolean givesAccess(ReadView view, NamespaceName namespace) {
+        return view.count(StoredApplication.all(namespace)) > 0
+                || view.read(StoredGrants.ALL, Integer.MAX_VALUE).keys().stream()
+                        .anyMatch(entry -> entry.key().utf8().endsWith("/" + namespace))
+                || view.read(Users.ALL, Integer.MAX_VALUE).keys().stream()
+                        .anyMatch(entry -> StoredUser.of(entry).user().secrets().namespaces().contains(namespace));
+    }
+
     /**
      * A grantee that has a permission.
      *
@@ -229,7 +238,8 @@ public final class Grants {
             if (entry.key().utf8().endsWith("/" + namespace)) {
                 StoredGrants stored = StoredGrants.of(entry);
                 stored.grants().stream()
-                        .filter(grant -> new GrantSet(List.of(grant)).on(place.kind(), name).includes(needed))
+                        .filter(grant -> new GrantSet(List.of(grant), () -> Application.names(view, namespace))
+                                .on(place.kind(), name).includes(needed))
                         .findFirst().ifPresent(grant -> found.add(new Allowed(stored.holder(), grant.toString())));
             }
         });

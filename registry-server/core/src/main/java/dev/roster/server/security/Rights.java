@@ -9,8 +9,11 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,11 +47,18 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
 
     /** Returns the rights of a global role plus grants. */
     public static Rights of(Role everywhere, Map<NamespaceName, ? extends Collection<Grant>> granted) {
+        return of(everywhere, granted, _ -> Set.of());
+    }
+
+    /** @param applications gives the names of a namespace's applications */
+    static Rights of(Role everywhere, Map<NamespaceName, ? extends Collection<Grant>> granted,
+            Function<NamespaceName, Set<String>> applications) {
         if (granted.isEmpty()) {
             return of(everywhere);
         }
         SortedMap<NamespaceName, GrantSet> sets = new TreeMap<>();
-        granted.forEach((namespace, grants) -> sets.put(namespace, new GrantSet(grants)));
+        granted.forEach(
+                (namespace, grants) -> sets.put(namespace, new GrantSet(grants, () -> applications.apply(namespace))));
         return new Rights(everywhere, sets, null, Map.of());
     }
 
@@ -127,6 +137,24 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
         }
         GrantSet grants = place.namespace() == null ? null : granted.get(place.namespace());
         return grants != null && grants.on(place.kind(), place.name()).includes(needed);
+    }
+
+    /**
+     * Returns the grant that puts the caller on call for an item. A token must allow editing it, or be on call itself; an admin
+     * can issue such a token.
+     */
+    Optional<String> onCall(AccessScope item) {
+        NamespaceName namespace = Objects.requireNonNull(item.namespace());
+        Optional<String> own = Optional.ofNullable(granted.get(namespace))
+                .flatMap(grants -> grants.onCall(Objects.requireNonNull(item.name())))
+                .map(grant -> withGroup(reason(grant, namespace)));
+        if (limit == null) {
+            return own;
+        }
+        boolean admin = new Rights(everywhere, granted, null, groups).allow(Role.ADMIN, AccessScope.of(namespace));
+        Optional<String> ofToken = limit.onCall(item);
+        return own.filter(_ -> ofToken.isPresent() || limit.allow(Role.EDITOR, item))
+                .or(() -> ofToken.filter(_ -> admin));
     }
 
     /**

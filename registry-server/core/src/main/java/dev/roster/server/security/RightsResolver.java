@@ -60,7 +60,7 @@ final class RightsResolver {
             add(view, Grantee.ofGroup(group.name()), granted,
                     (namespace, grant) -> givers.put(Rights.reason(grant, namespace), group.name()));
         }
-        return Rights.of(everywhere, granted).by(givers);
+        return Rights.of(everywhere, granted, namespace -> Application.names(view, namespace)).by(givers);
     }
 
     /** Returns what an application may do. */
@@ -69,7 +69,7 @@ final class RightsResolver {
             Map<NamespaceName, List<Grant>> granted = new TreeMap<>();
             granted.put(application.name().namespace(), application.ownGrants());
             add(view, Grantee.of(application.name()), granted, (_, _) -> {});
-            return Rights.of(Role.NONE, granted);
+            return Rights.of(Role.NONE, granted, namespace -> Application.names(view, namespace));
         });
     }
 

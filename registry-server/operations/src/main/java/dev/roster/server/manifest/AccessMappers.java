@@ -189,6 +189,9 @@ final class AccessMappers {
             String[] target = words[1].split("/", 2);
             Kind kind = item.choice(Kind.class, target[0]);
             String name = target.length > 1 ? target[1] : null;
+            if (kind == Kind.OWNER || kind == Kind.ON_CALL) {
+                return List.of(kind == Kind.OWNER ? Grant.owning(role, name) : Grant.onCall(role, name));
+            }
             if (kind != Kind.ALL) {
                 return List.of(new Grant(role, AccessScope.Kind.valueOf(kind.name()), name));
             }
@@ -201,8 +204,15 @@ final class AccessMappers {
         private static List<String> form(List<Grant> grants) {
             Set<String> all = grants.stream().map(Grant::toString).collect(Collectors.toSet());
             return grants.stream().map(grant -> grant.name() != null && Stream.of(AccessScope.Kind.values())
-                    .allMatch(kind -> all.contains(text(grant, kind.label()))) ? text(grant, "all") : grant.toString())
+                    .allMatch(kind -> all.contains(text(grant, kind.label()))) ? text(grant, "all") : text(grant))
                     .distinct().sorted().toList();
+        }
+
+        private static String text(Grant grant) {
+            return grant.owned().map(application -> grant.role().label() + " owner/" + application)
+                    .or(() -> grant.onCallFor()
+                            .map(application -> "editor on_call" + (application.isEmpty() ? "" : "/" + application)))
+                    .orElseGet(grant::toString);
         }
 
         private static String text(Grant grant, String kind) {

@@ -23,7 +23,12 @@ final class WireGrants {
     private WireGrants() {}
 
     static Grant grant(dev.roster.server.security.Grant grant) {
-        return new Grant(WireSecurity.role(grant.role()), kind(grant.kind()), grant.name());
+        var role = WireSecurity.role(grant.role());
+        return grant.owned().map(application -> new Grant(role, Grant.Kind.OWNER, application))
+                .or(() -> grant.onCallFor()
+                        .map(application -> new Grant(role, Grant.Kind.ON_CALL,
+                                application.isEmpty() ? null : application)))
+                .orElseGet(() -> new Grant(role, kind(grant.kind()), grant.name()));
     }
 
     static HolderGrants record(Granted granted) {
@@ -47,8 +52,7 @@ final class WireGrants {
             }
             try {
                 for (Grant one : Grant.expand(List.of(grant))) {
-                    grants.add(new dev.roster.server.security.Grant(WireSecurity.read(one.role()), kind(one.kind()),
-                            one.name()));
+                    grants.add(read(one));
                 }
             } catch (InvalidArgumentException e) {
                 throw ProblemException.invalidArgument(path + "." + e.field(), e.value(), e.expected());
@@ -57,9 +61,18 @@ final class WireGrants {
         return grants;
     }
 
+    private static dev.roster.server.security.Grant read(Grant grant) {
+        Role role = WireSecurity.read(grant.role());
+        return switch (grant.kind()) {
+            case OWNER -> dev.roster.server.security.Grant.owning(role, grant.name());
+            case ON_CALL -> dev.roster.server.security.Grant.onCall(role, grant.name());
+            case null, default -> new dev.roster.server.security.Grant(role, kind(grant.kind()), grant.name());
+        };
+    }
+
     static List<NamespaceGrants> byNamespace(Map<NamespaceName, GrantSet> granted) {
         return granted.entrySet().stream().map(entry -> new NamespaceGrants(entry.getKey().value(),
-                entry.getValue().grants().stream().map(WireGrants::grant).toList())).toList();
+                entry.getValue().withImplied().stream().map(WireGrants::grant).toList())).toList();
     }
 
     static SortedMap<NamespaceName, List<dev.roster.server.security.Grant>> readByNamespace(
@@ -93,7 +106,7 @@ final class WireGrants {
             case ITEMS -> Kind.ITEMS;
             case KEYS -> Kind.KEYS;
             case KV -> Kind.KV;
-            case ALL -> throw new IllegalArgumentException("a grant on all kinds must be expanded first");
+            case ALL, OWNER, ON_CALL -> throw new IllegalArgumentException(kind + " is no kind of resource");
         };
     }
 
