@@ -8,6 +8,7 @@ import dev.roster.server.kv.Tree;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.Grants;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -71,10 +72,11 @@ public final class Namespaces {
                 new ValueWriter(VERSION).text(label.id).text(label.name).text(label.description).toValue()))));
     }
 
-    /** Removes the label of an empty namespace. Returns false if it has content. Blocks on the store. */
+    /** Removes the label of an empty namespace. Returns false if it has content, or access that a later namespace of this name would inherit. Blocks on the store. */
     public boolean remove(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.EDITOR, namespace, null);
-        if (list(caller, Outcome.await(store.linearizableView()), List.of()).names.contains(namespace)) {
+        ReadView view = Outcome.await(store.linearizableView());
+        if (list(caller, view, List.of()).names.contains(namespace) || Grants.givesAccess(view, namespace)) {
             return false;
         }
         if (label(namespace).isPresent()) {

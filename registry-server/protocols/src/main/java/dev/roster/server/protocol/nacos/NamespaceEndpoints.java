@@ -88,7 +88,8 @@ public final class NamespaceEndpoints implements Calls {
     private void remove(Caller caller, NamespaceName namespace) {
         if (!namespaces.remove(caller, namespace)) {
             throw new ProblemException(ProblemReport.of(ProblemKind.CONFLICT,
-                    "Namespace " + namespace + " ends with its last service, item and key: remove those"));
+                    "Namespace " + namespace
+                            + " still has services, items, keys, applications, grants or users who may read its secrets: remove those"));
         }
     }
 
