@@ -122,7 +122,8 @@ final class RosterRecovery {
 
     private static Object receive(RosterMember member, Path directory, Path backup) throws IOException {
         try (InputStream in = Files.newInputStream(backup)) {
-            return new Restoration(member.store(), directory, () -> Long.MAX_VALUE).receive(in).orElseThrow();
+            return new Restoration(member.store(), directory, () -> Long.MAX_VALUE, InstantSource.system()).receive(in)
+                    .orElseThrow();
         }
     }
 }

@@ -23,8 +23,8 @@ class BackupConfiguration {
     }
 
     @Bean
-    Restoration restoration(Store store, DataDirectory data, AtomixReplicator replicator) {
-        return new Restoration(store, data.scratch("received"), replicator::stateLimit);
+    Restoration restoration(Store store, DataDirectory data, AtomixReplicator replicator, InstantSource clock) {
+        return new Restoration(store, data.scratch("received"), replicator::stateLimit, clock);
     }
 
     @Bean

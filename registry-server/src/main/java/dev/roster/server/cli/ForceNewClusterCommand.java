@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.InstantSource;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.FileSystemUtils;
@@ -118,7 +119,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
             throws IOException, OperatorCommand.Refused {
         try (LoneMember founder = LoneMember.begin(built, origin)) {
             new Restoration(new ReplicatedStore(founder.replicator(), Runnable::run), scratch,
-                    () -> AtomixReplicator.MAX_STATE_BYTES).restore(backup, true);
+                    () -> AtomixReplicator.MAX_STATE_BYTES, InstantSource.system()).restore(backup, true);
             founder.takeSnapshot();
         } catch (MemberStartException | StoreException | UncheckedIOException e) {
             FileSystemUtils.deleteRecursively(built);

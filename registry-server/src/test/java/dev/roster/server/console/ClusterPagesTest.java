@@ -1,5 +1,14 @@
 package dev.roster.server.console;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.RestoreMark;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,10 +16,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
+import org.springframework.beans.factory.annotation.Autowired;
 
 class ClusterPagesTest extends ConsoleTest {
+
+    @Autowired
+    private Store store;
 
     @Test
     void tellsAReaderWhetherAMemberMayFailAndOffersNothing() {
@@ -78,6 +89,8 @@ class ClusterPagesTest extends ConsoleTest {
         assertThat(browser.status()).isEqualTo(400);
         assertThat(send(here("/configs/later")).statusCode()).isEqualTo(200);
         restore(backup, "replace-everything");
+        // The other tests of this server expect version numbers that begin with 1.
+        Outcome.await(AuditContext.outside(() -> store.commit(Txn.of(new Operation.DeleteKeys(RestoreMark.KEY)))));
 
         assertThat(shown()).contains("The backup was restored, which ended all sessions");
         browser.press(browser.button("Sign in"), Map.of("username", "admin", "password", adminPassword()));

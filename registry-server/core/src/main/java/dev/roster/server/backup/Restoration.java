@@ -7,11 +7,11 @@ import dev.roster.server.store.CommandResult.Restored;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.DataVersionUnknownException;
@@ -23,6 +23,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
@@ -31,16 +32,13 @@ import java.util.function.LongSupplier;
  * Restores backups. The file is staged in the store in parts, by ordinary writes; then one command replaces the state
  * on all members atomically. A failure before that changes nothing.
  *
- * <p>Keys: {@code cluster/restore/part/<id>/<number>} during a restore, and {@code cluster/restore/done} with the id of
- * the last restored backup. Backups exclude all keys below {@code cluster/restore/}, so console sessions are there too.
+ * <p>Keys: {@code cluster/restore/part/<id>/<number>} during a restore, and the {@link RestoreMark}.
+ * Backups exclude all keys below {@code cluster/restore/}, so console sessions are there too.
  */
 public final class Restoration {
 
     /** The prefix of all keys that backups exclude. */
     static final Key AREA = Key.of("cluster/restore/");
-
-    /** Holds the id of the last restored backup. */
-    private static final Key DONE = Key.of("cluster/restore/done");
 
     /** Bytes of one part: a log entry of the usual size. */
     private static final int PART_BYTES = 256 * 1024;
@@ -50,6 +48,7 @@ public final class Restoration {
 
     private final Store store;
     private final Path directory;
+    private final InstantSource clock;
     private final LongSupplier maxBytes;
     private final Semaphore turn = new Semaphore(1);
 
@@ -59,7 +58,8 @@ public final class Restoration {
      * @param directory where uploaded files are kept until they are restored
      * @param maxBytes how much memory keys, values and leases may take
      */
-    public Restoration(Store store, Path directory, LongSupplier maxBytes) {
+    public Restoration(Store store, Path directory, LongSupplier maxBytes, InstantSource clock) {
+        this.clock = clock;
         this.store = store;
         this.directory = directory;
         this.maxBytes = maxBytes;
@@ -138,13 +138,13 @@ public final class Restoration {
 
     /** Returns the revision of the last restore that this member has applied, or 0. */
     public long lastRevision() {
-        return store.view().find(DONE).map(done -> done.modified().value()).orElse(0L);
+        return RestoreMark.read(store.view()).revision();
     }
 
     /** Reads the restore state linearizably. */
     Holding look() {
         ReadView view = Outcome.await(store.linearizableView());
-        return new Holding(view.find(DONE).map(KeyValue::value).map(Value::utf8),
+        return new Holding(Optional.of(RestoreMark.read(view).backup()).filter(id -> !id.isEmpty()),
                 view.count(KeyRange.ALL) == view.count(KeyRange.prefix(AREA)));
     }
 
@@ -176,8 +176,9 @@ public final class Restoration {
         boolean restored = false;
         try {
             stage(file, prefix);
+            Value mark = RestoreMark.next(Outcome.await(store.linearizableView()), file.id(), clock.instant());
             Restored result = Outcome.await(store.restore(
-                    new Restore(Key.of(prefix), ontoEmpty, new PutKey(DONE, Value.of(file.id())))));
+                    new Restore(Key.of(prefix), ontoEmpty, new PutKey(RestoreMark.KEY, mark))));
             restored = true;
             return result;
         } finally {

@@ -28,6 +28,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -118,7 +119,7 @@ class BackupFileTest {
                         ? CompletableFuture.failedFuture(new DataVersionUnknownException(version, List.of("m2")))
                         : super.agreeOn(version);
             }
-        }, folder, () -> maxBytes);
+        }, folder, () -> maxBytes, InstantSource.system());
     }
 
     private RestoreSeed seed() {

@@ -58,6 +58,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -282,9 +283,10 @@ final class Site implements AutoCloseable {
     }
 
     void restore(Path file) throws IOException {
-        new Restoration(store, Objects.requireNonNull(file.getParent()), () -> Long.MAX_VALUE).restore(
-                BackupFile.check(file),
-                false);
+        new Restoration(store, Objects.requireNonNull(file.getParent()), () -> Long.MAX_VALUE, InstantSource.system())
+                .restore(
+                        BackupFile.check(file),
+                        false);
     }
 
     @Override

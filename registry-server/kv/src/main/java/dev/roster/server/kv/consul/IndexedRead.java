@@ -2,6 +2,7 @@ package dev.roster.server.kv.consul;
 
 import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
@@ -21,7 +22,9 @@ public final class IndexedRead<T> {
     /** @param range store keys, one of which changes after {@code revision} whenever the result does */
     IndexedRead(List<T> found, long index, Store store, KeyRange range, Revision revision) {
         this.found = found;
-        this.index = index;
+        // A restore brings back old indexes, and a client waits for a higher one.
+        long restored = RestoreMark.read(store.view()).revision();
+        this.index = restored > revision.value() ? index : Math.max(index, restored);
         this.store = store;
         this.range = range;
         this.revision = revision;

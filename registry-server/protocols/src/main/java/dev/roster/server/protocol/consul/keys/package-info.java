@@ -10,7 +10,7 @@
  * <ul>
  * <li>Beyond 4,096 deleted keys or prefixes, close neighbours are remembered by the prefix that they share. The index
  *     rises there once.
- * <li>A restore brings back the indexes of the backup. Clients notice when their {@code wait} is over.
+ * <li>A restore brings back the indexes of the backup in entries, and raises the index of every query.
  * </ul>
  *
  * <h2>Sessions</h2>

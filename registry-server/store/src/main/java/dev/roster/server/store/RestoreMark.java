@@ -1,0 +1,57 @@
+package dev.roster.server.store;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * What the last restore of a backup has recorded. Backups exclude it.
+ *
+ * <p>Format 1 is the id of the backup. Format 2 adds, after spaces, its number, the time in milliseconds and the floor.
+ *
+ * @param backup the id of the backup; empty if there was no restore
+ * @param revision the store revision of the restore
+ * @param at when it happened; the epoch if that is not known
+ * @param versionFloor a number above all versions of items that the restore may have lost; 0 if not known
+ */
+public record RestoreMark(String backup, long revision, Instant at, long versionFloor) {
+
+    public static final Key KEY = Key.of("cluster/restore/done");
+
+    private static final RestoreMark NONE = new RestoreMark("", 0, Instant.EPOCH, 0);
+    private static final Instant ORIGIN = Instant.parse("2026-01-01T00:00:00Z");
+
+    /** For the writes between reading the last mark and the restore. */
+    private static final int MARGIN = 1000;
+
+    public static RestoreMark read(ReadView view) {
+        return view.find(KEY).map(stored -> {
+            String[] fields = stored.value().utf8().split(" ", -1);
+            long revision = stored.modified().value();
+            return fields.length == 1
+                    ? new RestoreMark(fields[0], revision, Instant.EPOCH, 0)
+                    : new RestoreMark(fields[0], revision, Instant.ofEpochMilli(Long.parseLong(fields[2])),
+                            Long.parseLong(fields[3]));
+        }).orElse(NONE);
+    }
+
+    /**
+     * Returns the value for a restore that replaces this view. Each version took a revision here. What another cluster did
+     * after the backup is unknown, so the floor also grows by one per second.
+     */
+    public static Value next(ReadView view, String backup, Instant now) {
+        RestoreMark last = read(view);
+        long floor = Math.max(Duration.between(ORIGIN, now).toSeconds(),
+                last.versionFloor + view.revision().value() - last.revision + MARGIN);
+        return Value.of(backup + " 2 " + now.toEpochMilli() + " " + floor);
+    }
+
+    /** Returns whether a key has not been written since it was restored. */
+    public boolean brought(KeyValue key) {
+        return key.modified().value() < revision;
+    }
+
+    /** Returns the condition that no other restore has happened. */
+    public Compare unchanged() {
+        return revision == 0 ? Compare.absent(KEY) : Compare.modifiedAt(KEY, new Revision(revision));
+    }
+}
