@@ -1591,6 +1591,10 @@ paths:
           schema: {type: string}
           example: 10.0.0.7
         - $ref: '#/components/parameters/label'
+        - name: at
+          in: query
+          description: Read what all clients had at this time. Fails with 404 if the history no longer reaches back so far
+          schema: {type: string, format: date-time}
         - $ref: '#/components/parameters/secrets'
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
@@ -1880,6 +1884,92 @@ paths:
         '413': {$ref: '#/components/responses/BodyTooLarge'}
         '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '428': {$ref: '#/components/responses/PreconditionRequired'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/config-changes/preview:
+    post:
+      operationId: previewConfigChanges
+      tags: [configuration]
+      summary: Preview changes of items
+      description: |
+        Makes the same decision as `changeConfigs`, with the same errors, and changes nothing. It does not call a Git repository.
+        Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ConfigChangesRequest'}
+            example:
+              changes:
+                - {name: orders, action: publish, expectedVersion: 3, format: yaml, content: "greeting: Hello\n"}
+      responses:
+        '200':
+          description: What would be published
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConfigPreview'}
+              example:
+                changes:
+                  - {name: orders, baseVersion: 3, version: 4, deleted: false, before: "greeting: Hi\n", after: "greeting: Hello\n"}
+                rejections: []
+        '400': {$ref: '#/components/responses/InvalidDocument'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/VersionNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/VersionMismatch'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '428': {$ref: '#/components/responses/PreconditionRequired'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/config-undos:
+    post:
+      operationId: undoConfigs
+      tags: [configuration]
+      summary: Revert a change set, or restore to a time
+      description: |
+        One atomic change over configuration, flags and routing. A revert keeps later edits to other properties. Current secrets and
+        disabled flags stay as they are, unless the request says otherwise. Where review is required, it requests the review of a
+        change set, unless `emergency` gives a reason. Role editor on the items that change, or on call for them.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/UndoRequest'}
+            example: {application: orders, at: '2026-01-31T14:05:00Z', preview: true}
+      responses:
+        '200':
+          description: What was undone, or would be
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/UndoResult'}
+              example:
+                revision: 42
+                review: false
+                changes:
+                  - {name: orders, baseVersion: 4, version: 5, deleted: false, before: "greeting: Hello\n", after: "greeting: Hi\n"}
+                conflicts: []
+                kept: []
+                rejections: []
+        '400': {$ref: '#/components/responses/InvalidDocument'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/VersionNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/VersionMismatch'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -3761,6 +3851,10 @@ paths:
           schema: {type: string}
         - $ref: '#/components/parameters/clientAddress'
         - $ref: '#/components/parameters/label'
+        - name: at
+          in: query
+          description: Read what all clients had at this time. Fails with 404 if the history no longer reaches back so far
+          schema: {type: string, format: date-time}
         - $ref: '#/components/parameters/secrets'
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
@@ -3800,6 +3894,7 @@ paths:
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/VersionNotFound'}
         '429': {$ref: '#/components/responses/TooManyRequests'}
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
@@ -4278,13 +4373,13 @@ paths:
       tags: [configuration]
       summary: Advance or end a gray release
       description: |
-        `If-Match` names the number of the gray release that the caller has seen.
+        `If-Match` names the number of the gray release that the caller has seen; `abort` works without it.
 
         - `pause`: it stays at its step; it is still rolled back if need be
         - `resume`: it goes on, and its step bakes again
         - `advance`: the next step is made now
         - `promote`: the document is published for all clients, as the next version
-        - `abort`: all clients return to the previous version
+        - `abort`: all clients return to the previous version. A user who is on call may abort, with the reason in `comment`
 
         Role editor.
       parameters:
@@ -8736,7 +8831,7 @@ components:
     Name: {type: string, pattern: '^[A-Za-z0-9]([A-Za-z0-9._-]{0,126}[A-Za-z0-9])?$'}
     UserName: {type: string, pattern: '^[a-z0-9][a-z0-9._-]{0,62}$'}
     Role: {type: string, enum: [none, reader, application, editor, admin], description: 'Each may do all that the one before may; none is nothing but what was granted'}
-    GrantKind: {type: string, enum: [services, items, keys, kv, all], description: 'Services with their instances, configuration items, coordination objects, or keys with their values. `all` is accepted only in the grants of a request, with a name. It is stored and returned as four grants, one per kind'}
+    GrantKind: {type: string, enum: [services, items, keys, kv, all, owner, on_call], description: 'Services with their instances, configuration items, coordination objects, or keys with their values. `all` is accepted only in the grants of a request, with a name. It is stored and returned as four grants, one per kind. `owner` and `on_call` name an application; `on_call` without a name covers the namespace'}
     Grant:
       type: object
       required: [role]
@@ -9117,6 +9212,7 @@ components:
       properties:
         action: {$ref: '#/components/schemas/CanaryAction', description: Required}
         version: {type: string, description: Required. The version of the canary}
+        emergency: {type: string, minLength: 1, maxLength: 200, description: The reason of a user who rolls back while on call}
     LogLevelReportRequest:
       type: object
       additionalProperties: false
@@ -9883,6 +9979,75 @@ components:
       properties:
         changes: {type: array, minItems: 1, maxItems: 200, items: {$ref: '#/components/schemas/ConfigChangeRequest'}, description: Needed}
         emergency: {type: string, minLength: 1, maxLength: 200, description: 'Why it cannot wait for the review that the namespace requires, in one line; for its admins'}
+    ConfigPreview:
+      type: object
+      required: [changes, rejections]
+      properties:
+        changes: {type: array, items: {$ref: '#/components/schemas/PreviewedChange'}}
+        rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}}
+    PreviewedChange:
+      type: object
+      description: Secrets are masked. After 512 KiB of documents, the further items lack them
+      required: [name, deleted]
+      properties:
+        name: {type: string}
+        baseVersion: {type: integer, format: int64, description: Left out if the item does not exist}
+        version: {type: integer, format: int64, description: Left out if a review comes first}
+        deleted: {type: boolean}
+        before: {type: string}
+        after: {type: string}
+    ClientRejection:
+      type: object
+      description: Running clients that will reject a document. Reported for the first 200 items of a preview
+      required: [item, clients, reason]
+      properties:
+        item: {type: string}
+        application: {type: string}
+        clients: {type: integer, format: int32}
+        reason: {type: string}
+    GitOverride:
+      type: object
+      required: [item, flag, by, at]
+      properties:
+        item: {type: string}
+        flag: {type: string}
+        by: {type: string}
+        reason: {type: string}
+        at: {type: string, format: date-time}
+    UndoRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        changeSet: {type: integer, format: int64, description: The change set to revert; either this or `at`}
+        at: {type: string, format: date-time, description: The time to restore}
+        application: {type: string, description: 'With `at`: the application to restore; left out for the whole namespace'}
+        preview: {type: boolean, default: false}
+        revision: {type: integer, format: int64, description: That of the preview; the undo is rejected if an item has changed since}
+        conflicts: {$ref: '#/components/schemas/UndoResolution', description: Required if there are conflicts}
+        restoreSecrets: {type: boolean, default: false, description: Whether secrets get their earlier values too}
+        enableFlags: {type: boolean, default: false, description: Whether flags that are disabled now may be enabled}
+        comment: {type: string, maxLength: 500}
+        emergency: {type: string, minLength: 1, maxLength: 200, description: Why it cannot wait for review; for admins and users who are on call}
+    UndoResolution: {type: string, enum: [keep, overwrite], description: '`overwrite` loses later edits; other conflicts stay as they are'}
+    UndoReason: {type: string, enum: [changed_again, history_pruned, gray_release, secret, disabled_flag]}
+    UndoNote:
+      type: object
+      required: [item, reason]
+      properties:
+        item: {type: string}
+        name: {type: string, description: A property or flag; left out for the item as a whole}
+        reason: {$ref: '#/components/schemas/UndoReason'}
+    UndoResult:
+      type: object
+      required: [revision, review, changes, conflicts, kept, rejections]
+      properties:
+        revision: {type: integer, format: int64}
+        review: {type: boolean, description: 'Whether it needs a review, and so is not published at once'}
+        changeSet: {type: integer, format: int64, description: The change set that awaits that review}
+        changes: {type: array, items: {$ref: '#/components/schemas/PreviewedChange'}}
+        conflicts: {type: array, items: {$ref: '#/components/schemas/UndoNote'}}
+        kept: {type: array, items: {$ref: '#/components/schemas/UndoNote'}}
+        rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}}
     ChangedConfig:
       type: object
       required: [name, version]
@@ -9902,6 +10067,7 @@ components:
         labels: {type: object, additionalProperties: {type: string}, description: 'At most 32, keys to 63 and values to 128 characters'}
         owner: {type: string, maxLength: 200, description: Its owner}
         description: {type: string, maxLength: 2000, description: What it is for}
+        emergency: {type: string, minLength: 1, maxLength: 200, description: 'Needed to change a label `apollo/*` or `nacos/*` where review is required; for admins of the namespace'}
     ConfigDetails:
       type: object
       required: [labels, number]
@@ -10050,6 +10216,7 @@ components:
         overrides: {type: array, items: {$ref: '#/components/schemas/ConfigOverride'}}
         uncertainLines: {type: array, description: Changed lines that depend on a document which was not evaluated for every reader, items: {type: integer, format: int32}}
         forecasts: {type: array, items: {$ref: '#/components/schemas/PropertyForecast'}}
+        rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}, description: Running clients that will reject a document; left out if none is known}
     PropertyForecast:
       type: object
       description: The state that an application which reads the item expects for a changed property
@@ -10100,6 +10267,7 @@ components:
         ignored: {type: integer, format: int32, description: How many entries are no configuration}
         items: {type: array, items: {$ref: '#/components/schemas/ConfigImportItem'}}
         changeSet: {type: integer, format: int64, description: 'Id of the change set that has the changes as drafts, if one was made'}
+        rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}, description: Running clients that will reject a document; left out if none is known}
     ConfigImportItemOutcome: {type: string, enum: [created, changed, unchanged, skipped, conflict, malformed, ignored]}
     ConfigImportItem:
       type: object
@@ -10260,6 +10428,7 @@ components:
         exclude: {type: array, items: {type: string}, description: 'Patterns of the files to leave out'}
         allOrNothing: {type: boolean, description: 'Whether any broken file rejects its whole commit'}
         tagsAndCommits: {type: boolean, description: 'Whether Config clients may name any tag or commit as their label'}
+        overrides: {type: array, items: {$ref: '#/components/schemas/GitOverride'}, description: Flags that are disabled although the repository enables them; left out if there are none}
     GitCommit:
       type: object
       required: [id, author, subject]
@@ -10501,6 +10670,7 @@ components:
         title: {type: string, maxLength: 200}
         description: {type: string, maxLength: 4000}
         preview: {type: boolean, default: false, description: Whether only to return the drafts}
+        enableFlags: {type: boolean, default: false, description: Whether flags that are disabled in the target may be enabled}
     PromotedProperty:
       type: object
       required: [name]
@@ -10526,6 +10696,7 @@ components:
         revision: {type: integer, format: int64}
         changeSet: {$ref: '#/components/schemas/ChangeSet'}
         drafts: {type: array, maxItems: 200, items: {$ref: '#/components/schemas/PromotionDraft'}}
+        rejections: {type: array, items: {$ref: '#/components/schemas/ClientRejection'}, description: Running clients that will reject a document; left out if none is known}
     EnvironmentSpecific:
       type: object
       required: [properties]

@@ -23,6 +23,7 @@ record RowForm(String row, Integer document, String property, String value, Stri
     static final RowForm CLOSED = new RowForm("", 0, "", "", "", false, "", "", false, false);
 
     private static final String MARK = "{secret}";
+    private static final String NOT_SECRET = "{not-secret}";
 
     RowForm {
         row = "edit".equals(row) || "add".equals(row) ? row : "";
@@ -98,7 +99,8 @@ record RowForm(String row, Integer document, String property, String value, Stri
     /** Returns the edits that save the row; none if nothing was changed. */
     List<PropertyEditRequest> save() {
         List<PropertyEditRequest> edits = new ArrayList<>();
-        String written = secret && !value.startsWith(MARK) ? MARK + value : value;
+        String prefix = secret ? MARK : wasSecret() ? NOT_SECRET : "";
+        String written = value.startsWith(MARK) || value.startsWith(prefix) ? value : prefix + value;
         boolean keepsSecret = wasSecret() && value.isEmpty();
         if (adds() || (open() && !keepsSecret && !written.equals(oldValue))) {
             edits.add(new PropertyEditRequest(adds() ? Action.ADD : Action.SET, document, property, written));

@@ -15,10 +15,19 @@ import org.jspecify.annotations.Nullable;
  * @param uncertainLines the lines of changed properties for which it is not known whether every such application gets them,
  *     because their document, or a later one that sets them, could not be evaluated
  * @param forecasts what the applications that read the item expect the changes to do
+ * @param rejections the running clients that will reject a document; null if none is known
  */
 public record ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints,
         @Nullable ConfigComparison comparison, List<ConfigOverride> overrides, List<Integer> uncertainLines,
-        List<PropertyForecast> forecasts) {
+        List<PropertyForecast> forecasts, @Nullable List<ClientRejection> rejections) {
+
+    /** Creates one without {@code rejections}. */
+    public ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints,
+            @Nullable ConfigComparison comparison, List<ConfigOverride> overrides, List<Integer> uncertainLines,
+            List<PropertyForecast> forecasts) {
+        this(publishable, findings, hints, comparison, overrides, uncertainLines, forecasts, null);
+    }
+
     public ConfigCheck {
         findings = List.copyOf(findings);
         hints = hints == null ? List.of() : List.copyOf(hints);

@@ -21,11 +21,22 @@ import org.jspecify.annotations.Nullable;
  * @param ignored how many entries are no configuration
  * @param items what becomes of each entry: items by name, then the rest in the order of the archive
  * @param changeSet id of the change set that has the changes as drafts, null if none was made
+ * @param rejections the running clients that will reject a document; null if none is known
  */
 public record ConfigImportReport(String namespace, Source source, @Nullable String recognizedBy,
         @Nullable String outerFolder, boolean preview, long revision, int created, int changed, int unchanged,
         int skipped, int conflicting, int malformed, int ignored, List<ConfigImportItem> items,
-        @Nullable Long changeSet) {
+        @Nullable Long changeSet, @Nullable List<ClientRejection> rejections) {
+
+    /** Creates one without {@code rejections}. */
+    public ConfigImportReport(String namespace, Source source, @Nullable String recognizedBy,
+            @Nullable String outerFolder, boolean preview, long revision, int created, int changed, int unchanged,
+            int skipped, int conflicting, int malformed, int ignored, List<ConfigImportItem> items,
+            @Nullable Long changeSet) {
+        this(namespace, source, recognizedBy, outerFolder, preview, revision, created, changed, unchanged, skipped,
+                conflicting, malformed, ignored, items, changeSet, null);
+    }
+
     public ConfigImportReport {
         items = List.copyOf(items);
     }

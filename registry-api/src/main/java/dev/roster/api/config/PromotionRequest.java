@@ -16,8 +16,19 @@ import org.jspecify.annotations.Nullable;
  * @param title title of the change set, null for one that names the source
  * @param description description of the change set, null for none
  * @param preview true to return the drafts and change nothing
+ * @param enableFlags whether flags that are disabled in the target may be enabled
  */
 public record PromotionRequest(@Nullable String from, @Nullable String application, @Nullable List<String> fromProfiles,
         @Nullable List<String> toProfiles, @Nullable Long revision, @Nullable List<String> properties,
         @Nullable List<String> items, @Nullable String title, @Nullable String description,
-        @Nullable Boolean preview) {}
+        @Nullable Boolean preview, @Nullable Boolean enableFlags) {
+
+    /** Creates one without {@code enableFlags}. */
+    public PromotionRequest(@Nullable String from, @Nullable String application, @Nullable List<String> fromProfiles,
+            @Nullable List<String> toProfiles, @Nullable Long revision, @Nullable List<String> properties,
+            @Nullable List<String> items, @Nullable String title, @Nullable String description,
+            @Nullable Boolean preview) {
+        this(from, application, fromProfiles, toProfiles, revision, properties, items, title, description, preview,
+                null);
+    }
+}

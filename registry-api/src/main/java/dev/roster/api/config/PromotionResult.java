@@ -9,8 +9,15 @@ import org.jspecify.annotations.Nullable;
  * @param revision the store revision that was read; a promotion after a preview names it
  * @param changeSet the change set that was created, null for a preview
  * @param drafts the changes to the target's items, by name
+ * @param rejections the running clients that will reject a document; null if none is known
  */
-public record PromotionResult(long revision, @Nullable ChangeSet changeSet, List<PromotionDraft> drafts) {
+public record PromotionResult(long revision, @Nullable ChangeSet changeSet, List<PromotionDraft> drafts,
+        @Nullable List<ClientRejection> rejections) {
+
+    /** Creates one without {@code rejections}. */
+    public PromotionResult(long revision, @Nullable ChangeSet changeSet, List<PromotionDraft> drafts) {
+        this(revision, changeSet, drafts, null);
+    }
 
     public PromotionResult {
         drafts = List.copyOf(drafts);

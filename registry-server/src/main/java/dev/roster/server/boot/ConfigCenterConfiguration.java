@@ -28,6 +28,7 @@ import dev.roster.server.config.table.PropertyTables;
 import dev.roster.server.config.transfer.ConfigExports;
 import dev.roster.server.config.transfer.ConfigImports;
 import dev.roster.server.config.transfer.ImportRuns;
+import dev.roster.server.config.undo.Undos;
 import dev.roster.server.job.Job;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.AuditStamp;
@@ -47,7 +48,7 @@ import org.springframework.context.annotation.Import;
 @Import({NamespaceRules.class, Emergencies.class, ConfigSearch.class, PropertyTables.class, PropertyHistories.class,
         HistoryPolicies.class, ItemNotes.class,
         ConfigChecks.class, ApplicationMetadatas.class, ItemSchemas.class, ConfigExports.class, ImportRuns.class,
-        ChangeSetReviews.class, ChangeSetPublisher.class, Promotions.class, SpecificProperties.class})
+        ChangeSetReviews.class, ChangeSetPublisher.class, Promotions.class, SpecificProperties.class, Undos.class})
 class ConfigCenterConfiguration {
 
     @Bean

@@ -163,11 +163,10 @@ class EditorPagesTest extends EditingTest {
         open("/editor?item=orders");
 
         press("check", Map.of("content", content().replace("password", "token")));
-        go("DRAFT");
 
         assertThat(text("#into")).isEmpty();
         assertThat(content()).startsWith("token:");
-        assertThat(text("#content-error")).startsWith("Line 1");
+        assertThat(text("main")).contains("Fix the errors before publishing", "not encrypted for this property");
         assertThat(text("#go")).isEmpty();
     }
 

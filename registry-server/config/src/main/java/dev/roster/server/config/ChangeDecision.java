@@ -15,7 +15,9 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +45,8 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
             throw new GrayReleaseRunningException(change.item());
         }
         Next next = switch (change) {
-            case ItemChange.Publish publish -> publish(state, publish);
+            case ItemChange.Publish(var _, var document, var expected) -> publish(state, document, expected);
+            case ItemChange.Repair(var _, var document, var expected) -> publish(state, document, expected);
             case ItemChange.RollBack rollBack -> rollBack(view, state, rollBack);
             case ItemChange.Delete delete -> delete(state, delete);
             case ItemChange.Undelete undelete -> undelete(view, state, undelete);
@@ -51,20 +54,23 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
             case ItemChange.Promote promote -> promote(view, state, promote);
         };
         SecretPlace place = new SecretPlace(state.item().namespace(), state.item().name().value());
-        boolean written = change instanceof ItemChange.Publish || change instanceof ItemChange.Stage;
+        boolean written = next.restored == null;
         SecretVault.Sealed sealed = written
                 ? vault.seal(view, place, next.format, next.content)
                 : vault.reseal(view, place, next.format, next.content);
-        ReleaseEntry entry = new ReleaseEntry(state.lastVersion() + 1, next.action, next.format,
+        RestoreMark restore = RestoreMark.read(view);
+        ReleaseEntry entry = new ReleaseEntry(Math.max(state.lastVersion(), restore.versionFloor()) + 1, next.action,
+                next.format,
                 Sha256.hex(sealed.content()),
                 next.restored, next.comment, now, author, ReleaseEntry.NOT_YET);
-        note(state, entry);
-        long oldestKept = HistoryPolicies.oldestKept(view, state.item(), entry.version(), now);
-        return new ChangeDecision(state, entry, sealed.content(), sealed.compares(),
-                state.forget(view, entry, oldestKept));
+        List<Compare> compares = new ArrayList<>(sealed.compares());
+        compares.add(restore.unchanged());
+        return new ChangeDecision(state, entry, sealed.content(), compares,
+                Pruning.operations(view, state, entry, restore));
     }
 
-    private static void note(ItemState state, ReleaseEntry entry) {
+    /** Notes the change in the audit log. */
+    void note() {
         ReleaseEntry before = state.current();
         AuditContext.note("item " + state.item(), before == null ? "none" : describe(before), describe(entry));
     }
@@ -95,9 +101,8 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
     private record Next(Action action, DocumentFormat format, String content, @Nullable Long restored,
             @Nullable String comment) {}
 
-    private static Next publish(ItemState state, ItemChange.Publish change) {
-        check(change.expected(), state.item(), state.current());
-        Publication publication = change.publication();
+    private static Next publish(ItemState state, Publication publication, Expectation expected) {
+        check(expected, state.item(), state.current());
         return new Next(Action.PUBLISHED, publication.format(), publication.content(), null, publication.comment());
     }
 
@@ -127,15 +132,9 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
         if (expected != deletion) {
             throw new VersionMismatchException(state.item(), deletion);
         }
-        return restored(view, state.item(), lastCurrent(view, state.item(), deletion), Action.ROLLED_BACK,
-                change.comment());
-    }
-
-    /** Returns the version that was current before a deletion. Skips staged versions, which were never current. */
-    private static long lastCurrent(ReadView view, ItemKey item, long deletion) {
-        return new ConfigView(view).history(item, deletion, ConfigReleases.MAX_HISTORY).versions().stream()
-                .filter(entry -> entry.action() != Action.STAGED).mapToLong(ReleaseEntry::version).findFirst()
-                .orElse(deletion - 1);
+        ReleaseEntry last = new ItemHistory(new ConfigView(view), state.item()).lastCurrent()
+                .orElseThrow(() -> new VersionNotFoundException(state.item(), deletion));
+        return restored(view, state.item(), last.version(), Action.ROLLED_BACK, change.comment());
     }
 
     private static Next stage(ItemState state, ItemChange.Stage change) {

@@ -19,9 +19,11 @@ import org.jspecify.annotations.Nullable;
  * @param further returns extra operations, given the new versions in the order of the changes
  * @param size the size limits that apply
  * @param emergency why a required review is bypassed, null if none is
+ * @param exemption why no review is needed, null if the namespace's rules decide
  */
 public record ChangePlan(String author, List<ItemChange> changes, List<Compare> compares,
-        Function<List<ReleaseEntry>, List<Operation>> further, Size size, @Nullable Emergency emergency) {
+        Function<List<ReleaseEntry>, List<Operation>> further, Size size, @Nullable Emergency emergency,
+        WriteRules.@Nullable Exemption exemption) {
 
     /**
      * Limit (Configuration): Items changed together, also by a change set.
@@ -73,12 +75,22 @@ public record ChangePlan(String author, List<ItemChange> changes, List<Compare> 
     /** Creates a plan that bypasses no review. */
     public ChangePlan(String author, List<ItemChange> changes, List<Compare> compares,
             Function<List<ReleaseEntry>, List<Operation>> further, Size size) {
-        this(author, changes, compares, further, size, null);
+        this(author, changes, compares, further, size, null, null);
     }
 
     /** Returns this plan as an emergency publication, or unchanged if the reason is null. */
     public ChangePlan reviewedAfterwards(@Nullable Emergency reason) {
-        return reason == null ? this : new ChangePlan(author, changes, compares, further, size, reason);
+        return reason == null ? this : new ChangePlan(author, changes, compares, further, size, reason, exemption);
+    }
+
+    /** Returns this plan with an exemption, or without one if it is null. */
+    public ChangePlan exempt(WriteRules.@Nullable Exemption why) {
+        return new ChangePlan(author, changes, compares, further, size, emergency, why);
+    }
+
+    /** Returns a plan of nothing but these changes. */
+    public static ChangePlan of(String author, List<ItemChange> changes) {
+        return new ChangePlan(author, changes, List.of(), _ -> List.of());
     }
 
     /** Rejects no changes, too many, or duplicate items with {@link InvalidArgumentException}. */

@@ -8,7 +8,11 @@ import dev.roster.server.config.check.DocumentChecks;
 import dev.roster.server.config.check.DocumentChecks.TokenReader;
 import dev.roster.server.config.check.ItemReaders;
 import dev.roster.server.config.format.DocumentError;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.secret.KeptSecrets;
+import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretPlace;
+import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.spring.LintWarnings;
 import dev.roster.server.security.AccessScope;
@@ -124,7 +128,7 @@ public final class ConfigChecks {
             applications.addAll(CatalogReader.applications(view, item.namespace()));
         }
         List<CheckFinding> findings = new ArrayList<>(checks.check(item.namespace(), item.name().value(),
-                document.format(), document.content(),
+                document.format(), KeptSecrets.withoutExceptions(document.format(), document.content()),
                 new ItemReaders(applications, readers.sample() && !shared, readers.areAll(), readers.leftovers())));
         List<DocumentError> hints = new ArrayList<>(hints(document));
         for (CheckFinding one : checks.checkKind(item.namespace(), item.name().value(), document.format(),
@@ -135,11 +139,44 @@ public final class ConfigChecks {
                 hints.add(new DocumentError(one.line(), one.column(), one.problem(), one.expected()));
             }
         }
+        checkSecrets(view, caller, item, document, findings, hints);
         if (findings.size() > MAX_FINDINGS) {
             findings = findings.stream().sorted(Comparator.comparing(one -> !one.rejects())).limit(MAX_FINDINGS)
                     .toList();
         }
         return new Result(findings.stream().noneMatch(CheckFinding::rejects), findings, hints);
+    }
+
+    /** Returns a value of a document that an application cannot bind, as far as its metadata shows. */
+    public Optional<CheckFinding> firstWrongType(Caller caller, NamespaceName namespace, String application,
+            DocumentFormat format, String content) {
+        return readsMetadata(caller, namespace).test(application)
+                ? of(store.view()).findingsFor(namespace, application, format, content).stream()
+                        .filter(one -> one.kind() == CheckFinding.Kind.WRONG_TYPE).findFirst()
+                : Optional.empty();
+    }
+
+    private void checkSecrets(ReadView view, Caller caller, ItemKey item, Publication document,
+            List<CheckFinding> findings,
+            List<DocumentError> hints) {
+        KeptSecrets kept = new KeptSecrets(vault, item.secretPlace(), caller.readsSecrets(item.namespace()));
+        new ConfigView(view).findRelease(item).stream()
+                .flatMap(current -> kept
+                        .exposed(current.entry().format(), current.content(), document.format(), document.content())
+                        .stream())
+                .limit(MAX_FINDINGS)
+                .forEach(
+                        text -> hints.add(new DocumentError(text.line(), text.column(), text.path() + " stays a secret",
+                                SecretText.MARK + " before the value, or " + SecretText.NOT_SECRET
+                                        + " to store it as plain text")));
+        if (caller.may(Role.EDITOR, item.place())) {
+            try {
+                var _ = vault.previewing().seal(view, item.secretPlace(), document.format(), document.content());
+            } catch (MisplacedSecretException e) {
+                DocumentError flaw = e.flaw();
+                findings.add(CheckFinding.ofSchema(flaw.line(), flaw.column(), "", flaw.problem(), flaw.expected()));
+            }
+        }
     }
 
     /**

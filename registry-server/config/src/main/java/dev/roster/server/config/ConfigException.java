@@ -3,6 +3,7 @@ package dev.roster.server.config;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** A configuration read or change failed. Nothing was changed. */
@@ -165,6 +166,24 @@ public abstract sealed class ConfigException extends RuntimeException {
 
         public long seen() {
             return seen;
+        }
+    }
+
+    /** The history of an item no longer reaches back to a time. */
+    public static final class HistoryPrunedException extends ConfigException {
+        private static final long serialVersionUID = 1L;
+
+        HistoryPrunedException(ItemKey item, Instant time) {
+            super("The history of " + item + " no longer reaches back to " + time);
+        }
+    }
+
+    /** An undo has conflicts that the request does not resolve, or its preview is out of date. */
+    public static final class UndoConflictException extends ConfigException {
+        private static final long serialVersionUID = 1L;
+
+        public UndoConflictException(String message) {
+            super(message);
         }
     }
 

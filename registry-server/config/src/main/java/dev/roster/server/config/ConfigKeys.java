@@ -38,6 +38,10 @@ final class ConfigKeys {
         return Key.of(STAGED + item);
     }
 
+    static Key first(ItemKey item) {
+        return Key.of("config/first/" + item);
+    }
+
     static Key rules(NamespaceName namespace) {
         return Key.of(RULES + namespace);
     }
@@ -74,6 +78,10 @@ final class ConfigKeys {
 
     static Key reviewed(ItemKey item, long version) {
         return Key.of(REVIEWED + item + '/' + HexFormat.of().toHexDigits(version));
+    }
+
+    static KeyRange unreviewed() {
+        return KeyRange.prefix(UNREVIEWED);
     }
 
     /** Returns the range of a namespace's emergency publications that await review. */

@@ -6,7 +6,6 @@ import dev.roster.server.config.ConfigException.FollowsGitException;
 import dev.roster.server.config.ConfigException.ItemContendedException;
 import dev.roster.server.config.ConfigException.ItemNotFoundException;
 import dev.roster.server.config.ConfigException.ReviewRequiredException;
-import dev.roster.server.config.ConfigException.TooManyItemsException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ConfigException.VersionNotFoundException;
 import dev.roster.server.config.ConfigException.VersionRequiredException;
@@ -14,7 +13,7 @@ import dev.roster.server.config.ConfigView.HistoryPage;
 import dev.roster.server.config.ConfigView.ItemPage;
 import dev.roster.server.config.HistoryPolicies.HistoryPolicy;
 import dev.roster.server.config.ItemChange.Expectation;
-import dev.roster.server.config.check.DocumentChecks;
+import dev.roster.server.config.WriteRules.Exemption;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.AccessScope.Kind;
@@ -36,16 +35,13 @@ import dev.roster.server.store.Txn;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -85,9 +81,8 @@ public final class ConfigReleases {
     private static final Pattern PREFIX = Pattern.compile("[A-Za-z0-9._-]{0,128}");
 
     private final Store store;
-    private final InstantSource clock;
     private final ConfigMetrics metrics;
-    private final SecretVault vault;
+    private final WriteRules rules;
     private final Upstream upstream;
     private final @Nullable LargeChanges large;
 
@@ -115,9 +110,8 @@ public final class ConfigReleases {
             Upstream upstream, @Nullable LargeChanges large) {
         this.large = large;
         this.upstream = upstream;
-        this.vault = vault;
+        this.rules = new WriteRules(clock, vault);
         this.store = store;
-        this.clock = clock;
         this.metrics = new ConfigMetrics(meters);
     }
 
@@ -216,27 +210,37 @@ public final class ConfigReleases {
      * @param emergency why they cannot wait for review, see {@link Emergency#of}; null if they can
      */
     public List<Published> apply(Caller caller, List<ItemChange> changes, @Nullable Emergency emergency) {
-        changes.forEach(change -> caller.require(Role.EDITOR, change.item().place()));
-        SortedSet<NamespaceName> namespaces = new TreeSet<>();
-        changes.forEach(change -> namespaces.add(change.item().namespace()));
-        Function<ReadView, ChangePlan> planner = view -> {
-            List<Compare> rules = new ArrayList<>();
-            boolean passed = false;
-            for (NamespaceName namespace : namespaces) {
-                if (NamespaceRules.read(view, namespace).reviewRequired()) {
-                    if (emergency == null) {
-                        throw new ReviewRequiredException(namespace);
-                    }
-                    passed = true;
-                }
-                rules.add(NamespaceRules.unchanged(view, namespace));
-            }
-            return new ChangePlan(caller.name(), changes, rules, versions -> List.of())
-                    .reviewedAfterwards(passed ? emergency : null);
-        };
+        Function<ReadView, ChangePlan> planner = planner(caller, changes, emergency);
         return emergency == null && changes.size() == 1 && changes.getFirst() instanceof ItemChange.Publish publish
                 ? publishWithoutBarrier(publish, planner).orElseGet(() -> commit(planner))
                 : commit(planner);
+    }
+
+    /** Returns what {@link #apply} would publish, and rejects what it would reject. Changes nothing. */
+    public List<Release> preview(Caller caller, List<ItemChange> changes, @Nullable Emergency emergency) {
+        return preview(caller, Outcome.await(store.linearizableView()), planner(caller, changes, emergency));
+    }
+
+    /** Returns what {@link #commit} would publish, and rejects what it would reject. Changes nothing. */
+    public List<Release> preview(Caller caller, ReadView view, Function<ReadView, ChangePlan> planner) {
+        Proposal proposal = rules.previewing().decide(view, planner.apply(view), caller);
+        if (pushesToGit(view, proposal)) {
+            upstream.check(view, proposal.versions());
+        }
+        return proposal.versions();
+    }
+
+    /** Returns the rules for single changes in a view, to find out which of many would be rejected. */
+    public WriteRules.Judge judge(ReadView view, Caller caller) {
+        return rules.previewing().judge(view, caller);
+    }
+
+    private static Function<ReadView, ChangePlan> planner(Caller caller, List<ItemChange> changes,
+            @Nullable Emergency emergency) {
+        if (emergency == null || !emergency.onCall()) {
+            changes.forEach(change -> caller.require(Role.EDITOR, change.item().place()));
+        }
+        return _ -> ChangePlan.of(caller.name(), changes).reviewedAfterwards(emergency);
     }
 
     /**
@@ -255,8 +259,7 @@ public final class ConfigReleases {
         }
         Proposal proposal;
         try {
-            ChangePlan plan = planner.apply(view);
-            proposal = new Proposal(plan, decide(view, plan));
+            proposal = decide(view, planner.apply(view));
         } catch (RuntimeException _) {
             // The replica may be stale. If the rejection holds, the second attempt reports it.
             return Optional.empty();
@@ -264,22 +267,22 @@ public final class ConfigReleases {
         List<Operation> operations = proposal.operations();
         return view.compares().filter(_ -> operations.size() < Txn.MAX_OPERATIONS).flatMap(reads -> {
             reads.forEach(proposal::require);
-            return outcome(proposal, Outcome.await(store.commit(new Txn(proposal.compares(), operations, List.of()))),
-                    null);
+            proposal.note();
+            return outcome(proposal, Outcome.await(store.commit(new Txn(proposal.compares(), operations, List.of()))));
         });
     }
 
     /**
-     * Commits a plan in one transaction. The planner must check access and namespace rules. In a Git-backed namespace
+     * Commits a plan in one transaction. The planner must check access. In a Git-backed namespace
      * the changes are pushed {@linkplain Upstream upstream} first, or rejected.
      *
      * @param planner builds the plan from a view; called again after a conflict
      * @return one result per change, in plan order
      */
     public List<Published> commit(Function<ReadView, ChangePlan> planner) {
-        return commit(planner, (compares, operations) -> large != null && operations.size() > Txn.MAX_OPERATIONS
-                ? large.commit(compares, operations, (_, _) -> {})
-                : Outcome.await(store.commit(new Txn(compares, operations, List.of()))));
+        return commit(planner, (compares, operations) -> large == null
+                ? Outcome.await(store.commit(new Txn(compares, operations, List.of())))
+                : large.commit(compares, operations, (_, _) -> {}));
     }
 
     /**
@@ -289,38 +292,51 @@ public final class ConfigReleases {
      */
     public List<Published> commit(Function<ReadView, ChangePlan> planner,
             BiFunction<List<Compare>, List<Operation>, TxnResult> proposer) {
-        return carryOut(planner, (view, proposal) -> proposeEdit(view, proposal, proposer));
-    }
-
-    /** Commits a plan whose changes were fetched from the namespace's Git repository. */
-    public List<Published> commitFetched(Function<ReadView, ChangePlan> planner,
-            BiFunction<List<Compare>, List<Operation>, TxnResult> proposer) {
-        return carryOut(planner, (_, proposal) -> proposer.apply(proposal.compares(), proposal.operations()));
-    }
-
-    private List<Published> carryOut(Function<ReadView, ChangePlan> planner,
-            BiFunction<ReadView, Proposal, TxnResult> proposer) {
         AtomicReference<ChangePlan> last = new AtomicReference<>();
         return OptimisticChange.byThePresent(store, view -> {
-            ChangePlan plan = planner.apply(view);
-            last.set(plan);
-            Emergency emergency = plan.emergency();
-            if (emergency != null) {
-                NamespaceName namespace = plan.changes().getFirst().item().namespace();
-                emergency.note(namespace);
-                Emergencies.requireRoom(view, namespace);
-            }
-            Proposal proposal = new Proposal(plan, decide(view, plan));
-            return outcome(proposal, proposer.apply(view, proposal), emergency);
+            last.set(planner.apply(view));
+            Proposal proposal = decide(view, last.get());
+            Supplier<TxnResult> propose = () -> {
+                proposal.note();
+                return proposer.apply(proposal.compares(), proposal.operations());
+            };
+            return outcome(proposal, pushesToGit(view, proposal)
+                    ? upstream.push(view, proposal.versions(), proposal.compares(), pushed -> {
+                        proposal.add(pushed);
+                        return propose.get();
+                    })
+                    : propose.get());
         }).orElseThrow(() -> new ItemContendedException(last.get().changes().getFirst().item()));
     }
 
-    private Optional<List<Published>> outcome(Proposal proposal, TxnResult result, @Nullable Emergency emergency) {
+    private Proposal decide(ReadView view, ChangePlan plan) {
+        return rules.decide(view, plan, AuditContext.current().map(AuditContext.Act::caller).orElse(null));
+    }
+
+    /** If there is no repository, the proposal is made to depend on that. */
+    private static boolean pushesToGit(ReadView view, Proposal proposal) {
+        Exemption exemption = proposal.plan().exemption();
+        if (exemption == Exemption.GIT_COMMIT || exemption == Exemption.GIT_OVERRIDE) {
+            return false;
+        }
+        List<NamespaceName> namespaces = proposal.namespaces();
+        NamespaceName following = namespaces.stream().filter(one -> view.find(GitMark.of(one)).isPresent()).findFirst()
+                .orElse(null);
+        if (following == null) {
+            namespaces.forEach(namespace -> proposal.require(Compare.absent(GitMark.of(namespace))));
+        } else if (namespaces.size() > 1) {
+            throw new FollowsGitException(following, "change it apart from other namespaces");
+        }
+        return following != null;
+    }
+
+    private Optional<List<Published>> outcome(Proposal proposal, TxnResult result) {
         if (!result.succeeded()) {
             return Optional.empty();
         }
         List<ChangeDecision> decisions = proposal.decisions();
         decisions.forEach(decision -> metrics.recordChange(decision.entry().action()));
+        Emergency emergency = proposal.emergency();
         if (emergency != null) {
             metrics.recordEmergency();
             tell(emergency, decisions);
@@ -335,66 +351,6 @@ public final class ConfigReleases {
                         .map(decision -> "version " + decision.entry().version() + " of " + decision.state().item())
                         .collect(Collectors.joining(", ")),
                 rest > 0 ? " and " + rest + " others" : "", emergency.reason());
-    }
-
-    private List<ChangeDecision> decide(ReadView view, ChangePlan plan) {
-        Instant now = clock.instant();
-        // A caller who may not read secrets must not be able to probe them through schema validation.
-        Optional<Caller> caller = AuditContext.current().map(AuditContext.Act::caller);
-        DocumentChecks checks = ConfigChecks.of(view, ConfigChecks.tokens(vault,
-                namespace -> caller.filter(one -> one.readsSecrets(namespace)).isPresent()));
-        plan.changes().forEach(change -> check(checks, change));
-        List<ChangeDecision> decisions = plan.changes().stream()
-                .map(change -> ChangeDecision.of(view, change, plan.author(), now, vault)).toList();
-        checkRoom(view, decisions);
-        int bytes = decisions.stream().mapToInt(ChangeDecision::weight).sum();
-        int most = plan.size().maxContentBytes();
-        if (bytes > most) {
-            throw new InvalidArgumentException("changes", bytes + " bytes of content",
-                    "at most " + most + " bytes of content together");
-        }
-        return decisions;
-    }
-
-    private static void checkRoom(ReadView view, List<ChangeDecision> decisions) {
-        Map<NamespaceName, Long> added = decisions.stream()
-                .collect(Collectors.groupingBy(decision -> decision.state().item().namespace(),
-                        Collectors.summingLong(ChangeDecision::growth)));
-        added.forEach((namespace, items) -> {
-            int most = NamespaceQuota.of(view, namespace).items();
-            if (items > 0 && most != NamespaceQuota.NONE
-                    && view.count(ConfigKeys.heads(namespace, "")) + items > most) {
-                throw new TooManyItemsException(namespace, most);
-            }
-        });
-    }
-
-    /** Rollbacks and gray promotions are not validated: what was published once may be published again. */
-    private static void check(DocumentChecks checks, ItemChange change) {
-        switch (change) {
-            case ItemChange.Publish publish -> publish.publication().requireAllowed(publish.item(), checks);
-            case ItemChange.Stage stage -> stage.publication().requireAllowed(stage.item(), checks);
-            case ItemChange.RollBack _,ItemChange.Delete _,ItemChange.Undelete _,ItemChange.Promote _ -> {
-            }
-        }
-    }
-
-    private TxnResult proposeEdit(ReadView view, Proposal proposal,
-            BiFunction<List<Compare>, List<Operation>, TxnResult> proposer) {
-        List<NamespaceName> namespaces = proposal.namespaces();
-        NamespaceName following = namespaces.stream().filter(one -> view.find(GitMark.of(one)).isPresent()).findFirst()
-                .orElse(null);
-        if (following == null) {
-            namespaces.forEach(namespace -> proposal.require(Compare.absent(GitMark.of(namespace))));
-            return proposer.apply(proposal.compares(), proposal.operations());
-        }
-        if (namespaces.size() > 1) {
-            throw new FollowsGitException(following, "change it apart from other namespaces");
-        }
-        return upstream.push(view, proposal.versions(), proposal.compares(), pushed -> {
-            proposal.add(pushed);
-            return proposer.apply(proposal.compares(), proposal.operations());
-        });
     }
 
     private static Published published(ChangeDecision decision, Revision revision) {
@@ -416,6 +372,16 @@ public final class ConfigReleases {
      */
     public Release getRelease(Caller caller, ItemKey item) {
         return view(caller, item).getRelease(item);
+    }
+
+    /**
+     * Returns the version of an item that was current at a time.
+     *
+     * @throws ItemNotFoundException if the item did not exist then
+     * @throws ConfigException.HistoryPrunedException if that is no longer known
+     */
+    public Release getRelease(Caller caller, ItemKey item, Instant at) {
+        return new ItemHistory(view(caller, item), item).findAt(at).orElseThrow(() -> new ItemNotFoundException(item));
     }
 
     /**

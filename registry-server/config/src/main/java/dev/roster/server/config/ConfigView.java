@@ -184,12 +184,22 @@ public final class ConfigView {
             return new HistoryPage(revision(), List.of(), false);
         }
         long oldest = Math.max(1, newest - limit + 1);
-        List<ReleaseEntry> versions = view.read(ConfigKeys.versions(item, oldest, newest), limit).keys().stream()
-                .map(ReleaseRecord::readEntry)
-                .toList()
-                .reversed();
+        List<KeyValue> stored = view.read(ConfigKeys.versions(item, oldest, newest), limit).keys();
         boolean more = oldest > 1 && !view.read(ConfigKeys.versions(item, 1, oldest - 1), 1).keys().isEmpty();
-        return new HistoryPage(revision(), versions, more);
+        if (more && stored.size() < limit) {
+            // Restores and pruning leave gaps between the numbers.
+            stored = view.read(ConfigKeys.versions(item, 1, newest), Integer.MAX_VALUE).keys();
+            more = stored.size() > limit;
+        }
+        return new HistoryPage(revision(),
+                stored.reversed().stream().limit(limit).map(ReleaseRecord::readEntry).toList(),
+                more);
+    }
+
+    /** Returns whether an item never had a version before this one. */
+    public boolean isFirst(ItemKey item, long version) {
+        return version == view.find(ConfigKeys.first(item)).map(stored -> ReleaseRecord.readEntry(stored).version())
+                .orElse(1L);
     }
 
     private long lastVersion(ItemKey item) {

@@ -10,6 +10,7 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
+import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
@@ -151,6 +152,25 @@ public final class Emergencies {
     static Operation put(ItemKey item, ReleaseEntry entry, Emergency emergency) {
         return new PutKey(ConfigKeys.unreviewed(item, entry.version()),
                 write(new Unreviewed(item, entry.version(), emergency, entry.publishedAt(), null)));
+    }
+
+    /** Returns the operation that has a user review how a rollout of a version was stopped. */
+    public static Operation ofStop(ReadView view, ItemKey item, long version, Emergency emergency, Instant now) {
+        requireRoom(view, item.namespace());
+        AuditContext.note("review of " + item, "none", "left for afterwards: " + emergency.reason());
+        return new PutKey(ConfigKeys.unreviewed(item, version),
+                write(new Unreviewed(item, version, emergency, now, null)));
+    }
+
+    /** Returns the range to watch for emergencies. */
+    public static KeyRange range() {
+        return ConfigKeys.unreviewed();
+    }
+
+    /** Returns the emergency that a change has recorded, empty for any other change. */
+    public static Optional<Unreviewed> decode(KeyEvent event) {
+        return Optional.ofNullable(event.current()).filter(stored -> range().contains(stored.key()))
+                .map(Emergencies::read);
     }
 
     /** Returns the operations that delete the reviews of pruned versions. Pending reviews are kept. */

@@ -2,10 +2,14 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param by name of the user who does it
  * @param reason why they cannot wait, in one line
  * @param changeSet id of the change set that they are from, 0 if they are from none
+ * @param onCall whether the user is on call and no admin, which limits what may be published; not stored
  */
-public record Emergency(String by, String reason, long changeSet) {
+public record Emergency(String by, String reason, long changeSet, boolean onCall) {
+
+    /** Limit (Configuration): How far back a user who is on call may restore. */
+    public static final Duration ON_CALL_REACH = Duration.ofHours(24);
 
     /**
      * Limit (Configuration): Characters of the reason for an emergency publication.
@@ -30,6 +38,11 @@ public record Emergency(String by, String reason, long changeSet) {
 
     private static final Pattern REASON = Pattern
             .compile("(?=.*\\S)[^\\p{Cntrl}\\u0085\\u2028\\u2029]{1," + MAX_REASON_CHARACTERS + "}");
+
+    /** Creates the justification of an admin. */
+    public Emergency(String by, String reason, long changeSet) {
+        this(by, reason, changeSet, false);
+    }
 
     /**
      * Authorizes an emergency publication. Namespace admins may do this, since they could also turn review off.
@@ -47,11 +60,45 @@ public record Emergency(String by, String reason, long changeSet) {
         }
         caller.requirePerson();
         caller.require(Role.ADMIN, AccessScope.of(namespace));
-        if (!REASON.matcher(reason).matches()) {
+        return new Emergency(caller.name(), checked(reason), changeSet);
+    }
+
+    /**
+     * Authorizes stopping or undoing a change to some items of a namespace: for their editors, or with a reason for an admin
+     * or a user who is on call for all of them.
+     *
+     * @return null without a reason
+     */
+    public static @Nullable Emergency toUndo(Caller caller, NamespaceName namespace, List<AccessScope> items,
+            @Nullable String reason) {
+        boolean onCall = !caller.may(Role.ADMIN, AccessScope.of(namespace))
+                && items.stream().allMatch(caller::isOnCall);
+        if (!onCall || (reason == null && items.stream().allMatch(item -> caller.may(Role.EDITOR, item)))) {
+            items.forEach(item -> caller.require(Role.EDITOR, item));
+            return of(caller, namespace, reason, 0);
+        }
+        items.forEach(caller::requireOnCall);
+        return new Emergency(caller.name(), checked(reason), 0, true);
+    }
+
+    /** Denies a user who is on call a state that ended too long ago. */
+    public void requireRecent(Instant ended, Instant now) {
+        if (onCall && ended.isBefore(now.minus(ON_CALL_REACH))) {
+            throw tooOld();
+        }
+    }
+
+    static ForbiddenException tooOld() {
+        return ForbiddenException
+                .ofOnCall("restore only what was current in the last " + ON_CALL_REACH.toHours() + " hours");
+    }
+
+    private static String checked(@Nullable String reason) {
+        if (reason == null || !REASON.matcher(reason).matches()) {
             throw new InvalidArgumentException("emergency", reason,
                     "why this cannot wait for review, in one line of 1 to " + MAX_REASON_CHARACTERS + " characters");
         }
-        return new Emergency(caller.name(), reason, changeSet);
+        return reason;
     }
 
     /** Records the action in the audit log as an emergency publication. */

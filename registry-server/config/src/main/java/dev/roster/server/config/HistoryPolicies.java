@@ -4,6 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.RulesMismatchException;
 import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
@@ -17,7 +18,6 @@ import dev.roster.server.store.Txn;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -58,11 +58,17 @@ public final class HistoryPolicies {
                 .orElseGet(() -> Compare.absent(key));
         PutKey put = new PutKey(key, new ValueWriter(VERSION).number(next.maxVersions())
                 .optionalDuration(next.maxAge()).number(next.number()).toValue());
-        if (number != expectedNumber
-                || !Outcome.await(store.commit(Txn.when(List.of(unchanged), put))).succeeded()) {
+        AuditContext.note("history policy of " + namespace,
+                describe(stored.map(HistoryPolicies::read).orElse(HistoryPolicy.DEFAULT)), describe(next));
+        if (number != expectedNumber || !Outcome.await(store.commit(Txn.when(List.of(unchanged), put))).succeeded()) {
             throw new RulesMismatchException(namespace, read(store.view(), namespace).number());
         }
         return next;
+    }
+
+    private static String describe(HistoryPolicy policy) {
+        return policy.maxVersions() + " versions"
+                + (policy.maxAge() == null ? "" : ", " + policy.maxAge().toDays() + " days");
     }
 
     static HistoryPolicy read(ReadView view, NamespaceName namespace) {
@@ -75,28 +81,6 @@ public final class HistoryPolicies {
                 reader.number("number"));
         reader.end();
         return policy;
-    }
-
-    /**
-     * Returns the oldest version of an item that is kept when it gets another one.
-     *
-     * @param next number of the version that it gets
-     */
-    static long oldestKept(ReadView view, ItemKey item, long next, Instant now) {
-        HistoryPolicy policy = read(view, item.namespace());
-        long oldest = Math.max(1, next - policy.maxVersions() + 1);
-        if (policy.maxAge() == null || next <= HistoryPolicy.MIN_VERSIONS) {
-            return oldest;
-        }
-        Instant bound = now.minus(policy.maxAge());
-        for (KeyValue stored : view.read(ConfigKeys.versions(item, oldest, next - 1), HistoryPolicy.MAX_VERSIONS)
-                .keys()) {
-            ReleaseEntry entry = ReleaseRecord.readEntry(stored);
-            if (entry.version() == next - 1 || !entry.publishedAt().isBefore(bound)) {
-                return entry.version();
-            }
-        }
-        return oldest;
     }
 
     /**

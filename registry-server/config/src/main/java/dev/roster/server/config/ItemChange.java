@@ -15,6 +15,12 @@ public sealed interface ItemChange {
     record Publish(ItemKey item, Publication publication, Expectation expected) implements ItemChange {}
 
     /**
+     * Publishes a document that Roster has derived from stored versions, to stop or undo a change. Like a rollback, it skips
+     * the schema.
+     */
+    record Repair(ItemKey item, Publication publication, Expectation expected) implements ItemChange {}
+
+    /**
      * Publishes the document of an earlier version again, as the next version.
      *
      * @param expectedVersion the expected current version, null if not given

@@ -75,6 +75,13 @@ public record ItemDetails(SortedMap<String, String> labels, @Nullable String own
                 others.description == null ? description : others.description, number);
     }
 
+    /** Returns only the labels by which Apollo's and Nacos' clients find the item. */
+    public ItemDetails lookupLabels() {
+        SortedMap<String, String> lookup = new TreeMap<>(labels);
+        lookup.keySet().removeIf(key -> !key.startsWith("apollo/") && !key.startsWith("nacos/"));
+        return new ItemDetails(lookup, null, null, 0);
+    }
+
     public boolean isEmpty() {
         return labels.isEmpty() && owner == null && description == null;
     }

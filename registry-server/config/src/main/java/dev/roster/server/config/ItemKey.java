@@ -1,6 +1,7 @@
 package dev.roster.server.config;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
 
@@ -15,6 +16,11 @@ public record ItemKey(NamespaceName namespace, ItemName name) {
     /** Returns the item's scope for access checks. */
     public AccessScope place() {
         return AccessScope.of(Kind.ITEMS, namespace, name.value());
+    }
+
+    /** Returns what the item's secrets are bound to. */
+    public SecretPlace secretPlace() {
+        return new SecretPlace(namespace, name.value());
     }
 
     @Override

@@ -66,48 +66,15 @@ record ItemState(ItemKey item, @Nullable KeyValue head, @Nullable KeyValue delet
             case PUBLISHED, ROLLED_BACK, PROMOTED -> headKey;
         }, ReleaseRecord.write(entry)));
         changes.add(new PutKey(ConfigKeys.version(item, entry.version()), ReleaseRecord.write(entry, content)));
+        if (entry.version() > 1 && lastVersion() == 0) {
+            changes.add(new PutKey(ConfigKeys.first(item), ReleaseRecord.write(entry)));
+        }
         if (entry.action() == Action.DELETED) {
             changes.add(new DeleteKeys(headKey));
         } else if (deleted != null) {
             changes.add(new DeleteKeys(deletedKey));
         }
         return changes;
-    }
-
-    /**
-     * Returns the operations that prune old versions. The current version is always kept, although staged versions may
-     * leave it far behind. Apart from it, stored versions are contiguous, so the search goes backwards: a range from
-     * version 1 would scan all pruned versions that are still in the store's history.
-     *
-     * @param view what this state was read from
-     * @param entry the version that becomes the last one
-     * @param oldestKept the oldest version that is kept
-     */
-    List<Operation> forget(ReadView view, ReleaseEntry entry, long oldestKept) {
-        long current = number(head);
-        long first = oldestKept;
-        while (first > 1 && view.find(ConfigKeys.version(item, first - 1)).isPresent()) {
-            first--;
-        }
-        List<Operation> deletions = new ArrayList<>();
-        boolean isBehind = current > 0 && current < oldestKept;
-        if (isBehind && entry.action() == Action.STAGED) {
-            forget(view, first, current - 1, deletions);
-            forget(view, Math.max(first, current + 1), oldestKept - 1, deletions);
-        } else {
-            if (isBehind && current < first) {
-                forget(view, current, current, deletions);
-            }
-            forget(view, first, oldestKept - 1, deletions);
-        }
-        return deletions;
-    }
-
-    private void forget(ReadView view, long first, long last, List<Operation> deletions) {
-        if (first <= last) {
-            deletions.add(new DeleteKeys(ConfigKeys.versions(item, first, last)).withoutPrevious());
-            deletions.addAll(Emergencies.forget(view, item, first, last));
-        }
     }
 
     private static Compare unchanged(Key key, @Nullable KeyValue seen) {

@@ -8,16 +8,20 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the transaction for a plan. Not thread-safe. */
 final class Proposal {
     private final ChangePlan plan;
+    private final @Nullable Emergency emergency;
     private final List<ChangeDecision> decisions;
     /** A set, because changes in one namespace share the compare on its data key. */
     private final Set<Compare> compares;
     private final List<Operation> further = new ArrayList<>();
 
-    Proposal(ChangePlan plan, List<ChangeDecision> decisions) {
+    /** @param emergency null unless the changes are to be reviewed afterwards */
+    Proposal(ChangePlan plan, List<ChangeDecision> decisions, @Nullable Emergency emergency) {
+        this.emergency = emergency;
         this.plan = plan;
         this.decisions = new ArrayList<>(decisions);
         this.compares = new LinkedHashSet<>(plan.compares());
@@ -25,6 +29,23 @@ final class Proposal {
             compares.addAll(decision.state().unchanged());
             compares.addAll(decision.compares());
         }
+    }
+
+    ChangePlan plan() {
+        return plan;
+    }
+
+    @Nullable
+    Emergency emergency() {
+        return emergency;
+    }
+
+    /** Notes the changes in the audit log. Call it just before they are proposed. */
+    void note() {
+        if (emergency != null) {
+            emergency.note(namespaces().getFirst());
+        }
+        decisions.forEach(ChangeDecision::note);
     }
 
     List<ChangeDecision> decisions() {
@@ -59,8 +80,8 @@ final class Proposal {
         for (ChangeDecision decision : decisions) {
             operations.addAll(decision.state().next(decision.entry(), decision.content()));
             operations.addAll(decision.forgotten());
-            if (plan.emergency() != null) {
-                operations.add(Emergencies.put(decision.state().item(), decision.entry(), plan.emergency()));
+            if (emergency != null) {
+                operations.add(Emergencies.put(decision.state().item(), decision.entry(), emergency));
             }
         }
         operations.addAll(plan.further().apply(decisions.stream().map(ChangeDecision::entry).toList()));

@@ -77,9 +77,16 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
      * @throws InvalidDocumentException if it is not allowed; without the line if the document has secrets
      */
     public void requireAllowed(ItemKey item, DocumentChecks checks) {
-        checks.firstFault(item.namespace(), item.name().value(), format, content).ifPresent(flaw -> {
-            throw refused(format, content, flaw);
-        });
+        checks.firstFault(item.namespace(), item.name().value(), format, content).ifPresent(this::reject);
+    }
+
+    void reject(DocumentError flaw) {
+        throw refused(format, content, flaw);
+    }
+
+    /** Returns this publication with another text. */
+    public Publication with(String text) {
+        return text.equals(content) ? this : new Publication(format, text, comment, uniqueKeys);
     }
 
     /**

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * One version of an item, without its content.
  *
- * @param version 1 for the first; each change of the item, deletions included, makes the next one; never used twice
+ * @param version 1 for the first; each change of the item, deletions included, makes the next one; never used twice,
+ *     so the numbers jump after a restore
  * @param action what made it
  * @param format how the content is written; for a deletion, how the last one was
  * @param contentHash SHA-256 of the UTF-8 content (empty for a deletion) in lower-case hexadecimal; with secrets, of

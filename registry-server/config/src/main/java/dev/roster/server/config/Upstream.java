@@ -31,6 +31,9 @@ public interface Upstream {
      */
     TxnResult push(ReadView view, List<Release> versions, List<Compare> compares, Function<Pushed, TxnResult> storing);
 
+    /** Rejects what {@link #push} would reject without calling the repository. */
+    default void check(ReadView view, List<Release> versions) {}
+
     /**
      * A successfully pushed commit.
      *

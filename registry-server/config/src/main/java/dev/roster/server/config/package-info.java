@@ -6,6 +6,8 @@
  * {@link dev.roster.server.config.ConfigView} and {@link dev.roster.server.config.ConfigChanges}. Independent of HTTP
  * and services, and interprets documents no further than {@code config.format} validates them.
  *
+ * <p>Every write passes {@link dev.roster.server.config.WriteRules}.
+ *
  * <p>Store keys (a change writes all of its keys in one transaction):
  * <ul>
  * <li>{@code config/head/<namespace>/<item>}: the current version without its content, while the item exists
@@ -15,6 +17,9 @@
  * immutable, except that key rotation re-encrypts its secrets
  * <li>{@code config/staged/<namespace>/<item>}: the last version staged by a gray release, without content, so that its
  * number is not reused
+ * <li>{@code config/first/<namespace>/<item>}: the first version without its content, if a restore made its number higher
+ * than 1
+ * <li>{@code config/git/overrides/<namespace>}: see {@link dev.roster.server.config.GitOverrides}
  * <li>{@code config/gray/<namespace>/<item>}: see {@link dev.roster.server.config.GrayMark}
  * <li>{@code config/details/<namespace>/<item>}: labels, owner and description; survives the item's deletion
  * <li>{@code config/specific/<namespace>/<item>}: environment-specific properties, see package {@code promotion}

@@ -109,12 +109,12 @@ class HistoryPoliciesTest {
         releases.delete(EDITOR, ITEM, 90L);
         assertThat(stored()).isEqualTo(2);
         publish(1);
-        assertThat(versions()).containsExactly(92L, 91L);
+        assertThat(versions()).containsExactly(92L, 91L, 90L);
     }
 
     /** Gray releases that were aborted leave the version that is live far behind them. */
     @Test
-    void keepsTheCurrentVersionUntilThereIsAnother() {
+    void keepsTheCurrentVersionAndItsPredecessor() {
         policies.set(ADMIN, SHOP, 0, new HistoryPolicy(3, null, 0));
         publish(1);
         for (int i = 0; i < 6; i++) {
@@ -126,7 +126,9 @@ class HistoryPoliciesTest {
         assertThat(releases.getRelease(EDITOR, ITEM).entry().version()).isEqualTo(1);
 
         publish(1);
-        assertThat(versions()).containsExactly(8L, 7L, 6L);
+        assertThat(versions()).containsExactly(8L, 7L, 6L, 1L);
+        publish(1);
+        assertThat(versions()).containsExactly(9L, 8L, 7L);
         assertThat(stored()).isEqualTo(3);
     }
 

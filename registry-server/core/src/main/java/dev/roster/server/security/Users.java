@@ -11,6 +11,7 @@ import dev.roster.server.store.Compare;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.OperationResult.KeysRead;
@@ -20,6 +21,7 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -271,5 +273,21 @@ public final class Users {
 
     private static AccessConflictException overtaken(UserName name) {
         return new AccessConflictException("user " + name + " is being changed concurrently, try again");
+    }
+
+    /**
+     * Returns whether a local user was deleted after an action, even if the name is in use again.
+     *
+     * @param record what the action has changed. Its revisions decide where they can, since the members' clocks may differ
+     */
+    public static boolean isDeleted(ReadView view, String name, Instant action, KeyValue record) {
+        if (name.startsWith("(") || name.contains(":") || ExternalIdentity.isOfPerson(name)) {
+            return false;
+        }
+        // Without security there are no users.
+        return view.find(StoredUser.key(new UserName(name))).map(StoredUser::of)
+                .map(user -> user.created().isAfter(record.modified())
+                        || (user.created().isAfter(record.created()) && user.user().createdAt().isAfter(action)))
+                .orElseGet(() -> !view.read(ALL, 1).keys().isEmpty());
     }
 }

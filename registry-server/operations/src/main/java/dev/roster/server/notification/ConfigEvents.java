@@ -1,5 +1,7 @@
 package dev.roster.server.notification;
 
+import dev.roster.server.config.Emergencies;
+import dev.roster.server.config.Emergency;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSetKey;
@@ -13,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Derives gray release rollbacks and review requests from store changes. */
+/** Derives gray release rollbacks, review requests and emergencies from store changes. */
 final class ConfigEvents {
     /** Maximum number of items of a change set that are named. */
     private static final int MAX_ITEMS = 20;
@@ -21,13 +23,24 @@ final class ConfigEvents {
     private ConfigEvents() {}
 
     static List<KeyRange> ranges() {
-        return List.of(ReviewRequests.range(), GrayChanges.ended());
+        return List.of(ReviewRequests.range(), GrayChanges.ended(), Emergencies.range());
     }
 
     static Optional<Event> decode(long revision, KeyEvent event) {
         return ReviewRequests.decode(event).map(set -> review(revision, set)).or(() -> GrayChanges.decodeEnd(event)
                 .filter(release -> release.status() != GrayRelease.Status.PROMOTED)
-                .map(release -> rollback(revision, release)));
+                .map(release -> rollback(revision, release)))
+                .or(() -> Emergencies.decode(event).map(one -> emergency(revision, one)));
+    }
+
+    private static Event emergency(long revision, Emergencies.Unreviewed one) {
+        String item = one.item().name().value();
+        Emergency emergency = one.emergency();
+        return new Event(EventType.EMERGENCY_PUBLISHED, one.item().namespace(), item, revision, one.at(),
+                emergency.by() + " changed " + item + " in " + one.item().namespace() + " without review: "
+                        + emergency.reason(),
+                "changes",
+                Map.of("item", item, "version", one.version(), "by", emergency.by(), "reason", emergency.reason()));
     }
 
     private static Event review(long revision, ChangeSet set) {

@@ -14,7 +14,10 @@ public enum EventType {
     /** A canary was rolled back, automatically or by a user. */
     CANARY_ROLLED_BACK("canary.rolled_back"),
     /** A user requested the review of a change set. */
-    REVIEW_REQUESTED("review.requested");
+    REVIEW_REQUESTED("review.requested"),
+
+    /** A user published, stopped or undid a change without review. */
+    EMERGENCY_PUBLISHED("emergency.published");
 
     private final String label;
 

@@ -58,6 +58,7 @@ final class Messages {
             case CANARY_ROLLED_BACK -> "canaries that were rolled back: ";
             case GRAY_RELEASE_ROLLED_BACK -> "gray releases that went back: ";
             case REVIEW_REQUESTED -> "requests for review: ";
+            case EMERGENCY_PUBLISHED -> "changes without review: ";
         } + count.getValue()).collect(Collectors.joining(", ", events.size() + " events (", ")."));
     }
 

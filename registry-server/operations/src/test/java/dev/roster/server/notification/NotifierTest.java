@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.Emergency;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.changeset.ChangeSet.About;
 import dev.roster.server.config.changeset.ChangeSetKey;
@@ -187,6 +189,19 @@ class NotifierTest {
 
         pass(60);
         assertThat(types()).hasSize(4).endsWith("service.recovered");
+    }
+
+    @Test
+    void tellsOfAChangeWithoutReview() {
+        new NamespaceRules(local.store).set(ADMIN, NamespaceName.DEFAULT, 0,
+                new NamespaceRules.ReviewRules(true, 1, false, 0));
+        releases.apply(ADMIN, List.of(new ItemChange.Publish(new ItemKey(NamespaceName.DEFAULT, new ItemName("urgent")),
+                new Publication(DocumentFormat.TEXT, "x", null), new ItemChange.Expectation.Absent())),
+                Emergency.of(ADMIN, NamespaceName.DEFAULT, "Payments fail", 0));
+        pass(1);
+
+        assertThat(inbox.of("json")).singleElement().asString().contains("emergency.published", "urgent",
+                "Payments fail");
     }
 
     @Test

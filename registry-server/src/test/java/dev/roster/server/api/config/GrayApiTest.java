@@ -150,7 +150,7 @@ class GrayApiTest extends ServerTest {
         assertProblem(act(item, 4, "{\"action\":\"pause\"}"), 412, "version-mismatch");
         assertProblem(act(item, 1, "{\"action\":\"resume\"}"), 409, "conflict");
         assertField(act(item, 1, "{}"), "action");
-        assertProblem(send(json(asAdmin(item + "/gray-releases/2/actions"), "POST", "{\"action\":\"abort\"}")), 428,
+        assertProblem(send(json(asAdmin(item + "/gray-releases/2/actions"), "POST", "{\"action\":\"promote\"}")), 428,
                 "precondition-required");
         assertThat(act(item, 1, "{\"action\":\"abort\"}").statusCode()).isEqualTo(200);
     }

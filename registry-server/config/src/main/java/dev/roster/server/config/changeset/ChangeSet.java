@@ -5,10 +5,8 @@ import dev.roster.server.config.ItemName;
 import dev.roster.server.config.format.DocumentFormat;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -97,20 +95,6 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
     public List<ItemName> items() {
         return Stream.concat(drafts.stream().map(DraftEntry::item), published.stream().map(PublishedDraft::item))
                 .distinct().toList();
-    }
-
-    /** Returns the author and the users who saved the drafts. */
-    Set<String> writers() {
-        Set<String> writers = new HashSet<>();
-        writers.add(author);
-        drafts.forEach(draft -> writers.add(draft.savedBy()));
-        return writers;
-    }
-
-    /** Counts approvals, excluding those of its writers unless self-approval is allowed. */
-    long approvals(boolean ownApproval) {
-        Set<String> writers = ownApproval ? Set.of() : writers();
-        return verdicts.stream().filter(verdict -> verdict.approved() && !writers.contains(verdict.reviewer())).count();
     }
 
     /** Returns an updated copy with another status and no schedule. */

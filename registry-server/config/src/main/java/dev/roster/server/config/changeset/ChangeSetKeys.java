@@ -30,6 +30,10 @@ final class ChangeSetKeys {
         return KeyRange.prefix(SET + namespace + '/');
     }
 
+    static Key authors(ChangeSetKey key) {
+        return Key.of("config/changeset-authors/" + path(key));
+    }
+
     static Key open(ChangeSetKey key) {
         return Key.of(OPEN + path(key));
     }

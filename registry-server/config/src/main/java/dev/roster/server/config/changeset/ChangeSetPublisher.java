@@ -11,6 +11,7 @@ import dev.roster.server.config.ItemName;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.NamespaceRules.ReviewRules;
 import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.WriteRules.Exemption;
 import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
 import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
 import dev.roster.server.config.changeset.ChangeSet.Schedule;
@@ -31,6 +32,7 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.Instant;
@@ -134,7 +136,7 @@ public final class ChangeSetPublisher {
             ChangeSet set = ChangeSetUpdate.read(view, key);
             ChangeSetUpdate.requireAll(caller, Role.EDITOR, set);
             ChangeSetReviews.requireStatus(set, PUBLISHABLE, "open or approved");
-            requireApproved(NamespaceRules.read(view, key.namespace()), set);
+            requireApproved(view, set);
             if (set.drafts().size() != 1 || !(Drafts.change(view, set, chosen(set, Set.of(item))
                     .getFirst()) instanceof ItemChange.Publish document)) {
                 throw new ChangeSetStateException(key, set.status(), "with one draft, which publishes " + item);
@@ -145,13 +147,13 @@ public final class ChangeSetPublisher {
             }
             return new ChangePlan(caller.name(),
                     List.of(new ItemChange.Stage(document.item(), base, document.publication())),
-                    List.of(ChangeSetUpdate.unchanged(view, key), NamespaceRules.unchanged(view, key.namespace())),
+                    List.of(ChangeSetUpdate.unchanged(view, key)),
                     versions -> {
                         List<Operation> operations = new ArrayList<>(operations(set, set.drafts(),
                                 next(set, set.drafts(), versions, caller.name())));
                         operations.addAll(further.apply(view, versions.getFirst()));
                         return operations;
-                    });
+                    }).exempt(Exemption.APPROVED);
         }).getFirst().release().entry();
     }
 
@@ -171,7 +173,7 @@ public final class ChangeSetPublisher {
             }
             ChangeSetReviews.requireStatus(set, PUBLISHABLE, "open, in review or approved");
             requireDrafts(set);
-            requireApproved(NamespaceRules.read(view, key.namespace()), set);
+            requireApproved(view, set);
             return ChangeSetUpdate.scheduled(set, schedule, caller.name(), now);
         });
     }
@@ -211,9 +213,18 @@ public final class ChangeSetPublisher {
         if (seen == null || schedule == null || seen.status() != Status.SCHEDULED) {
             return Optional.empty();
         }
+        Optional<String> held = whyHeld(store.view(), seen, schedule);
+        if (held.isPresent()) {
+            return AuditContext.outside(() -> failed(key, seen, held.get() + ". Publish or schedule it again, or abandon it."));
+        }
         try {
             return Optional.of(publish(key, author, Set.of(), null, UnaryOperator.identity(),
-                    (view, set) -> requireDue(set, schedule)));
+                    (view, set) -> {
+                        requireDue(set, schedule);
+                        if (whyHeld(view, set, schedule).isPresent()) {
+                            throw new ChangeSetMismatchException(key, set.number());
+                        }
+                    }));
         } catch (ChangeSetMismatchException | ChangeSetNotFoundException e) {
             return Optional.empty();
         } catch (VersionMismatchException e) {
@@ -222,6 +233,17 @@ public final class ChangeSetPublisher {
                 | SecretException e) {
             return AuditContext.outside(() -> failed(key, seen, e.getMessage()));
         }
+    }
+
+    /** A backup is often restored to undo the very change that it still has scheduled. */
+    private static Optional<String> whyHeld(ReadView view, ChangeSet set, Schedule schedule) {
+        RestoreMark restore = RestoreMark.read(view);
+        if (!schedule.at().isAfter(restore.at()) && view.find(ChangeSetKeys.set(set.key())).filter(restore::brought).isPresent()) {
+            return Optional.of("It was already due when a backup was restored");
+        }
+        return Approvals.isDeleted(view, set, schedule.by(), set.updatedAt())
+                ? Optional.of("It was scheduled by " + schedule.by() + ", who has been deleted")
+                : Optional.empty();
     }
 
     private static String outdated(VersionMismatchException e) {
@@ -246,19 +268,19 @@ public final class ChangeSetPublisher {
             requireDrafts(set);
             ReviewRules rules = NamespaceRules.read(view, key.namespace());
             if (emergency == null) {
-                requireApproved(rules, set);
+                requireApproved(view, set);
             }
             List<DraftEntry> chosen = chosen(set, items);
             List<ItemChange> changes = chosen.stream().map(entry -> Drafts.change(view, set, entry)).map(finish)
                     .toList();
             return new ChangePlan(author.name(), changes,
-                    List.of(ChangeSetUpdate.unchanged(view, key), NamespaceRules.unchanged(view, key.namespace())),
+                    List.of(ChangeSetUpdate.unchanged(view, key)),
                     versions -> {
                         ChangeSet next = next(set, chosen, versions, author.name());
                         result.clear();
                         result.add(next);
                         return operations(set, chosen, next);
-                    }).reviewedAfterwards(isApproved(rules, set) ? null : emergency);
+                    }).reviewedAfterwards(emergency).exempt(Approvals.suffice(view, set, rules) ? Exemption.APPROVED : null);
         });
         return result.getFirst();
     }
@@ -291,7 +313,8 @@ public final class ChangeSetPublisher {
         String failure = why.length() > MAX_FAILURE_CHARACTERS ? why.substring(0, MAX_FAILURE_CHARACTERS) : why;
         try {
             return Optional.of(ChangeSetUpdate.commit(store, key, seen.number(), (view, set) -> {
-                Status status = set.verdicts().isEmpty() ? Status.OPEN : Status.APPROVED;
+                boolean approved = Approvals.suffice(view, set, NamespaceRules.read(view, key.namespace()));
+                Status status = set.verdicts().isEmpty() ? Status.OPEN : approved ? Status.APPROVED : Status.IN_REVIEW;
                 return new ChangeSetUpdate(set.with(status, set.updatedBy(), clock.instant()).withFailure(failure),
                         List.of(), ChangeSetReviews.unscheduled(set));
             }));
@@ -312,14 +335,11 @@ public final class ChangeSetPublisher {
         }
     }
 
-    private static void requireApproved(ReviewRules rules, ChangeSet set) {
-        if (!isApproved(rules, set)) {
-            throw new NotApprovedException(set.key(), set.approvals(rules.ownApproval()), rules.approvals());
+    private static void requireApproved(ReadView view, ChangeSet set) {
+        ReviewRules rules = NamespaceRules.read(view, set.key().namespace());
+        if (!Approvals.suffice(view, set, rules)) {
+            throw new NotApprovedException(set.key(), Approvals.count(view, set, rules), rules.approvals());
         }
-    }
-
-    private static boolean isApproved(ReviewRules rules, ChangeSet set) {
-        return !rules.reviewRequired() || set.approvals(rules.ownApproval()) >= rules.approvals();
     }
 
     private static List<DraftEntry> chosen(ChangeSet set, Set<ItemName> items) {

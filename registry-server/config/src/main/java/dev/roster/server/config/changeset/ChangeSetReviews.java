@@ -70,15 +70,18 @@ public final class ChangeSetReviews {
         caller.requirePerson();
         Publication.checkComment(comment);
         return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
-            requireStatus(set, Set.of(Status.IN_REVIEW), "in review");
             ReviewRules rules = NamespaceRules.read(view, key.namespace());
-            if (!rules.ownApproval() && set.writers().contains(caller.name())) {
+            // An approval stops counting when its user is deleted.
+            if (set.status() != Status.APPROVED || Approvals.suffice(view, set, rules)) {
+                requireStatus(set, Set.of(Status.IN_REVIEW), "in review");
+            }
+            if (!rules.ownApproval() && Approvals.authors(view, set).contains(caller.name())) {
                 throw new OwnApprovalException(key);
             }
             Instant now = clock.instant();
             List<Verdict> verdicts = verdicts(set, new Verdict(caller.name(), true, comment, now));
             ChangeSet judged = set.withVerdicts(verdicts);
-            ChangeSetUpdate update = judged.approvals(rules.ownApproval()) >= rules.approvals()
+            ChangeSetUpdate update = Approvals.count(view, judged, rules) >= rules.approvals()
                     ? approved(judged, caller.name(), now)
                     : ChangeSetUpdate
                             .of(judged.with(Status.IN_REVIEW, caller.name(), now).withSchedule(set.schedule()));

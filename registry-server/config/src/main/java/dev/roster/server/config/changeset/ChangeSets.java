@@ -3,10 +3,11 @@ package dev.roster.server.config.changeset;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
-import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Publication;
+import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.changeset.ChangeSet.About;
 import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
 import dev.roster.server.config.changeset.ChangeSet.Status;
@@ -15,9 +16,9 @@ import dev.roster.server.config.changeset.ChangeSetException.ChangeSetNotFoundEx
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetStateException;
 import dev.roster.server.config.changeset.ChangeSetException.DraftNotFoundException;
 import dev.roster.server.config.changeset.ChangeSetException.TooManyChangeSetsException;
-import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
@@ -40,6 +41,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +69,7 @@ public final class ChangeSets {
 
     private final Store store;
     private final InstantSource clock;
-    private final SecretVault vault;
+    private final WriteRules rules;
 
     /** Creates an instance that rejects documents with secrets. */
     public ChangeSets(Store store, InstantSource clock) {
@@ -81,7 +83,7 @@ public final class ChangeSets {
      * @param vault encrypts secrets before they are stored
      */
     public ChangeSets(Store store, InstantSource clock, SecretVault vault) {
-        this.vault = vault;
+        this.rules = new WriteRules(clock, vault);
         this.store = store;
         this.clock = clock;
     }
@@ -113,6 +115,16 @@ public final class ChangeSets {
      */
     public ChangeSet create(Caller caller, NamespaceName namespace, About about, List<ItemChange> changes,
             boolean inReview) {
+        return create(caller, namespace, about, changes, inReview, _ -> List.of());
+    }
+
+    /**
+     * Creates a change set with its drafts in one transaction, as above.
+     *
+     * @param further returns extra operations of the transaction
+     */
+    public ChangeSet create(Caller caller, NamespaceName namespace, About about, List<ItemChange> changes,
+            boolean inReview, Function<ReadView, List<Operation>> further) {
         Status status = inReview && !changes.isEmpty() ? Status.IN_REVIEW : Status.OPEN;
         caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
         changes.forEach(change -> requireEditable(caller, namespace, change));
@@ -123,6 +135,7 @@ public final class ChangeSets {
                 updates.add(withDraft(view, set, change));
                 set = updates.getLast().next();
             }
+            updates.add(new ChangeSetUpdate(set, List.of(), further.apply(view)));
             if (Outcome.await(store.commit(creation(view, set, updates))).succeeded()) {
                 return Optional.of(set);
             }
@@ -231,10 +244,7 @@ public final class ChangeSets {
 
     /** Adds a draft, attributed to the user who last updated the change set. */
     ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change) {
-        if (change instanceof ItemChange.Publish publish) {
-            publish.publication().requireAllowed(change.item(), ConfigChecks.of(view));
-        }
-        SecretVault.Sealed sealed = sealed(view, change);
+        SecretVault.Sealed sealed = sealed(view, set, change, rules.judge(view, AuditContext.current().map(AuditContext.Act::caller).orElse(null)));
         Draft draft = Drafts.of(change, sealed.content(), set.updatedBy(), set.updatedAt());
         List<DraftEntry> drafts = new ArrayList<>(set.drafts());
         drafts.removeIf(known -> known.item().equals(draft.entry().item()));
@@ -243,18 +253,39 @@ public final class ChangeSets {
         checkSize(drafts);
         Key contentKey = ChangeSetKeys.draft(set.key(), draft.entry().item());
         String content = draft.content();
-        return new ChangeSetUpdate(set.withDrafts(drafts), sealed.compares(),
-                List.of(content == null
-                        ? new DeleteKeys(contentKey)
-                        : new PutKey(contentKey, ChangeSetRecord.writeText(content))));
+        List<Operation> operations = new ArrayList<>(Approvals.remember(view, set, draft.entry().item()));
+        operations.add(content == null ? new DeleteKeys(contentKey) : new PutKey(contentKey, ChangeSetRecord.writeText(content)));
+        return new ChangeSetUpdate(set.withDrafts(drafts), sealed.compares(), operations);
     }
 
-    /** Returns the document of a change with its secrets encrypted, an empty one if it has none. */
-    private SecretVault.Sealed sealed(ReadView view, ItemChange change) {
-        return change instanceof ItemChange.Publish publish
-                ? vault.seal(view, new SecretPlace(change.item().namespace(), change.item().name().value()),
-                        publish.publication().format(), publish.publication().content())
-                : new SecretVault.Sealed("", List.of());
+    /** Validates the document of a change, and returns it with its secrets encrypted; an empty one if it has none. */
+    private static SecretVault.Sealed sealed(ReadView view, ChangeSet set, ItemChange change, WriteRules.Judge judge) {
+        Publication document = switch (change) {
+            case ItemChange.Publish publish -> publish.publication();
+            case ItemChange.Repair repair -> repair.publication();
+            default -> null;
+        };
+        return document == null
+                ? new SecretVault.Sealed("", List.of())
+                : judge.draft(change.item(), document, Drafts.withSecrets(view, set, change.item().name()));
+    }
+
+    /**
+     * Returns the documents that {@link #create} would store for some changes, in their order and empty for a change without
+     * one. Rejects what it would reject, and changes nothing.
+     */
+    public List<String> preview(ReadView view, Caller caller, NamespaceName namespace, List<ItemChange> changes) {
+        changes.forEach(change -> requireEditable(caller, namespace, change));
+        ChangeSet set = empty(view, caller, namespace, new About("Preview", null), Status.OPEN);
+        WriteRules.Judge judge = rules.previewing().judge(view, caller);
+        List<String> contents = new ArrayList<>();
+        List<DraftEntry> drafts = new ArrayList<>();
+        for (ItemChange change : changes) {
+            contents.add(sealed(view, set, change, judge).content());
+            drafts.add(Drafts.of(change, contents.getLast(), caller.name(), set.createdAt()).entry());
+            checkSize(drafts);
+        }
+        return contents;
     }
 
     /**
@@ -270,8 +301,10 @@ public final class ChangeSets {
             DraftEntry draft = set.find(item).orElseThrow(() -> new DraftNotFoundException(key, item));
             List<DraftEntry> drafts = new ArrayList<>(set.drafts());
             drafts.remove(draft);
-            return ChangeSetUpdate.of(set.with(Status.OPEN, caller.name(), clock.instant()).withDrafts(drafts),
-                    new DeleteKeys(ChangeSetKeys.draft(key, item)));
+            List<Operation> operations = new ArrayList<>(Approvals.remember(view, set, item));
+            operations.add(new DeleteKeys(ChangeSetKeys.draft(key, item)));
+            return new ChangeSetUpdate(set.with(Status.OPEN, caller.name(), clock.instant()).withDrafts(drafts), List.of(),
+                    operations);
         });
     }
 
@@ -284,7 +317,7 @@ public final class ChangeSets {
         operations.add(new PutKey(ChangeSetKeys.set(key), ChangeSetRecord.write(set)));
         operations.add(new PutKey(ChangeSetKeys.open(key), ChangeSetRecord.writeNumber(key.id())));
         finishedBefore(view, key.namespace(), key.id() - KEPT + 1)
-                .ifPresent(old -> operations.add(new DeleteKeys(ChangeSetKeys.set(old))));
+                .ifPresent(old -> operations.addAll(List.of(new DeleteKeys(ChangeSetKeys.set(old)), new DeleteKeys(ChangeSetKeys.authors(old)))));
         List<Compare> compares = new ArrayList<>();
         compares.add(
                 seen.map(found -> Compare.modifiedAt(last, found.modified())).orElseGet(() -> Compare.absent(last)));

@@ -11,9 +11,11 @@ import dev.roster.server.config.changeset.ChangeSet.DraftEntry.Action;
 import dev.roster.server.config.changeset.ChangeSetException.DraftNotFoundException;
 import dev.roster.server.config.changeset.ChangeSets.Draft;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.store.ReadView;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between item changes and drafts. */
@@ -34,6 +36,8 @@ final class Drafts {
                         document.comment(), ChangePlan.weight(sealed, document.comment()), author, now),
                         sealed);
             }
+            case ItemChange.Repair(var key, var document, var expected) ->
+                of(new ItemChange.Publish(key, document, expected), sealed, author, now);
             case ItemChange.RollBack rollBack -> new Draft(new DraftEntry(item, Action.ROLL_BACK,
                     base(rollBack.expectedVersion()), null, rollBack.toVersion(), rollBack.comment(),
                     ChangePlan.weight("", rollBack.comment()), author, now), null);
@@ -57,6 +61,14 @@ final class Drafts {
         DraftEntry entry = set.find(item).orElseThrow(() -> new DraftNotFoundException(set.key(), item));
         return new Draft(entry, view.find(ChangeSetKeys.draft(set.key(), item)).map(ChangeSetRecord::readText)
                 .orElse(null));
+    }
+
+    /** Returns the stored draft of an item if it has secrets, else null. */
+    static @Nullable Publication withSecrets(ReadView view, ChangeSet set, ItemName item) {
+        return set.find(item).map(DraftEntry::format)
+                .flatMap(format -> Optional.ofNullable(read(view, set, item).content()).filter(SecretText::hasToken)
+                        .map(content -> new Publication(format, content, null, false)))
+                .orElse(null);
     }
 
     /** Converts a draft to a change. */

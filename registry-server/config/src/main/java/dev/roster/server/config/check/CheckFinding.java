@@ -47,7 +47,7 @@ public record CheckFinding(Kind kind, int line, int column, String path, String 
     }
 
     /** Creates a finding of a schema, which always rejects. */
-    static CheckFinding ofSchema(int line, int column, String path, String problem, String expected) {
+    public static CheckFinding ofSchema(int line, int column, String path, String problem, String expected) {
         return new CheckFinding(Kind.SCHEMA, line, column, path, problem, expected, null, true);
     }
 }

@@ -117,6 +117,12 @@ public final class DocumentChecks {
         return shared ? combine(own.stream().filter(CheckFinding::rejects).toList(), found) : withLeftovers(own, found);
     }
 
+    /** Returns the findings of a document by the metadata of one application. */
+    public List<CheckFinding> findingsFor(NamespaceName namespace, String application, DocumentFormat format,
+            String content) {
+        return metadata(ofApplication(namespace, application), application, format, content);
+    }
+
     /** A leftover explains more than the finding that the same property is unknown. */
     private static List<CheckFinding> withLeftovers(List<CheckFinding> own, List<CheckFinding> found) {
         List<CheckFinding> leftovers = found.stream().filter(one -> one.kind() == CheckFinding.Kind.LEFTOVER).toList();
@@ -145,7 +151,7 @@ public final class DocumentChecks {
     /** Returns the errors and warnings of the item's {@link ItemKind}; none for an ordinary item. */
     public List<CheckFinding> checkKind(NamespaceName namespace, String item, DocumentFormat format, String content,
             Predicate<AccessScope> readable) {
-        return KINDS.stream().filter(kind -> kind.covers(item)).findFirst()
+        return kindOf(item)
                 .map(kind -> kind.check(new ItemKind.Document(view, namespace, item, format, content, readable)))
                 .orElse(List.of());
     }
@@ -159,6 +165,21 @@ public final class DocumentChecks {
             findings.addAll(metadata(sources, item, format, content));
         }
         findings.addAll(checkKind(namespace, item, format, content, _ -> false));
+        return firstRejection(findings);
+    }
+
+    /** Returns the first reason why a document is not one of the item's {@link ItemKind}. */
+    public Optional<DocumentError> firstFaultOfKind(NamespaceName namespace, String item, DocumentFormat format,
+            String content) {
+        return firstRejection(checkKind(namespace, item, format, content, _ -> false));
+    }
+
+    /** Returns the kind of an item; empty for an ordinary one. */
+    public static Optional<ItemKind> kindOf(String item) {
+        return KINDS.stream().filter(kind -> kind.covers(item)).findFirst();
+    }
+
+    private static Optional<DocumentError> firstRejection(List<CheckFinding> findings) {
         return findings.stream().filter(CheckFinding::rejects).findFirst()
                 .map(one -> new DocumentError(one.line(), one.column(), one.problem(), one.expected()));
     }
@@ -176,7 +197,7 @@ public final class DocumentChecks {
     public boolean hasRulesFor(NamespaceName namespace, String item) {
         Sources sources = sources(namespace, item);
         return view.find(CheckKeys.schema(namespace, item)).isPresent() || !sources.uploaded.isEmpty()
-                || supplied(sources).refuses() || KINDS.stream().anyMatch(kind -> kind.covers(item));
+                || supplied(sources).refuses() || kindOf(item).isPresent();
     }
 
     private List<CheckFinding> schema(NamespaceName namespace, String item, DocumentFormat format, String content) {

@@ -1,12 +1,13 @@
 package dev.roster.server.config.check;
 
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.LineIndex;
 import dev.roster.server.config.format.SourceNode;
 import dev.roster.server.security.AccessScope;
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.ReadView;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,20 @@ public interface ItemKind {
 
     /** Returns errors, which prevent publishing, and warnings. */
     List<CheckFinding> check(Document document);
+
+    /** Returns how the flags in such an item are read and switched. */
+    default KilledFlags flags() {
+        return KilledFlags.NONE;
+    }
+
+    /**
+     * Takes back the change from one text to another in a third, if this kind has a better way than by properties.
+     *
+     * @param overwrites is given the name of each part that was changed again, and returns whether to take it back anyway
+     */
+    default Optional<String> revert(String before, String after, String current, Predicate<String> overwrites) {
+        return Optional.empty();
+    }
 
     /** A document with valid syntax that is about to be published. Not thread-safe. */
     final class Document {

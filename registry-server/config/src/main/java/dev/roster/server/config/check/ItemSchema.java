@@ -18,6 +18,7 @@ import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.format.DocumentTree;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -132,29 +133,40 @@ final class ItemSchema {
     }
 
     /**
-     * Checks every document of a content; XML and plain text have nothing to check.
+     * Checks every document of a content. XML and plain text have no properties, and so violate any schema.
      *
      * @param tokens decrypts secrets by path and token; those that it does not decrypt yield no findings
      */
     List<CheckFinding> check(DocumentFormat format, String content,
             BiFunction<String, String, Optional<String>> tokens) {
-        List<Map<String, @Nullable Object>> documents = DocumentTree.read(format, content).documents();
+        if (format == DocumentFormat.XML || format == DocumentFormat.TEXT) {
+            return List.of(CheckFinding.ofSchema(1, 1, "", "the item has a schema, and this format has no properties",
+                    "YAML, properties, JSON or TOML"));
+        }
+        List<Map<String, @Nullable Object>> read = DocumentTree.read(format, content).documents();
+        List<Map<String, @Nullable Object>> documents = read.isEmpty() ? List.of(new HashMap<>()) : read;
         List<DocumentProperty> places = DocumentProperties.read(format, content).properties();
         List<CheckFinding> findings = new ArrayList<>();
         for (int i = 0; i < documents.size(); i++) {
             RevealedDocument document = new RevealedDocument(documents.get(i), tokens);
-            check(format == DocumentFormat.PROPERTIES ? loose : schema, document, i, places, findings);
+            BoundValues bound = new BoundValues(node, document.values());
+            for (Object values : bound.variants()) {
+                check(format == DocumentFormat.PROPERTIES ? loose : schema, document, bound, JSON.valueToTree(values),
+                        i, places,
+                        findings);
+            }
         }
-        return findings;
+        return findings.stream().distinct().toList();
     }
 
-    private void check(Schema strict, RevealedDocument document, int number, List<DocumentProperty> places,
+    private void check(Schema strict, RevealedDocument document, BoundValues bound, JsonNode values, int number,
+            List<DocumentProperty> places,
             List<CheckFinding> findings) {
         try {
-            JsonNode values = JSON.valueToTree(document.values());
+
             Set<String> ofSecrets = null;
             for (Error error : validate(strict, values)) {
-                String path = path(error.getInstanceLocation());
+                String path = bound.written(path(error.getInstanceLocation()));
                 if (document.isRevealed(path) && ofSecrets == null) {
                     // A secret is always a string here, whatever type the application converts it to.
                     ofSecrets = validate(loose, values).stream().map(ItemSchema::placeAndKeyword)
@@ -163,7 +175,7 @@ final class ItemSchema {
                 boolean meant = !document.isClosed(path)
                         && (!document.isRevealed(path) || requireNonNull(ofSecrets).contains(placeAndKeyword(error)));
                 if (meant && findings.size() < MAX_FINDINGS) {
-                    findings.add(finding(error, number, places));
+                    findings.add(finding(error, bound, number, places));
                 }
             }
         } catch (SchemaPattern.TooCostlyException | SchemaException e) {
@@ -192,10 +204,11 @@ final class ItemSchema {
         return path(error.getInstanceLocation()) + ' ' + error.getKeyword();
     }
 
-    private static CheckFinding finding(Error error, int document, List<DocumentProperty> places) {
-        String path = path(error.getInstanceLocation());
+    private static CheckFinding finding(Error error, BoundValues bound, int document, List<DocumentProperty> places) {
+        String location = path(error.getInstanceLocation());
+        String path = bound.written(location);
         String member = error.getProperty();
-        String named = member == null ? path : RevealedDocument.join(path, member);
+        String named = member == null ? path : bound.written(RevealedDocument.join(location, member));
         DocumentProperty place = place(named, document, places);
         if (place == null) {
             place = place(path, document, places);

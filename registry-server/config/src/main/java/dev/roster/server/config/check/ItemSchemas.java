@@ -2,15 +2,19 @@ package dev.roster.server.config.check;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
@@ -35,7 +39,12 @@ public final class ItemSchemas {
     /** Returns the schema of an item from the local replica. */
     public SchemaText get(Caller caller, NamespaceName namespace, String item) {
         caller.require(Role.READER, AccessScope.of(Kind.ITEMS, namespace, item));
-        return store.view().find(CheckKeys.schema(namespace, item)).map(found -> read(found.value()))
+        return read(store.view(), namespace, item);
+    }
+
+    /** Returns the schema of an item at a revision. Checks no access. */
+    public static SchemaText read(ReadView view, NamespaceName namespace, String item) {
+        return view.find(CheckKeys.schema(namespace, item)).map(found -> read(found.value()))
                 .orElse(new SchemaText("", 0));
     }
 
@@ -50,7 +59,7 @@ public final class ItemSchemas {
     public SchemaText set(Caller caller, NamespaceName namespace, String item, long expectedNumber, String text) {
         caller.require(Role.ADMIN, AccessScope.of(namespace));
         if (!text.isEmpty()) {
-            ItemSchema.parse(text).requireBearable();
+            requireValid(text);
         }
         Key key = CheckKeys.schema(namespace, item);
         Optional<KeyValue> stored = Outcome.await(store.linearizableView()).find(key);
@@ -61,11 +70,28 @@ public final class ItemSchemas {
         SchemaText next = new SchemaText(text, number + 1);
         Compare unchanged = stored.map(found -> Compare.modifiedAt(key, found.modified()))
                 .orElseGet(() -> Compare.absent(key));
-        Value value = new ValueWriter(VERSION).text(text).number(next.number()).toValue();
-        if (!Outcome.await(store.commit(Txn.when(List.of(unchanged), new PutKey(key, value)))).succeeded()) {
+        Operation put = put(namespace, item, stored.map(found -> read(found.value())).orElse(new SchemaText("", 0)),
+                text);
+        if (!Outcome.await(store.commit(Txn.when(List.of(unchanged), put))).succeeded()) {
             throw new CheckMismatchException("the schema of " + item, get(caller, namespace, item).number());
         }
         return next;
+    }
+
+    /** Rejects a text that is no usable schema with {@link InvalidArgumentException}. */
+    public static void requireValid(String text) {
+        ItemSchema.parse(text).requireBearable();
+    }
+
+    /** Returns the operation that replaces a schema by a valid one, and notes that in the audit log. Checks no access. */
+    public static Operation put(NamespaceName namespace, String item, SchemaText before, String text) {
+        AuditContext.note("schema of " + namespace + "/" + item, describe(before.text()), describe(text));
+        return new PutKey(CheckKeys.schema(namespace, item),
+                new ValueWriter(VERSION).text(text).number(before.number() + 1).toValue());
+    }
+
+    private static String describe(String text) {
+        return text.isEmpty() ? "none" : "sha256 " + Sha256.hex(text);
     }
 
     static SchemaText read(Value value) {

@@ -34,6 +34,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -79,7 +81,7 @@ public final class DeliveryReports {
      * @param at when it came last
      * @param since per item, since when its report has been unchanged
      */
-    private record Kept(ClientReport report, Instant at, List<Instant> since) {}
+    private record Kept(ClientReport report, Instant at, List<Instant> since, boolean readsSecrets) {}
 
     private final Store store;
     private final String self;
@@ -160,7 +162,7 @@ public final class DeliveryReports {
             before = reports.remove(reporter);
             forget(before);
             ClientReport bounded = budget.take(mayClaimService(caller, report) ? report : report.withoutService());
-            Kept kept = new Kept(bounded, now, since(bounded, now, before));
+            Kept kept = new Kept(bounded, now, since(bounded, now, before), caller.readsSecrets(report.namespace()));
             byState.merge(bounded.state(), 1, Integer::sum);
             reports.put(reporter, kept);
             change(kept);
@@ -402,5 +404,18 @@ public final class DeliveryReports {
                 : IntStream.range(0, items.size())
                         .mapToObj(i -> i < said.size() && items.get(i).equals(said.get(i)) ? before.since.get(i) : now)
                         .toList();
+    }
+
+    /** Counts this member's clients of some items that may not read secrets, by application; an empty name for none. */
+    Map<ItemKey, SortedMap<String, Integer>> withoutSecrets(Set<ItemKey> items) {
+        Map<ItemKey, SortedMap<String, Integer>> counts = new HashMap<>();
+        synchronized (reports) {
+            dropOld(clock.instant());
+            reports.values().stream().filter(kept -> !kept.readsSecrets).forEach(kept -> kept.report.items().stream()
+                    .map(one -> new ItemKey(kept.report.namespace(), one.item())).filter(items::contains)
+                    .forEach(item -> counts.computeIfAbsent(item, _ -> new TreeMap<>())
+                            .merge(Objects.requireNonNullElse(kept.report.application(), ""), 1, Integer::sum)));
+        }
+        return counts;
     }
 }

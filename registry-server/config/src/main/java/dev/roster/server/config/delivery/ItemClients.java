@@ -16,6 +16,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,8 @@ public final class ItemClients {
 
     /** Maximum applications in a response. */
     public static final int MAX_CLIENTS = 1000;
+
+    private static final int MAX_APPLICATIONS = 50;
 
     private final Store store;
     private final DeliveryReports reports;
@@ -113,6 +117,29 @@ public final class ItemClients {
 
     /** An application that subscribes to an item, with its profiles ordered by name. */
     public record Reader(String application, List<String> profiles) {}
+
+    /** Counts an item's listed subscribers by application, for the most frequent ones. */
+    public Map<String, Integer> byApplication(Caller caller, ItemKey item) {
+        if (new ConfigView(store.view()).currentSince(item).isEmpty()) {
+            return Map.of();
+        }
+        return list(caller, item, "", null, MAX_CLIENTS).named().stream()
+                .flatMap(one -> Stream.ofNullable(one.application()))
+                .collect(Collectors.toMap(name -> name, _ -> 1, Integer::sum)).entrySet().stream()
+                .sorted(Map.Entry.<String, Integer>comparingByValue().reversed()).limit(MAX_APPLICATIONS)
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Integer::sum, TreeMap::new));
+    }
+
+    /** Counts an item's subscribers on all members that may not read secrets, by application; an empty name for none. */
+    public SortedMap<String, Integer> withoutSecrets(Caller caller, ItemKey item) {
+        caller.require(Role.READER, item.place());
+        SortedMap<String, Integer> clients = reports.withoutSecrets(Set.of(item)).getOrDefault(item, new TreeMap<>());
+        ReadView view = store.view();
+        view.read(SummaryRecord.keys(item), Integer.MAX_VALUE).keys().stream().filter(reports::isOfOthers)
+                .flatMap(summary -> view.find(MaskedRecord.key(summary.key())).stream())
+                .forEach(stored -> MaskedRecord.addTo(clients, stored.value()));
+        return clients;
+    }
 
     /** Returns the names that an item's subscribers are known by. Checks no access. */
     public Names names(ItemKey item) {

@@ -20,6 +20,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -45,16 +47,18 @@ public final class SharedReports implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(SharedReports.class);
 
-    /** The two values that a summary is stored as. */
-    private record Encoded(Value summary, Value states) {
-        static final Encoded NONE = new Encoded(Value.EMPTY, Value.EMPTY);
+    /** The values that a summary is stored as. */
+    private record Encoded(Value summary, Value states, Value masked) {
+        static final Encoded NONE = new Encoded(Value.EMPTY, Value.EMPTY, Value.EMPTY);
 
-        static Encoded of(DeliverySummary shared) {
-            return shared.isEmpty() ? NONE : new Encoded(SummaryRecord.write(shared), StatesRecord.write(shared));
+        static Encoded of(DeliverySummary shared, SortedMap<String, Integer> masked) {
+            return shared.isEmpty()
+                    ? NONE
+                    : new Encoded(SummaryRecord.write(shared), StatesRecord.write(shared), MaskedRecord.write(masked));
         }
 
         int size() {
-            return summary.size() + states.size();
+            return summary.size() + states.size() + masked.size();
         }
     }
 
@@ -134,10 +138,11 @@ public final class SharedReports implements AutoCloseable {
     private Map<ItemKey, Encoded> next(Set<ItemKey> changed) {
         Map<ItemKey, Encoded> next = new HashMap<>();
         int bytes = 0;
+        Map<ItemKey, SortedMap<String, Integer>> masked = reports.withoutSecrets(changed);
         for (Map.Entry<ItemKey, DeliverySummary> entry : reports.summaries(changed).entrySet()) {
             ItemKey item = entry.getKey();
             DeliverySummary summary = entry.getValue();
-            Encoded value = Encoded.of(summary.shared());
+            Encoded value = Encoded.of(summary.shared(), masked.getOrDefault(item, new TreeMap<>()));
             if (value.equals(told.getOrDefault(item, Encoded.NONE))) {
                 continue;
             }
@@ -160,6 +165,7 @@ public final class SharedReports implements AutoCloseable {
             Key key = SummaryRecord.key(item, self);
             operations.add(store(key, value.summary()));
             operations.add(store(StatesRecord.key(key), value.states()));
+            operations.add(store(MaskedRecord.key(key), value.masked()));
         });
         Outcome.await(store.commit(Txn.of(operations.toArray(Operation[]::new))));
         written.increment();

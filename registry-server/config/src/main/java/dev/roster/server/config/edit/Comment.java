@@ -1,5 +1,6 @@
 package dev.roster.server.config.edit;
 
+import dev.roster.server.config.edit.SourceText.Edit;
 import dev.roster.server.config.edit.SourceText.Splice;
 import dev.roster.server.config.format.SourceNode.Entry;
 import java.util.ArrayList;
@@ -44,8 +45,8 @@ record Comment(SourceText source, int start, List<Integer> above, int trailing) 
         return source.after(offset).strip().substring(1).strip();
     }
 
-    /** Returns the whole text with another comment. Lines that stay are kept as they are written. */
-    String replace(String comment) {
+    /** Replaces the comment. Lines that stay are kept as they are written. */
+    Edit replace(String comment) {
         List<String> lines = new ArrayList<>(comment.strip().lines().map(String::strip).toList());
         List<Splice> splices = new ArrayList<>();
         if (trailing >= 0 && lines.isEmpty()) {

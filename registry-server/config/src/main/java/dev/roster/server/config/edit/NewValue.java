@@ -46,6 +46,14 @@ record NewValue(String text, boolean string, SequencedMap<String, NewValue> chil
         return nested;
     }
 
+    /** Adds the children of another value, at any depth. */
+    void addAll(NewValue other) {
+        other.children.forEach((key, child) -> children.merge(key, child, (own, _) -> {
+            own.addAll(child);
+            return own;
+        }));
+    }
+
     boolean isScalar() {
         return children.isEmpty();
     }

@@ -1,6 +1,7 @@
 package dev.roster.server.config.edit;
 
 import dev.roster.server.config.edit.PropertyNames.Element;
+import dev.roster.server.config.edit.SourceText.Edit;
 import dev.roster.server.config.edit.SourceText.Splice;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.SourceNode;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +42,7 @@ final class PropertiesEditor implements SyntaxEditor {
     }
 
     @Override
-    public List<String> set(String name, NewValue value) {
+    public List<Edit> set(String name, NewValue value) {
         Entry entry = byKey.get(name);
         if (entry != null) {
             return List.of(source.with(write(entry, escape(value.text()))));
@@ -69,13 +71,38 @@ final class PropertiesEditor implements SyntaxEditor {
     }
 
     @Override
-    public List<String> replace(String name, Map<String, NewValue> values) {
+    public List<Edit> replace(String name, Map<String, NewValue> values) {
         List<String> lines = values.entrySet().stream().map(value -> line(value.getKey(), value.getValue())).toList();
         return insert(name, lines, below(name));
     }
 
+    @Override
+    public List<Edit> setAll(Map<String, Map<String, NewValue>> units) {
+        if (entries.isEmpty()) {
+            return insert("", units.values().stream().flatMap(values -> values.entrySet().stream())
+                    .map(value -> line(value.getKey(), value.getValue())).toList(), List.of());
+        }
+        List<Splice> splices = new ArrayList<>();
+        units.forEach((name, values) -> {
+            NewValue single = values.size() == 1 ? values.get(name) : null;
+            List<Edit> edits = single == null ? replace(name, values) : set(name, single);
+            // Only the last way to remove lines leaves the rest of the text alone.
+            splices.addAll((single == null && !below(name).isEmpty() ? edits.getLast() : edits.getFirst()).splices());
+        });
+        return List.of(source.with(splices));
+    }
+
+    @Override
+    public List<Edit> deleteAll(Set<String> names) {
+        return source.without(entries.stream()
+                .filter(entry -> names.contains(entry.key())
+                        || PropertyNames.elements(entry.key()).stream()
+                                .anyMatch(element -> names.contains(element.list())))
+                .map(entry -> source.removeLines(entry.start(), entry.value().end())).toList());
+    }
+
     /** Inserts lines in place of the first replaced entry, or else after the entry with the most similar name. */
-    private List<String> insert(String name, List<String> lines, List<Entry> replaced) {
+    private List<Edit> insert(String name, List<String> lines, List<Entry> replaced) {
         if (entries.isEmpty()) {
             List<String> document = new ArrayList<>(first ? List.of() : List.of("", "#---"));
             document.addAll(lines);
@@ -115,7 +142,7 @@ final class PropertiesEditor implements SyntaxEditor {
     }
 
     @Override
-    public List<String> delete(String name, boolean single, @Nullable Element element) {
+    public List<Edit> delete(String name, boolean single, @Nullable Element element) {
         List<Entry> removed = below(name).stream().filter(entry -> !single || entry.key().equals(name)).toList();
         Entry list = listOf(name);
         if (removed.isEmpty() && list != null && element != null) {
@@ -141,7 +168,7 @@ final class PropertiesEditor implements SyntaxEditor {
             lines.add(source.removeLines(entry.start(), entry.value().end()));
             emptied.add(new Splice(source.lineStart(entry.start()), entry.value().end(), ""));
         }
-        List<String> proposals = new ArrayList<>(source.without(lines));
+        List<Edit> proposals = new ArrayList<>(source.without(lines));
         proposals.add(source.with(emptied));
         return proposals;
     }

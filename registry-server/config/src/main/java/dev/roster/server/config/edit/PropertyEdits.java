@@ -3,6 +3,7 @@ package dev.roster.server.config.edit;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.edit.PropertyEditException.Reason;
 import dev.roster.server.config.edit.PropertyNames.Element;
+import dev.roster.server.config.edit.SourceText.Edit;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.SourceNode;
@@ -102,9 +103,10 @@ public final class PropertyEdits {
         return Optional.ofNullable(editor(document, name).comment(name)).map(Comment::text);
     }
 
-    /** Changes a property, which may be spelled differently (relaxed binding), or adds it. */
+    /** Changes a property, which may be spelled differently (relaxed binding), or adds it. A secret stays one. */
     public PropertyEdits set(int document, String name, String value) {
-        return set(document, spelling(document, name), NewValue.of(value, false));
+        String written = spelling(document, name);
+        return set(document, written, NewValue.of(SecretText.replacing(values(document).get(written), value), false));
     }
 
     /** Adds a property that the document does not have in any spelling. */
@@ -211,9 +213,7 @@ public final class PropertyEdits {
         String ours = spelling(document, name);
         Map<String, NewValue> copied = new LinkedHashMap<>();
         for (String other : from.unit(fromDocument, theirs)) {
-            Object value = Objects.requireNonNull(from.documents.get(fromDocument).values().get(other)).value();
-            copied.put(ours + other.substring(theirs.length()), NewValue.of(value.toString(),
-                    value instanceof String && from.format != DocumentFormat.PROPERTIES));
+            copied.put(ours + other.substring(theirs.length()), from.newValue(fromDocument, other));
         }
         if (copied.isEmpty()) {
             throw new PropertyEditException(Reason.MISSING, name);
@@ -251,6 +251,11 @@ public final class PropertyEdits {
         return verified(document, ours, editor(document, name).replace(ours, copied), List.of(wanted));
     }
 
+    NewValue newValue(int document, String name) {
+        Object value = Objects.requireNonNull(documents.get(document).values().get(name)).value();
+        return NewValue.of(value.toString(), value instanceof String && format != DocumentFormat.PROPERTIES);
+    }
+
     /** Returns the names that are copied together: a value with its list elements, or else all of a mapping. */
     private List<String> unit(int document, String name) {
         Set<String> names = values(document).keySet();
@@ -259,10 +264,10 @@ public final class PropertyEdits {
     }
 
     /** Returns the first proposal that changes one document to one of the wanted states, and nothing else. */
-    private PropertyEdits verified(int document, String name, List<String> proposals,
+    PropertyEdits verified(int document, String name, List<Edit> proposals,
             List<Map<String, String>> wanted) {
         PropertyEditException rejection = null;
-        for (String proposal : new LinkedHashSet<>(proposals)) {
+        for (String proposal : proposals.stream().map(Edit::text).distinct().toList()) {
             if (parsed > MAX_PARSED_CHARACTERS) {
                 throw new PropertyEditException(Reason.TOO_MANY, name);
             }
@@ -338,7 +343,7 @@ public final class PropertyEdits {
     }
 
     /** Returns a modifiable copy of a document's values; empty for the document after the last. */
-    private Map<String, String> values(int document) {
+    Map<String, String> values(int document) {
         Map<String, String> values = new LinkedHashMap<>();
         if (document < documents.size()) {
             documents.get(document).properties().forEach((name, property) -> values.put(name, property.value()));
@@ -379,7 +384,7 @@ public final class PropertyEdits {
         }
     }
 
-    private SyntaxEditor editor(int document, String name) {
+    SyntaxEditor editor(int document, String name) {
         checkDocument(document, name);
         if (roots == null) {
             roots = SourceNode.documents(format, content());

@@ -1,4 +1,4 @@
-package dev.roster.server.config.promotion;
+package dev.roster.server.config.edit;
 
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.secret.SecretText;
@@ -20,16 +20,16 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is promoted as a unit: one property, or a whole list, since Spring Boot takes a list from one document.
+ * What is promoted or reverted as a unit: one property, or a whole list, since Spring Boot takes a list from one document.
  *
  * @param name the name of the property or list, as written
  * @param values the property, or the elements of the list in the order of the document
  */
-record Setting(String name, List<DocumentProperty> values) {
+public record Setting(String name, List<DocumentProperty> values) {
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
 
     /** Groups properties into settings, keyed by the name in its relaxed form. */
-    static Map<String, Setting> group(Collection<DocumentProperty> properties) {
+    public static Map<String, Setting> group(Collection<DocumentProperty> properties) {
         Set<String> lists = new HashSet<>();
         for (DocumentProperty property : properties) {
             int first = property.path().indexOf("[0]");
@@ -46,12 +46,12 @@ record Setting(String name, List<DocumentProperty> values) {
     }
 
     /** Returns a document's settings, activation conditions included. */
-    static Map<String, Setting> of(SpringDocument document) {
+    public static Map<String, Setting> of(SpringDocument document) {
         return group(document.properties().values());
     }
 
     /** Returns the conditions under which a document is active, by relaxed name; empty if it always is. */
-    static Map<String, String> conditions(SpringDocument document) {
+    public static Map<String, String> conditions(SpringDocument document) {
         Map<String, String> conditions = new TreeMap<>();
         document.telling().stream().map(SpringName::of).filter(SpringName::isCondition)
                 .forEach(name -> conditions.put(name.identity(), document.property(name.written()).value()));
@@ -70,20 +70,20 @@ record Setting(String name, List<DocumentProperty> values) {
         return path;
     }
 
-    static String identity(String name) {
+    public static String identity(String name) {
         return SpringName.of(name).identity();
     }
 
-    boolean isCondition() {
+    public boolean isCondition() {
         return SpringName.of(name).isCondition();
     }
 
-    boolean hasSecret() {
+    public boolean hasSecret() {
         return values.stream().anyMatch(value -> SecretText.hasToken(value.value()));
     }
 
     /** Returns whether both are absent or have the same values, after converting each value. */
-    static boolean same(@Nullable Setting one, @Nullable Setting other, UnaryOperator<String> convert) {
+    public static boolean same(@Nullable Setting one, @Nullable Setting other, UnaryOperator<String> convert) {
         return (one == null || other == null)
                 ? (one == null && other == null)
                 : one.comparable(convert).equals(other.comparable(convert));
@@ -96,7 +96,7 @@ record Setting(String name, List<DocumentProperty> values) {
     }
 
     /** Returns the value for display, with secrets masked. A list has one line for each element. */
-    String text() {
+    public String text() {
         return values.stream()
                 .map(value -> (value.path().equals(name)
                         ? ""

@@ -10,6 +10,14 @@ record SourceText(String text) {
     /** Replaces the characters from {@code start} up to {@code end}. */
     record Splice(int start, int end, String replacement) {}
 
+    /** A proposed change of a text. Edits at different places can be combined. */
+    record Edit(SourceText source, List<Splice> splices) {
+
+        String text() {
+            return source.apply(splices);
+        }
+    }
+
     int lineStart(int offset) {
         int first = text.startsWith("\uFEFF") ? 1 : 0;
         int at = Math.max(first, offset);
@@ -112,12 +120,16 @@ record SourceText(String text) {
         return new Splice(lineStart(from), nextLine(to), "");
     }
 
-    String with(Splice... splices) {
+    Edit with(Splice... splices) {
         return with(List.of(splices));
     }
 
-    /** Applies splices. Removals may overlap. */
-    String with(List<Splice> splices) {
+    Edit with(List<Splice> splices) {
+        return new Edit(this, splices);
+    }
+
+    /** Applies splices; those at one offset in their order. Removals may overlap. */
+    private String apply(List<Splice> splices) {
         List<Splice> sorted = new ArrayList<>(splices);
         sorted.sort(Comparator.comparingInt(Splice::start));
         StringBuilder result = new StringBuilder(text.length());
@@ -130,11 +142,12 @@ record SourceText(String text) {
     }
 
     /** Applies removals. If the last line goes and had no line end, the first proposal has none either. */
-    List<String> without(List<Splice> splices) {
-        SourceText result = new SourceText(with(splices));
+    List<Edit> without(List<Splice> splices) {
+        SourceText result = new SourceText(apply(splices));
         int last = result.previousLine(result.text.length());
         return lacksFinalNewline() && !result.lacksFinalNewline() && last >= 0
-                ? List.of(result.text.substring(0, result.lineEnd(last)), result.text)
-                : List.of(result.text);
+                ? List.of(with(new Splice(0, text.length(), result.text.substring(0, result.lineEnd(last)))),
+                        with(splices))
+                : List.of(with(splices));
     }
 }

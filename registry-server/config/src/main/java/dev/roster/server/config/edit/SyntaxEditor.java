@@ -1,25 +1,27 @@
 package dev.roster.server.config.edit;
 
 import dev.roster.server.config.edit.PropertyNames.Element;
+import dev.roster.server.config.edit.SourceText.Edit;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Proposes edits of one document in one syntax. Each method returns complete new texts, the preferred one first. A
+ * Proposes edits of one document in one syntax. Each method returns alternatives, the preferred one first. A
  * proposal may be wrong: {@link PropertyEdits} verifies it.
  */
 interface SyntaxEditor {
 
     /** Changes or adds one property. */
-    List<String> set(String name, NewValue value);
+    List<Edit> set(String name, NewValue value);
 
     /**
      * Replaces a property and everything below it.
      *
      * @param values by their full names
      */
-    List<String> replace(String name, Map<String, NewValue> values);
+    List<Edit> replace(String name, Map<String, NewValue> values);
 
     /**
      * Removes a property, or everything below a name.
@@ -27,7 +29,17 @@ interface SyntaxEditor {
      * @param single whether only the value at this name goes
      * @param element the list element that disappears with it, if any
      */
-    List<String> delete(String name, boolean single, @Nullable Element element);
+    List<Edit> delete(String name, boolean single, @Nullable Element element);
+
+    /**
+     * Changes or adds many properties and lists at once.
+     *
+     * @param units for each name, the values at or below it by their full names
+     */
+    List<Edit> setAll(Map<String, Map<String, NewValue>> units);
+
+    /** Removes many properties and whole lists at once. */
+    List<Edit> deleteAll(Set<String> names);
 
     /** Returns whether a property is written at its own place, and not reached through an alias. */
     boolean defines(String name);

@@ -1,6 +1,7 @@
 package dev.roster.server.config.edit;
 
 import dev.roster.server.config.edit.PropertyNames.Element;
+import dev.roster.server.config.edit.SourceText.Edit;
 import dev.roster.server.config.edit.SourceText.Splice;
 import dev.roster.server.config.format.SourceNode;
 import dev.roster.server.config.format.SourceNode.Entry;
@@ -11,6 +12,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /** Proposes edits of a YAML document. JSON is treated as YAML in flow style. */
@@ -91,20 +95,42 @@ final class YamlEditor implements SyntaxEditor {
     }
 
     @Override
-    public List<String> set(String name, NewValue value) {
+    public List<Edit> set(String name, NewValue value) {
         Place place = leaves.get(name);
         return place == null ? insert(name, value) : overwrite(place, value);
     }
 
     @Override
-    public List<String> replace(String name, Map<String, NewValue> values) {
-        Map<String, NewValue> relative = new LinkedHashMap<>();
-        values.forEach((full, value) -> relative.put(full.substring(name.length()), value));
+    public List<Edit> replace(String name, Map<String, NewValue> values) {
         Place place = find(name);
-        return place == null ? insert(name, NewValue.of(relative)) : overwrite(place, NewValue.of(relative));
+        return place == null ? insert(name, tree(name, values)) : overwrite(place, tree(name, values));
     }
 
-    private List<String> overwrite(Place place, NewValue value) {
+    private static NewValue tree(String name, Map<String, NewValue> values) {
+        Map<String, NewValue> relative = new LinkedHashMap<>();
+        values.forEach((full, value) -> relative.put(full.substring(name.length()), value));
+        return NewValue.of(relative);
+    }
+
+    @Override
+    public List<Edit> setAll(Map<String, Map<String, NewValue>> units) {
+        List<Splice> splices = new ArrayList<>();
+        // Where a mapping and its parent end in the same line, the inner entries must come first.
+        Map<String, Insertion> insertions = new TreeMap<>(Comparator.reverseOrder());
+        units.forEach((name, values) -> {
+            Place place = leaves.containsKey(name) ? leaves.get(name) : find(name);
+            if (place == null) {
+                Insertion one = insertion(name, tree(name, values));
+                insertions.merge(one.parent == null ? "" : one.parent.name(), one, Insertion::plus);
+            } else {
+                splices.addAll(overwrite(place, tree(name, values)).getFirst().splices());
+            }
+        });
+        insertions.values().forEach(one -> splices.addAll(insert(one).getFirst().splices()));
+        return List.of(source.with(splices));
+    }
+
+    private List<Edit> overwrite(Place place, NewValue value) {
         SourceNode old = place.value();
         boolean inFlow = place.inFlow() || (old.isFlow() && !value.isScalar());
         if (!value.isScalar() && !inFlow) {
@@ -114,7 +140,7 @@ final class YamlEditor implements SyntaxEditor {
             return List.of(write(place, anchorOf(old), writer.block(value, value.isList(), indentation)));
         }
         String text = value.isScalar() ? writer.scalar(value, old.style(), inFlow) : writer.flow(value);
-        List<String> proposals = new ArrayList<>();
+        List<Edit> proposals = new ArrayList<>();
         if (old.style() == Style.BLOCK_SCALAR) {
             proposals.addAll(blockScalar(place, value.text()));
         } else if (!old.isBlock() && old.valueStart() < old.end()) {
@@ -129,7 +155,7 @@ final class YamlEditor implements SyntaxEditor {
     }
 
     /** Replaces everything after the colon or dash. A comment at the end of the first line stays. */
-    private String write(Place place, String head, List<String> below) {
+    private Edit write(Place place, String head, List<String> below) {
         SourceNode old = place.value();
         int from = place.entry().indicatorEnd();
         int headEnd = old.end();
@@ -154,7 +180,7 @@ final class YamlEditor implements SyntaxEditor {
     }
 
     /** Keeps a block scalar one. Folded style stays only for a single line, since it would join several. */
-    private List<String> blockScalar(Place place, String text) {
+    private List<Edit> blockScalar(Place place, String text) {
         if (text.isBlank() || !text.codePoints().allMatch(c -> c == '\n' || c == '\t' || YamlWriter.isVisible(c))) {
             return List.of();
         }
@@ -170,16 +196,26 @@ final class YamlEditor implements SyntaxEditor {
         return List.of(write(place, before + style + chomping, lines));
     }
 
-    /** Adds a property to the innermost mapping or list that can take it. */
-    private List<String> insert(String name, NewValue value) {
-        if (root == null) {
-            NewValue document = value.below(PropertyNames.segments(name));
-            List<String> lines = writer.block(document, false, "");
-            String alone = source.with(source.append(lines));
-            lines.addFirst("---");
-            String separated = source.with(source.append(lines));
-            return first ? List.of(alone, separated) : List.of(separated);
+    /**
+     * New entries of a mapping or list, in two spellings.
+     *
+     * @param parent null for the document itself
+     */
+    private record Insertion(@Nullable Place parent, NewValue nested, NewValue dotted) {
+
+        Insertion plus(Insertion other) {
+            nested.addAll(other.nested);
+            dotted.addAll(other.dotted);
+            return this;
         }
+    }
+
+    private List<Edit> insert(String name, NewValue value) {
+        return insert(insertion(name, value));
+    }
+
+    /** Finds the innermost mapping or list that can take a property. */
+    private Insertion insertion(String name, NewValue value) {
         // If the name already has children, its value needs a dotted key further out.
         int needed = defines(name) ? 2 : 1;
         Place parent = along(name).reversed().stream()
@@ -187,12 +223,24 @@ final class YamlEditor implements SyntaxEditor {
                 .filter(place -> place.value().isMapping() || place.value().isList() || isEmpty(place.value())
                         || place.value().style() == Style.ALIAS)
                 .max(Comparator.comparingInt(place -> place.name().length())).orElse(null);
-        SourceNode node = parent == null ? root : parent.value();
         List<String> keys = PropertyNames.segments(name.substring(parent == null ? 0 : parent.name().length()));
         int list = keys.contains("[0]") ? Math.max(1, keys.indexOf("[0]")) : keys.size();
-        NewValue nested = value.below(keys);
-        NewValue dotted = value.below(keys.subList(list, keys.size()))
-                .below(List.of(PropertyNames.join(keys.subList(0, list))));
+        return new Insertion(parent, value.below(keys),
+                value.below(keys.subList(list, keys.size())).below(List.of(PropertyNames.join(keys.subList(0, list)))));
+    }
+
+    private List<Edit> insert(Insertion insertion) {
+        NewValue nested = insertion.nested;
+        NewValue dotted = insertion.dotted;
+        Place parent = insertion.parent;
+        if (root == null) {
+            List<String> lines = writer.block(nested, false, "");
+            Edit alone = source.with(source.append(lines));
+            lines.addFirst("---");
+            Edit separated = source.with(source.append(lines));
+            return first ? List.of(alone, separated) : List.of(separated);
+        }
+        SourceNode node = parent == null ? root : parent.value();
         if (parent != null && node.entries().isEmpty()) {
             return node.style() == Style.ALIAS ? extend(parent, nested, dotted) : overwrite(parent, nested);
         }
@@ -200,7 +248,7 @@ final class YamlEditor implements SyntaxEditor {
             return append(node, nested);
         }
         boolean usesDots = node.entries().stream().anyMatch(entry -> entry.key().contains("."));
-        List<String> proposals = new ArrayList<>(append(node, usesDots ? dotted : nested));
+        List<Edit> proposals = new ArrayList<>(append(node, usesDots ? dotted : nested));
         proposals.addAll(append(node, usesDots ? nested : dotted));
         return proposals;
     }
@@ -210,10 +258,10 @@ final class YamlEditor implements SyntaxEditor {
     }
 
     /** Turns an alias of a mapping into a merge, so that one entry can differ. */
-    private List<String> extend(Place alias, NewValue nested, NewValue dotted) {
+    private List<Edit> extend(Place alias, NewValue nested, NewValue dotted) {
         String merge = "<<: " + source.text().substring(alias.value().start(), alias.value().end());
         String indentation = " ".repeat(column(alias.entry())) + writer.step();
-        List<String> proposals = new ArrayList<>();
+        List<Edit> proposals = new ArrayList<>();
         for (NewValue value : List.of(nested, dotted)) {
             List<String> lines = writer.block(value, false, indentation);
             lines.addFirst(indentation + merge);
@@ -224,7 +272,7 @@ final class YamlEditor implements SyntaxEditor {
         return proposals;
     }
 
-    private List<String> append(SourceNode node, NewValue value) {
+    private List<Edit> append(SourceNode node, NewValue value) {
         if (node.isFlow()) {
             return List.of(appendInFlow(node, writer.flowEntries(value, node.isList())));
         }
@@ -235,7 +283,7 @@ final class YamlEditor implements SyntaxEditor {
                 source.with(source.insertAbove(Comment.of(source, last, "#", -1).top(), lines)));
     }
 
-    private String appendInFlow(SourceNode node, String entry) {
+    private Edit appendInFlow(SourceNode node, String entry) {
         if (node.entries().isEmpty()) {
             return source.with(new Splice(node.valueStart() + 1, node.valueStart() + 1, entry));
         }
@@ -252,15 +300,30 @@ final class YamlEditor implements SyntaxEditor {
     }
 
     @Override
-    public List<String> delete(String name, boolean single, @Nullable Element element) {
-        return root == null ? List.of() : source.without(new YamlRemoval(source, name, single).from(root));
+    public List<Edit> delete(String name, boolean single, @Nullable Element element) {
+        return remove((child, entry) -> single
+                ? child.equals(name) && entry.value().entries().isEmpty()
+                : PropertyNames.isAtOrBelow(child, name));
+    }
+
+    @Override
+    public List<Edit> deleteAll(Set<String> names) {
+        return remove((child, entry) -> names.contains(child)
+                && (entry.value().entries().isEmpty() || entry.value().isList()));
+    }
+
+    private List<Edit> remove(BiPredicate<String, Entry> goes) {
+        return root == null ? List.of() : source.without(new YamlRemoval(source, goes).from(root));
     }
 
     @Override
     public @Nullable Comment comment(String name) {
-        Place place = writer.json() ? null : leaves.get(name);
+        Place place = writer.json() ? null : leaves.containsKey(name) ? leaves.get(name) : find(name);
         if (place == null || !source.follows(place.entry().start(), " \t-")) {
             return null;
+        }
+        if (place.value().isBlock()) {
+            return Comment.of(source, place.entry(), "#", -1);
         }
         int end = place.value().style() == Style.BLOCK_SCALAR ? headerEnd(place.value()) : place.value().end();
         int next = source.skipBlanks(end);

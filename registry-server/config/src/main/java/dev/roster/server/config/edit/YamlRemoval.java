@@ -5,14 +5,15 @@ import dev.roster.server.config.format.SourceNode;
 import dev.roster.server.config.format.SourceNode.Entry;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 
 /**
- * Removes a property from YAML or JSON. Parents that become empty go too, because Spring Boot would read them as
+ * Removes properties from YAML or JSON. Parents that become empty go too, because Spring Boot would read them as
  * properties with an empty value.
  *
- * @param single whether only the value at this name goes, and nothing below it
+ * @param goes whether the entry with a name is removed
  */
-record YamlRemoval(SourceText source, String name, boolean single) {
+record YamlRemoval(SourceText source, BiPredicate<String, Entry> goes) {
 
     List<Splice> from(SourceNode root) {
         List<Splice> splices = new ArrayList<>();
@@ -26,11 +27,8 @@ record YamlRemoval(SourceText source, String name, boolean single) {
         for (Entry entry : node.entries()) {
             String child = entry.nameIn(path);
             int end = entry.value().end();
-            boolean meant = single
-                    ? child.equals(name) && entry.value().entries().isEmpty()
-                    : PropertyNames.isAtOrBelow(child, name);
-            if (!meant) {
-                if (!PropertyNames.isBelow(name, child) || !removeIn(entry.value(), child, splices)) {
+            if (!goes.test(child, entry)) {
+                if (!removeIn(entry.value(), child, splices)) {
                     lastKept = entry;
                     continue;
                 }

@@ -26,6 +26,17 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
      * @throws IllegalArgumentException if the format does not allow the document
      */
     public static DocumentTexts find(DocumentFormat format, String content, Predicate<String> wanted) {
+        return select(format, content, (_, _, value) -> wanted.test(value));
+    }
+
+    /** Selects values; documents are numbered from 0. */
+    @FunctionalInterface
+    public interface Selector {
+        boolean test(int document, String path, String value);
+    }
+
+    /** Like {@link #find}, by the property as well. */
+    public static DocumentTexts select(DocumentFormat format, String content, Selector wanted) {
         TextSink sink = new TextSink(format, content, wanted);
         boolean complete = DocumentProperties.read(format, content, sink);
         sink.found.sort((a, b) -> Integer.compare(a.start(), b.start()));
@@ -72,7 +83,7 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
     private static final class TextSink extends DocumentProperties.Sink {
         private final DocumentFormat format;
         private final String content;
-        private final Predicate<String> wanted;
+        private final Selector wanted;
         private final LineIndex lines;
         private final List<DocumentText> found = new ArrayList<>();
         private final Set<Integer> places = new HashSet<>();
@@ -80,7 +91,7 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
         private int @Nullable [] span;
         private boolean inCodePoints;
 
-        TextSink(DocumentFormat format, String content, Predicate<String> wanted) {
+        TextSink(DocumentFormat format, String content, Selector wanted) {
             super(content);
             this.format = format;
             this.content = content;
@@ -112,7 +123,7 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
             super.add(document, path, value);
             int[] place = span;
             span = null;
-            if (!wanted.test(value)) {
+            if (!wanted.test(document, path, value)) {
                 return;
             }
             if (place == null) {
@@ -130,13 +141,23 @@ public record DocumentTexts(List<DocumentText> texts, boolean complete) {
             int line = lines.line(start);
             int column = lines.column(start);
             return switch (format) {
-                case JSON -> new DocumentText(path, value, start, JsonSource.endOfString(content, start), line, column);
+                case JSON -> new DocumentText(path, value, start,
+                        content.charAt(start) == '"' ? JsonSource.endOfString(content, start) : endOfLiteral(start),
+                        line, column);
                 // The span includes a leading tag or anchor, so such a value cannot be replaced.
                 case YAML -> content.charAt(start) == '!' || content.charAt(start) == '&'
                         ? new DocumentText(path, value, start, start - 1, line, column)
                         : new DocumentText(path, value, start, withoutBlanks(start, end), line, column);
                 case PROPERTIES, TOML, XML, TEXT -> new DocumentText(path, value, start, end, line, column);
             };
+        }
+
+        private int endOfLiteral(int start) {
+            int end = start;
+            while (end < content.length() && ",]} \t\r\n".indexOf(content.charAt(end)) < 0) {
+                end++;
+            }
+            return end;
         }
 
         /** Returns the end of a block scalar without trailing whitespace, which belongs to the document. */

@@ -114,6 +114,11 @@ public final class GrayDriver {
             act(release, Kind.ROLLED_BACK, fault);
             return;
         }
+        if (release.plan().automatic() && release.status() == Status.RUNNING && releases.isAsRestored(release)) {
+            // The backup may have been restored to undo this very release.
+            act(release, Kind.PAUSED, "A backup was restored");
+            return;
+        }
         if (release.plan().automatic()) {
             held.update(release, count, now);
         }

@@ -3,17 +3,18 @@ package dev.roster.server.config.gray;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigException;
-import dev.roster.server.config.ConfigException.ReviewRequiredException;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.Emergencies;
+import dev.roster.server.config.Emergency;
 import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
-import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.changeset.ChangeSetException;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
@@ -38,6 +39,7 @@ import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import java.time.Instant;
@@ -92,11 +94,8 @@ public final class GrayReleases {
         caller.require(Role.EDITOR, item.place());
         List<GrayRelease> made = new ArrayList<>();
         releases.commit(view -> {
-            if (NamespaceRules.read(view, item.namespace()).reviewRequired()) {
-                throw new ReviewRequiredException(item.namespace());
-            }
             return new ChangePlan(caller.name(), List.of(new ItemChange.Stage(item, expectedVersion, publication)),
-                    List.of(NamespaceRules.unchanged(view, item.namespace())),
+                    List.of(),
                     versions -> begin(view, caller.name(), item, versions.getFirst(), plan, made));
         });
         return made.getFirst();
@@ -186,6 +185,12 @@ public final class GrayReleases {
                 .map(stored -> GrayRecord.read(GrayKeys.item(stored.key()), stored)).toList();
     }
 
+    /** Returns whether a gray release has had no event since a backup brought it back. */
+    boolean isAsRestored(GrayRelease release) {
+        ReadView view = store.view();
+        return view.find(GrayMark.of(release.item())).filter(RestoreMark.read(view)::brought).isPresent();
+    }
+
     HeldSteps heldSteps() {
         return new HeldSteps(store);
     }
@@ -236,13 +241,16 @@ public final class GrayReleases {
     }
 
     /**
-     * Returns all selected clients to the base version.
+     * Returns all selected clients to the base version. A user who is on call and no editor gives the reason as the comment.
      *
      * @throws GrayException if it has another number or has ended
      */
     public GrayRelease abort(Caller caller, ItemKey item, long version, long expectedNumber,
             @Nullable String comment) {
-        return act(caller, item, version, expectedNumber, Kind.ABORTED, comment);
+        Publication.checkComment(comment);
+        Emergency onCall = Emergency.toUndo(caller, item.namespace(), List.of(item.place()),
+                caller.may(Role.EDITOR, item.place()) ? null : comment);
+        return change(item, version, expectedNumber, caller.name(), Kind.ABORTED, comment, onCall);
     }
 
     private GrayRelease act(Caller caller, ItemKey item, long version, long expectedNumber, Kind kind,
@@ -269,14 +277,18 @@ public final class GrayReleases {
             @Nullable String detail) {
         return kind == Kind.PROMOTED
                 ? publish(item, version, expectedNumber, author, detail)
-                : change(item, version, expectedNumber, author, kind, detail);
+                : change(item, version, expectedNumber, author, kind, detail, null);
     }
 
     private GrayRelease change(ItemKey item, long version, long expectedNumber, String author, Kind kind,
-            @Nullable String detail) {
+            @Nullable String detail, @Nullable Emergency onCall) {
         ReadView view = Outcome.await(store.linearizableView());
         GrayRelease next = next(view, item, version, expectedNumber, author, kind, detail);
-        boolean done = Outcome.await(store.commit(new Txn(List.of(unchanged(view, item)), operations(view, next),
+        List<Operation> operations = new ArrayList<>(operations(view, next));
+        if (onCall != null) {
+            operations.add(Emergencies.ofStop(view, item, version, onCall, clock.instant()));
+        }
+        boolean done = Outcome.await(store.commit(new Txn(List.of(unchanged(view, item)), operations,
                 List.of()))).succeeded();
         if (!done) {
             throw changed(Outcome.await(store.linearizableView()), item, version);
@@ -295,7 +307,8 @@ public final class GrayReleases {
             boolean automatic = author.equals(GrayEvent.AUTOMATIC);
             return new ChangePlan(automatic ? next.startedBy() : author,
                     List.of(new ItemChange.Promote(item, next.baseVersion(), version, automatic ? null : comment)),
-                    List.of(unchanged(view, item)), versions -> operations(view, next));
+                    List.of(unchanged(view, item)), versions -> operations(view, next))
+                    .exempt(WriteRules.Exemption.GRAY_PROMOTION);
         });
         return made.getFirst();
     }

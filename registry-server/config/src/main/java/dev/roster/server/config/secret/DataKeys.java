@@ -223,4 +223,11 @@ final class DataKeys {
     private static Key pointer(NamespaceName namespace) {
         return Key.of(CURRENT + namespace);
     }
+
+    /** Returns a new key that is stored nowhere. */
+    Current unstored(NamespaceName namespace) {
+        byte[] bytes = new byte[32];
+        random.nextBytes(bytes);
+        return new Current("0".repeat(16), Value.of(bytes), Compare.exists(pointer(namespace)));
+    }
 }

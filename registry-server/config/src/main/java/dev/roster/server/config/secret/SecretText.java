@@ -3,6 +3,7 @@ package dev.roster.server.config.secret;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** The syntax of secrets in documents. */
 public final class SecretText {
@@ -16,12 +17,29 @@ public final class SecretText {
     /** Shown instead of a secret to callers who may not read it. */
     public static final String MASK = "{cipher}***";
 
+    /** The prefix of a value that replaces a secret and is not one. It is removed when the value is published. */
+    public static final String NOT_SECRET = "{not-secret}";
+
     static final String TOKEN_END = "{/cipher}";
 
     private static final Pattern MARKS = Pattern.compile("(?<!\\$)" + Pattern.quote(MARK));
     private static final Pattern TOKENS = Pattern.compile("\\{cipher}rs1\\.[A-Za-z0-9_-]*");
 
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[^:}]+}");
+
     private SecretText() {}
+
+    /** Returns whether a value would expose the secret that it replaces. An empty one or a mere placeholder does not. */
+    public static boolean exposes(String value) {
+        return !value.isEmpty() && !value.startsWith(MARK) && !value.startsWith("{cipher}")
+                && !value.startsWith(NOT_SECRET)
+                && !PLACEHOLDER.matcher(value).matches();
+    }
+
+    /** Returns a property's new value, marked if the old one is a secret. */
+    public static String replacing(@Nullable String old, String value) {
+        return old != null && (hasToken(old) || old.startsWith(MARK)) && exposes(value) ? MARK + value : value;
+    }
 
     /** Returns whether a text may have a secret, encrypted or not. */
     public static boolean concerns(String text) {

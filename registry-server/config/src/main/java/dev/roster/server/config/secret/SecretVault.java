@@ -48,6 +48,7 @@ public final class SecretVault {
     private final Counter encrypted;
     private final Counter decrypted;
     private final Counter failed;
+    private final boolean createsKeys;
 
     /**
      * Creates the vault.
@@ -63,6 +64,30 @@ public final class SecretVault {
         this.encrypted = counter(meters, "encrypted");
         this.decrypted = counter(meters, "decrypted");
         this.failed = counter(meters, "failed");
+        this.createsKeys = true;
+    }
+
+    private SecretVault(SecretVault vault) {
+        this.keys = vault.keys;
+        this.wrapping = vault.wrapping;
+        this.random = vault.random;
+        this.encrypted = vault.encrypted;
+        this.decrypted = vault.decrypted;
+        this.failed = vault.failed;
+        this.createsKeys = false;
+    }
+
+    /** Returns a vault for previews, which never writes: it encrypts a namespace's first secret with a key that is thrown away. */
+    public SecretVault previewing() {
+        return new SecretVault(this);
+    }
+
+    private DataKeys.Current currentKey(ReadView view, NamespaceName namespace) {
+        if (createsKeys || keys.currentId(view, namespace).isPresent()) {
+            return keys.current(view, namespace);
+        }
+        requireMasterKey();
+        return keys.unstored(namespace);
     }
 
     /** Returns a vault without a master key, which rejects documents with secrets. */
@@ -138,7 +163,7 @@ public final class SecretVault {
         if (texts.isEmpty()) {
             return new Sealed(content, List.of());
         }
-        DataKeys.Current current = keys.current(view, place.namespace());
+        DataKeys.Current current = currentKey(view, place.namespace());
         String sealed = replace(content, texts, text -> {
             if (!text.hasPlace()) {
                 throw flaw(place, content, content.indexOf(SecretText.MARK),
@@ -281,7 +306,7 @@ public final class SecretVault {
         if (!isOutdated(view, place.namespace(), format, content)) {
             return new Sealed(content, List.of());
         }
-        DataKeys.Current current = keys.current(view, place.namespace());
+        DataKeys.Current current = currentKey(view, place.namespace());
         String sealed = replace(content, texts(format, content, false), text -> {
             SecretToken token = SecretToken.parse(inner(text))
                     .orElseThrow(() -> new SecretUnreadableException(place, text.path(), "it is damaged"));

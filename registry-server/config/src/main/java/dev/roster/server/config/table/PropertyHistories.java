@@ -101,7 +101,7 @@ public final class PropertyHistories {
                     newer == null ? page.versions().getLast().version() : newer.version().version() + 1);
         }
         if (newer != null) {
-            compare(newer.version().version() == 1, null, newer, steps);
+            compare(view.isFirst(item, newer.version().version()), null, newer, steps);
         }
         return new History(steps, page.more() ? page.versions().getLast().version() : null);
     }

@@ -38,8 +38,8 @@ class ItemSchemaTest {
                 "port = 80\nhosts = ['a']\nactive = true\nsince = 2026-01-01\n[pool]\nsize = 0\n")).isEmpty();
         assertThat(check(SCHEMA, DocumentFormat.PROPERTIES,
                 "port=80\nhosts[0]=a\nhosts[1]=b\nratio=1.5\nactive=true\nsince=x\npool.size=5\n")).isEmpty();
-        assertThat(check(SCHEMA, DocumentFormat.TEXT, "anything")).isEmpty();
-        assertThat(check(SCHEMA, DocumentFormat.XML, "<a/>")).isEmpty();
+        assertThat(check(SCHEMA, DocumentFormat.TEXT, "anything")).hasSize(1);
+        assertThat(check(SCHEMA, DocumentFormat.XML, "<a/>")).hasSize(1);
     }
 
     @Test

@@ -371,7 +371,9 @@ class GrayReleasesTest {
         long version = releases.publish(EDITOR, ORDERS, document("next"), new Expectation.Version(1)).release().entry()
                 .version();
         assertThat(version).isEqualTo(ConfigReleases.MAX_HISTORY + 7L);
-        assertThat(releases.listVersions(READER, ORDERS, 1_000, null).versions()).hasSize(ConfigReleases.MAX_HISTORY);
+        assertThat(releases.listVersions(READER, ORDERS, 1_000, null).versions())
+                .hasSize(ConfigReleases.MAX_HISTORY + 1)
+                .last().satisfies(previous -> assertThat(previous.version()).isOne());
     }
 
     @Test

@@ -3,16 +3,19 @@ package dev.roster.server.api.config;
 import dev.roster.api.config.ChangedConfig;
 import dev.roster.api.config.ConfigChanges;
 import dev.roster.api.config.ConfigChangesRequest;
+import dev.roster.api.config.ConfigPreview;
 import dev.roster.server.api.wire.ConfigRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigReleases.Published;
 import dev.roster.server.config.Emergency;
+import dev.roster.server.config.ItemDifference;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Heavy;
+import dev.roster.server.web.NotAudited;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import java.util.List;
@@ -27,8 +30,10 @@ import org.springframework.web.bind.annotation.RestController;
 @RestController
 final class ChangesController {
     private final ConfigReleases releases;
+    private final Previews previews;
 
-    ChangesController(ConfigReleases releases) {
+    ChangesController(ConfigReleases releases, Previews previews) {
+        this.previews = previews;
         this.releases = releases;
     }
 
@@ -45,6 +50,21 @@ final class ChangesController {
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(revision))
                 .body(new ConfigChanges(revision, made.stream().map(ChangesController::changed).toList()));
+    }
+
+    @PostMapping(path = "/api/v1/namespaces/{namespace}/config-changes/preview", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @RequiresRole(Role.EDITOR)
+    @Heavy
+    @NotAudited(because = "nothing is published")
+    ConfigPreview preview(Caller caller, @PathVariable String namespace, @RequestBody ConfigChangesRequest request) {
+        NamespaceName where = new NamespaceName(namespace);
+        List<ItemDifference> changes = releases
+                .preview(caller, PublicationReader.changes(where, request.changes()),
+                        Emergency.of(caller, where, request.emergency(), 0))
+                .stream()
+                .map(next -> ItemDifference.of(releases.findRelease(caller, next.item()).orElse(null), next, true))
+                .toList();
+        return new ConfigPreview(Previews.changes(changes), previews.rejections(caller, changes));
     }
 
     private static ChangedConfig changed(Published published) {

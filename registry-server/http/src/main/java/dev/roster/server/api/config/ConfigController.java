@@ -41,6 +41,7 @@ import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletRequest;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -122,7 +123,7 @@ final class ConfigController {
             @RequestBody RollbackRequest request) {
         ItemKey key = key(namespace, item);
         long toVersion = PublicationReader.toVersion("", request.toVersion());
-        Emergency emergency = Emergency.of(caller, key.namespace(), request.emergency(), 0);
+        Emergency emergency = Emergency.toUndo(caller, key.namespace(), List.of(key.place()), request.emergency());
         return answer(HttpStatus.OK, caller, VersionTag.change(ifMatch, current(caller, key), seen -> releases
                 .apply(caller, List.of(new ItemChange.RollBack(key, seen, toVersion, request.comment())), emergency)
                 .getFirst().release()));
@@ -169,7 +170,8 @@ final class ConfigController {
             @RequestParam(required = false) @Nullable String instance,
             @RequestParam(required = false) @Nullable String address,
             @RequestParam(name = "label", required = false) @Nullable List<String> labels,
-            @RequestParam(required = false) @Nullable String secrets, ReadOptions options,
+            @RequestParam(required = false) @Nullable String secrets,
+            @RequestParam(required = false) @Nullable Instant at, ReadOptions options,
             HttpServletRequest request) {
         SecretForm wanted = SecretParameter.read(secrets);
         ItemKey key = key(namespace, item);
@@ -179,8 +181,8 @@ final class ConfigController {
                 : ClientReader.client(new ConfigClient(instance, address, ClientParameters.labels("label", labels)),
                         caller.address());
         long revision = fence.await(options.linearizable(), options.minRevision());
-        Release release = grays.getRelease(caller, key, client);
-        if (unsaid && wanted == null) {
+        Release release = at == null ? grays.getRelease(caller, key, client) : releases.getRelease(caller, key, at);
+        if (unsaid && wanted == null && at == null) {
             shortcut.remember(request, key);
         }
         return shown.answer(HttpStatus.OK, revision, caller, release, wanted);

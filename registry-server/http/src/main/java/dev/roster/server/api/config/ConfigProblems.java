@@ -46,6 +46,9 @@ final class ConfigProblems implements ProblemMapping<ConfigException> {
                 ProblemReport.of(ProblemKind.CONFIG_NOT_FOUND, "There is no item " + e.item());
             case VersionNotFoundException e -> ProblemReport.of(ProblemKind.VERSION_NOT_FOUND, "Version " + e.version()
                     + " of " + e.item() + " never existed, is no longer kept or records a deletion");
+            case ConfigException.HistoryPrunedException e ->
+                ProblemReport.of(ProblemKind.VERSION_NOT_FOUND, e.getMessage());
+            case ConfigException.UndoConflictException e -> ProblemReport.of(ProblemKind.CONFLICT, e.getMessage());
             case VersionMismatchException e -> mismatch(e);
             case VersionRequiredException e -> ProblemReport
                     .of(ProblemKind.PRECONDITION_REQUIRED,
@@ -55,7 +58,7 @@ final class ConfigProblems implements ProblemMapping<ConfigException> {
                     .withCurrentVersion(e.currentVersion());
             case ReviewRequiredException e -> ProblemReport.of(ProblemKind.REVIEW_REQUIRED, "Namespace " + e.namespace()
                     + " requires review: put the changes into a change set and have it approved, or say in 'emergency' why"
-                    + " they cannot wait, as an admin of the namespace");
+                    + " they cannot wait, as an admin of the namespace or, to stop or undo a change, while on call");
             case NothingToReviewException e -> ProblemReport.of(ProblemKind.CONFLICT,
                     "Version " + e.version() + " of " + e.item() + " is not waiting for review");
             case OwnReviewException e -> ProblemReport.of(ProblemKind.REVIEW_REQUIRED, "Version " + e.version() + " of "

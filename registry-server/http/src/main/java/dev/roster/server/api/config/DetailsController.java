@@ -5,6 +5,7 @@ import dev.roster.api.config.ConfigDetailsRequest;
 import dev.roster.api.config.ConfigHistoryPolicy;
 import dev.roster.api.config.ConfigHistoryPolicyRequest;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.Emergency;
 import dev.roster.server.config.HistoryPolicies;
 import dev.roster.server.config.HistoryPolicies.HistoryPolicy;
 import dev.roster.server.config.ItemDetails;
@@ -58,7 +59,8 @@ final class DetailsController {
                 request.description(), 0);
         ItemKey key = ConfigController.key(namespace, item);
         ItemDetails set = VersionTag.change(ifMatch, () -> notes.get(caller, key).number(),
-                seen -> notes.set(caller, key, seen == null ? 0 : seen, wanted));
+                seen -> notes.set(caller, key, seen == null ? 0 : seen, wanted,
+                        Emergency.of(caller, key.namespace(), request.emergency(), 0)));
         return answer(set);
     }
 

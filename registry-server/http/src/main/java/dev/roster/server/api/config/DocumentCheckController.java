@@ -36,6 +36,7 @@ import dev.roster.server.web.RequiresRole;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -53,9 +54,11 @@ final class DocumentCheckController {
     private final ItemClients clients;
     private final Forecasts forecasts;
     private final ProtocolReaders protocols;
+    private final Previews previews;
 
     DocumentCheckController(ConfigChecks checks, EffectiveConfigs effective, ItemClients clients, Forecasts forecasts,
-            ProtocolReaders protocols) {
+            ProtocolReaders protocols, Previews previews) {
+        this.previews = previews;
         this.checks = checks;
         this.effective = effective;
         this.clients = clients;
@@ -103,7 +106,9 @@ final class DocumentCheckController {
                         : review.overridden().stream().map(DocumentCheckController::override).toList(),
                 review == null ? List.of() : review.uncertainLines(),
                 forecasts.of(caller, key.namespace(), readers.applications(), changed).stream()
-                        .map(DocumentCheckController::forecast).toList());
+                        .map(DocumentCheckController::forecast).toList(),
+                Previews.orNull(previews.rejections(caller,
+                        Stream.of(new Previews.Document(key, document.format(), document.content())))));
     }
 
     /** These supply no metadata, and during a migration they still need the properties of their old clients. */

@@ -18,6 +18,7 @@ import dev.roster.server.web.Heavy;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,8 @@ final class EffectiveController {
             @RequestParam(required = false) @Nullable String registryId,
             @RequestParam(required = false) @Nullable String address,
             @RequestParam(name = "label", required = false) @Nullable List<String> labels,
-            @RequestParam(required = false) @Nullable String secrets, ReadOptions options) {
+            @RequestParam(required = false) @Nullable String secrets,
+            @RequestParam(required = false) @Nullable Instant at, ReadOptions options) {
         SecretForm wanted = SecretParameter.read(secrets);
         Target target = new Target(new NamespaceName(namespace), application, profiles(profiles),
                 ClientParameters.read("", instance, address, labels).withSubscriber(registryId));
@@ -66,8 +68,9 @@ final class EffectiveController {
                     "at most " + MAX_PREFIX_CHARACTERS + " characters");
         }
         fence.await(options.linearizable(), options.minRevision());
-        dev.roster.server.config.effective.EffectiveConfig found = configs.get(caller, target, prefix,
-                wanted);
+        dev.roster.server.config.effective.EffectiveConfig found = at == null
+                ? configs.get(caller, target, prefix, wanted)
+                : configs.get(caller, target, prefix, wanted, at);
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(found.revision()))
                 .body(EffectiveRecords.config(target, found, otherVersions(target), wanted));

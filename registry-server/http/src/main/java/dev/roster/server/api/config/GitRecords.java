@@ -2,6 +2,7 @@ package dev.roster.server.api.config;
 
 import dev.roster.api.config.GitCommit;
 import dev.roster.api.config.GitFailure;
+import dev.roster.api.config.GitOverride;
 import dev.roster.api.config.GitRemark;
 import dev.roster.api.config.GitSourceRequest;
 import dev.roster.api.config.GitStatus;
@@ -72,7 +73,13 @@ final class GitRecords {
                 remarks(applied.map(AppliedCommit::notes).orElse(List.of())), fetch.map(Fetch::at).orElse(null),
                 status.isPending(),
                 fetch.map(Fetch::failure).map(GitRecords::failure).orElse(null), location.filter().include(),
-                location.filter().exclude(), settings.allOrNothing(), settings.tagsAndCommits());
+                location.filter().exclude(), settings.allOrNothing(), settings.tagsAndCommits(),
+                status.overrides().isEmpty()
+                        ? null
+                        : status.overrides().stream()
+                                .map(one -> new GitOverride(one.item().value(), one.flag(), one.by(), one.reason(),
+                                        one.at()))
+                                .toList());
     }
 
     private static GitFailure failure(Failure failure) {

@@ -114,7 +114,8 @@ final class GrayController {
             @RequestBody GrayActionRequest request) {
         AuditContext.addToTarget("step", request.action());
         ItemKey key = ConfigController.key(namespace, item);
-        return answer(caller, HttpStatus.OK, fence.current(), VersionTag.changeSeen(ifMatch,
+        return answer(caller, HttpStatus.OK, fence.current(), VersionTag.changeSeen(
+                ifMatch == null && request.action() == GrayActionRequest.Action.ABORT ? "*" : ifMatch,
                 () -> releases.get(caller, key, version).number(), seen -> act(caller, key, version, seen, request)));
     }
 

@@ -1,21 +1,40 @@
 package dev.roster.server.api.config;
 
+import dev.roster.api.config.ClientRejection;
 import dev.roster.api.config.ConfigImportItem;
 import dev.roster.api.config.ConfigImportReport;
 import dev.roster.api.config.ConfigImportRun;
 import dev.roster.server.api.wire.ConfigRecords;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.transfer.ImportError;
 import dev.roster.server.config.transfer.ImportReport;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem.Outcome;
 import dev.roster.server.config.transfer.ImportRuns.ImportRun;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /** Maps import reports to API records. */
 final class ImportRecords {
     private ImportRecords() {}
 
     static ConfigImportReport report(ImportReport report) {
+        return report(report, List.of());
+    }
+
+    /** Returns the documents that a preview shows. */
+    static Stream<Previews.Document> documents(ImportReport report) {
+        return report.items().stream().filter(item -> item.outcome() == Outcome.CHANGED).flatMap(item -> Stream
+                .ofNullable(report.documents().get(item.name()))
+                .map(documents -> new Previews.Document(
+                        new ItemKey(report.namespace(), new ItemName(Objects.requireNonNull(item.name()))),
+                        Objects.requireNonNull(item.format()), documents.after())));
+    }
+
+    static ConfigImportReport report(ImportReport report, List<ClientRejection> rejections) {
         ConfigImportReport.Source source = switch (report.source()) {
             case ROSTER -> ConfigImportReport.Source.ROSTER;
             case NACOS -> ConfigImportReport.Source.NACOS;
@@ -28,7 +47,7 @@ final class ImportRecords {
                 count(report, Outcome.CREATED), count(report, Outcome.CHANGED), count(report, Outcome.UNCHANGED),
                 count(report, Outcome.SKIPPED), count(report, Outcome.CONFLICT), count(report, Outcome.MALFORMED),
                 count(report, Outcome.IGNORED), report.items().stream().map(item -> item(report, item)).toList(),
-                report.changeSet());
+                report.changeSet(), Previews.orNull(rejections));
     }
 
     static ConfigImportRun run(ImportRun run) {

@@ -29,6 +29,7 @@ import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
@@ -47,8 +48,10 @@ final class PromotionController {
     private final Promotions promotions;
     private final SpecificProperties specific;
     private final ReadFence fence;
+    private final Previews previews;
 
-    PromotionController(Promotions promotions, SpecificProperties specific, ReadFence fence) {
+    PromotionController(Promotions promotions, SpecificProperties specific, ReadFence fence, Previews previews) {
+        this.previews = previews;
         this.promotions = promotions;
         this.specific = specific;
         this.fence = fence;
@@ -84,7 +87,8 @@ final class PromotionController {
                 names("fromProfiles", request.fromProfiles()),
                 request.toProfiles() == null ? null : names("toProfiles", request.toProfiles()));
         Selection selection = new Selection(request.revision(), names("properties", request.properties()),
-                names("items", request.items()).stream().map(ItemName::new).toList());
+                names("items", request.items()).stream().map(ItemName::new).toList(),
+                Boolean.TRUE.equals(request.enableFlags()));
         String subject = request.application() == null ? "items" : request.application();
         String title = "Promote " + subject + " from " + route.from();
         About about = new About(Objects.requireNonNullElse(request.title(),
@@ -93,7 +97,10 @@ final class PromotionController {
                 ? promotions.preview(caller, route, selection)
                 : promotions.promote(caller, route, selection, about);
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(fence.current()))
-                .body(PromotionRecords.result(promoted));
+                .body(PromotionRecords.result(promoted, previews.rejections(caller, promoted.drafts().stream()
+                        .flatMap(draft -> Stream.ofNullable(draft.after())
+                                .map(after -> new Previews.Document(new ItemKey(route.to(), draft.item()),
+                                        draft.format(), after))))));
     }
 
     @GetMapping("/configs/{item}/environment-specific")

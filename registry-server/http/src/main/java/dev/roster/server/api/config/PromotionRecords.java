@@ -1,5 +1,6 @@
 package dev.roster.server.api.config;
 
+import dev.roster.api.config.ClientRejection;
 import dev.roster.api.config.PromotableItem;
 import dev.roster.api.config.PromotableProperty;
 import dev.roster.api.config.PromotedProperty;
@@ -17,6 +18,7 @@ import dev.roster.server.config.effective.EffectiveConfig.Origin;
 import dev.roster.server.config.promotion.Differences;
 import dev.roster.server.config.promotion.Differences.Obstacle;
 import dev.roster.server.config.promotion.Promoted;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Maps promotions to API records. */
@@ -31,10 +33,10 @@ final class PromotionRecords {
                 found.complete());
     }
 
-    static PromotionResult result(Promoted promoted) {
+    static PromotionResult result(Promoted promoted, List<ClientRejection> rejections) {
         ChangeSet set = promoted.changeSet();
         return new PromotionResult(promoted.revision(), set == null ? null : ChangeSetRecords.set(set),
-                promoted.drafts().stream().map(PromotionRecords::draft).toList());
+                promoted.drafts().stream().map(PromotionRecords::draft).toList(), Previews.orNull(rejections));
     }
 
     private static PromotableProperty property(Differences.Property property) {

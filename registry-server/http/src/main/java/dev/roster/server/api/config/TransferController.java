@@ -44,8 +44,10 @@ final class TransferController {
     private final ConfigImports imports;
     private final ConfigExports exports;
     private final ImportRuns runs;
+    private final Previews previews;
 
-    TransferController(ConfigImports imports, ConfigExports exports, ImportRuns runs) {
+    TransferController(ConfigImports imports, ConfigExports exports, ImportRuns runs, Previews previews) {
+        this.previews = previews;
         this.imports = imports;
         this.exports = exports;
         this.runs = runs;
@@ -83,7 +85,7 @@ final class TransferController {
                 skipMalformed, comment).asChangeSet(changeSet).withDocumentsOf(documentsOf);
         nameInAudit(options);
         byte[] archive = body == null ? new byte[0] : body;
-        return answer(runs.run(caller, id, progress -> imports.run(caller, where, archive, options, progress)));
+        return answer(caller, runs.run(caller, id, progress -> imports.run(caller, where, archive, options, progress)));
     }
 
     @GetMapping("/api/v1/config-imports/{id}")
@@ -109,7 +111,7 @@ final class TransferController {
                 Boolean.TRUE.equals(request.preview()), false, request.comment()).asChangeSet(request.changeSet())
                 .withDocumentsOf(documentsOf);
         nameInAudit(options);
-        return answer(runs.run(caller, null, progress -> imports.copy(caller, source, to, options, progress)));
+        return answer(caller, runs.run(caller, null, progress -> imports.copy(caller, source, to, options, progress)));
     }
 
     @GetMapping("/api/v1/namespaces/{namespace}/config-export")
@@ -133,9 +135,9 @@ final class TransferController {
         }
     }
 
-    private static ResponseEntity<ConfigImportReport> answer(ImportReport report) {
+    private ResponseEntity<ConfigImportReport> answer(Caller caller, ImportReport report) {
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(report.revision()))
-                .body(ImportRecords.report(report));
+                .body(ImportRecords.report(report, previews.rejections(caller, ImportRecords.documents(report))));
     }
 
     private static ConflictChoice choice(ConfigCopyRequest.@Nullable Conflict conflict) {

@@ -8,7 +8,10 @@ import dev.roster.api.canary.CanaryStatus;
 import dev.roster.routing.CanaryPlan;
 import dev.roster.routing.RoutingRules;
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.Emergencies;
+import dev.roster.server.config.Emergency;
 import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.Release;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -70,16 +73,20 @@ public final class Canaries {
     }
 
     /**
-     * Overrides the analysis, for an editor of the routing item. Promoting skips the reviewed steps, so it takes an
+     * Overrides the analysis, for an editor of the routing item; a user who is on call may roll back. Promoting skips the reviewed steps, so it takes an
      * admin where review is required.
      *
      * @return the revision of the change
      */
     public long act(Caller caller, ServiceKey service, CanaryActionRequest request) {
-        caller.require(Role.EDITOR,
-                AccessScope.of(AccessScope.Kind.ITEMS, service.namespace(),
-                        RoutingRules.itemName(service.name().value())));
+        AccessScope item = AccessScope.of(AccessScope.Kind.ITEMS, service.namespace(),
+                RoutingRules.itemName(service.name().value()));
         CanaryAction action = request.action();
+        if (action != CanaryAction.ROLL_BACK) {
+            caller.require(Role.EDITOR, item);
+        }
+        Emergency onCall = Emergency.toUndo(caller, service.namespace(), List.of(item),
+                caller.may(Role.EDITOR, item) ? null : request.emergency());
         if (action == null) {
             throw new InvalidArgumentException("action", null, "promote, roll_back or restart");
         }
@@ -101,7 +108,15 @@ public final class Canaries {
                     : state.end(action == CanaryAction.PROMOTE, CanaryReason.MANUAL,
                             samples.gather(List.of(state)).values().getFirst(), clock.instant(), caller.name());
             AuditContext.note("canary " + service, state.share().text(), next.share().text());
-            return replace(view, service, next) ? Optional.of(store.view().revision().value()) : Optional.<Long>empty();
+            List<Operation> writes = new ArrayList<>(
+                    List.of(new Operation.PutKey(CanaryState.key(service), next.write())));
+            if (onCall != null) {
+                Release rules = RoutingItems.findRelease(view, service).orElseThrow();
+                writes.add(Emergencies.ofStop(view, rules.item(), rules.entry().version(), onCall, clock.instant()));
+            }
+            return commit(view, service, next, writes)
+                    ? Optional.of(store.view().revision().value())
+                    : Optional.<Long>empty();
         }).orElseThrow(() -> conflict("The canary of " + service + " is being changed concurrently. Try again"));
     }
 

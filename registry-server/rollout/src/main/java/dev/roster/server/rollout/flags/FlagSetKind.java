@@ -6,6 +6,7 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.check.CheckFinding;
 import dev.roster.server.config.check.ItemKind;
+import dev.roster.server.config.check.KilledFlags;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.registry.RegistryView;
@@ -15,6 +16,8 @@ import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Rejects invalid flag sets, and warns of one that no application seems to read. */
 public final class FlagSetKind implements ItemKind {
@@ -44,6 +47,16 @@ public final class FlagSetKind implements ItemKind {
                     "the name of an application, or a set that roster.flags.sets or an OFREP URL names"));
         }
         return findings;
+    }
+
+    @Override
+    public KilledFlags flags() {
+        return FlagTexts.INSTANCE;
+    }
+
+    @Override
+    public Optional<String> revert(String before, String after, String current, Predicate<String> overwrites) {
+        return FlagTexts.revert(before, after, current, overwrites);
     }
 
     private static boolean hasInstances(Document document, String name) {

@@ -8,7 +8,10 @@ import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Publication;
+import dev.roster.server.config.changeset.ChangeSetPublisher;
+import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.Caller;
@@ -57,7 +60,10 @@ class FlagUsesTest {
         FlagUses other = member();
         uses.report(EDITOR, SHOP, "orders", List.of("plain", "switched"));
         other.report(EDITOR, SHOP, "orders", List.of("split"));
-        new FlagSwitch(local.store, releases).set(EDITOR, SHOP, "orders", "switched",
+        GrayReleases grays = new GrayReleases(local.store, releases,
+                new ChangeSetPublisher(local.store, releases, local.clock),
+                new DeliveryReports(local.store, "a", local.clock, new SimpleMeterRegistry()), local.clock);
+        new FlagSwitch(local.store, releases, grays, local.clock).set(EDITOR, SHOP, "orders", "switched",
                 new FlagStateRequest(false, null));
         uses.store();
         other.store();

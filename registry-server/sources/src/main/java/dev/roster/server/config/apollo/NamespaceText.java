@@ -59,9 +59,7 @@ public record NamespaceText(ItemKey item, boolean isFile, DocumentFormat format,
             return entry.value;
         }
         Entry old = entries().get(entry.key);
-        boolean staysSecret = old != null && SecretText.hasToken(old.value) && !entry.value.isEmpty()
-                && !SecretText.concerns(entry.value);
-        String value = staysSecret ? SecretText.MARK + entry.value : entry.value;
+        String value = SecretText.replacing(old == null ? null : old.value, entry.value);
         if (format != DocumentFormat.PROPERTIES) {
             return PropertyEdits.of(format, content).set(0, entry.key, value).content();
         }

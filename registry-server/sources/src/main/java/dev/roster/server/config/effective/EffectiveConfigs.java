@@ -5,6 +5,7 @@ import dev.roster.server.config.ConfigException.ItemNotFoundException;
 import dev.roster.server.config.ConfigException.VersionNotFoundException;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.ItemHistory;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
@@ -36,6 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +100,18 @@ public final class EffectiveConfigs {
     public EffectiveConfig get(Caller caller, Target target, String prefix, @Nullable SecretForm wanted) {
         requireAll(caller, target);
         return resolve(store.view(), target, prefix, form(caller, target.namespace(), wanted));
+    }
+
+    /**
+     * Returns the configuration that all instances of an application had at a time, without gray releases.
+     *
+     * @throws dev.roster.server.config.ConfigException.HistoryPrunedException if that is no longer known for an item
+     */
+    public EffectiveConfig get(Caller caller, Target target, String prefix, @Nullable SecretForm wanted, Instant at) {
+        requireAll(caller, target);
+        ReadView view = store.view();
+        return resolve(view, target, prefix, form(caller, target.namespace(), wanted),
+                item -> new ItemHistory(new ConfigView(view), item).findAt(at));
     }
 
     /**
@@ -232,11 +246,15 @@ public final class EffectiveConfigs {
     }
 
     private EffectiveConfig resolve(ReadView store, Target target, String prefix, SecretForm form) {
-        GrayView view = new GrayView(store, target.client());
+        return resolve(store, target, prefix, form, new GrayView(store, target.client())::findRelease);
+    }
+
+    private EffectiveConfig resolve(ReadView store, Target target, String prefix, SecretForm form,
+            Function<ItemKey, Optional<Release>> items) {
         EffectiveReading reading = new EffectiveReading();
         List<Source> sources = new ArrayList<>();
         for (ItemName item : target.items()) {
-            Release release = view.findRelease(new ItemKey(target.namespace(), item))
+            Release release = items.apply(new ItemKey(target.namespace(), item))
                     .map(found -> shown(found, form)).orElse(null);
             sources.add(release == null
                     ? new Source(item, null, false)

@@ -6,6 +6,7 @@ import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
@@ -13,6 +14,7 @@ import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.check.DocumentChecks;
+import dev.roster.server.config.check.KilledFlags;
 import dev.roster.server.config.format.LfsPointer;
 import dev.roster.server.config.git.Fetch.Cause;
 import dev.roster.server.config.git.Fetch.FailedException;
@@ -70,6 +72,7 @@ final class CommitReader {
     private final List<FileWarning> faults = new ArrayList<>();
     private final List<FileWarning> notes = new ArrayList<>();
     private final List<FileWarning> losses = new ArrayList<>();
+    private GitOverrides overrides;
     private @Nullable FileOwners owners;
 
     /**
@@ -95,6 +98,7 @@ final class CommitReader {
         this.checks = ConfigChecks.of(view);
         this.applied = AppliedCommit.find(view, namespace).orElse(null);
         this.before = TrackedFile.all(view, namespace);
+        this.overrides = GitOverrides.read(view, namespace);
     }
 
     /**
@@ -151,6 +155,10 @@ final class CommitReader {
             notes.add(FileWarning.of(path, "is the item " + slot.item() + ", since the name " + slot.wanted()
                     + " is taken or not allowed. Config server's clients read it; Roster's own do so only if they import that item"));
         }
+        Layout.reservedName(path).filter(name -> !name.equals(slot.item().value()))
+                .ifPresent(name -> notes.add(FileWarning.of(path,
+                        "is the item " + slot.item() + ", which no application reads. As the only file of " + name
+                                + ", it must be in the top folder or a search path")));
         TrackedFile tracked = new TrackedFile(slot.item(), file.blob());
         after.put(path, tracked);
         if (!file.isPlain() || !tracked.equals(before.get(path))
@@ -303,14 +311,26 @@ final class CommitReader {
         }
         ItemName item = slot(path).item();
         Release current = current(item).orElse(null);
-        if (current != null && isSame(current, file.publication())) {
+        Publication publication = withOverrides(item, file.publication());
+        if (current != null && isSame(current, publication)) {
             return;
         }
-        changes.add(new ItemChange.Publish(new ItemKey(namespace, item), file.publication(),
+        changes.add(new ItemChange.Publish(new ItemKey(namespace, item), publication,
                 current == null ? new Expectation.Absent() : new Expectation.Version(current.entry().version())));
         if (current != null) {
             losses.add(FileWarning.of(item.value(), "is replaced by " + path));
         }
+    }
+
+    /** Keeps overridden flags disabled, and ends the overrides that the file agrees with. */
+    private Publication withOverrides(ItemName item, Publication file) {
+        if (overrides.of(item).isEmpty()) {
+            return file;
+        }
+        KilledFlags flags = KilledFlags.of(item.value());
+        Map<String, Boolean> states = flags.states(file.content());
+        overrides = overrides.without(item, flag -> !states.getOrDefault(flag, false));
+        return file.with(flags.disable(file.content(), overrides.of(item)));
     }
 
     /** Warnings about a line stay while their file does, since it is not read again. */
@@ -328,12 +348,16 @@ final class CommitReader {
     }
 
     private void delete(ItemKey item) {
+        overrides = overrides.without(item.name(), _ -> true);
         changes.add(new ItemChange.Delete(item, items.findLast(item).orElseThrow().version(), branch.head().comment()));
         losses.add(FileWarning.of(item.name().value(), "is deleted, since no file stands for it"));
     }
 
     private List<Operation> tracking() {
         List<Operation> operations = new ArrayList<>();
+        if (!overrides.equals(GitOverrides.read(view, namespace))) {
+            operations.add(overrides.store());
+        }
         before.keySet().stream().filter(path -> !after.containsKey(path))
                 .forEach(path -> operations.add(new DeleteKeys(GitKeys.file(namespace, path))));
         after.forEach((path, file) -> {

@@ -71,7 +71,8 @@ final class EditedFiles {
         String path = switch (version.entry().format()) {
             case YAML -> name + ".yml";
             case PROPERTIES -> name + ".properties";
-            case JSON, TOML, XML, TEXT -> name;
+            case JSON -> Layout.reservedName(name + ".json").isPresent() ? name + ".json" : name;
+            case TOML, XML, TEXT -> name;
         };
         String folder = path + "/";
         if (paths.stream().anyMatch(other -> other.startsWith(folder)) || !paths.add(path)) {

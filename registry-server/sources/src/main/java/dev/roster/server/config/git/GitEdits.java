@@ -4,6 +4,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.FollowsGitException;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.GitMark;
+import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.ReleaseEntry.Action;
@@ -76,6 +77,12 @@ public final class GitEdits implements Upstream {
         });
     }
 
+    @Override
+    public void check(ReadView view, List<Release> versions) {
+        NamespaceName namespace = versions.getFirst().item().namespace();
+        requirePushable(namespace, GitSource.get(view, namespace), versions);
+    }
+
     private static void requirePushable(NamespaceName namespace, GitSource source, List<Release> versions) {
         if (source.settings().edits() == Edits.REFUSE) {
             throw new FollowsGitException(namespace,
@@ -102,7 +109,7 @@ public final class GitEdits implements Upstream {
             throw new FollowsGitException(namespace, "its commit " + branch.head().id()
                     + " is not published. Try again in a moment; if that commit is rejected, fix it in the repository first");
         }
-        List<Compare> unchanged = GitKeys.unchanged(view, GitKeys.applied(namespace));
+        List<Compare> unchanged = GitKeys.unchanged(view, GitKeys.applied(namespace), GitOverrides.key(namespace));
         EditedFiles files = new EditedFiles(namespace, TrackedFile.all(view, namespace), branch, versions);
         files.requireSameWhenFetched(source.location());
         ReleaseEntry first = versions.getFirst().entry();
@@ -112,6 +119,13 @@ public final class GitEdits implements Upstream {
         operations.addAll(new AppliedCommit(source.location(), commit, first.publishedAt(),
                 applied.notes().stream().filter(note -> !files.isWritten(note.file())).toList(), false,
                 applied.unavailable()).store(namespace));
+        GitOverrides overrides = GitOverrides.read(view, namespace);
+        if (!overrides.flags().isEmpty()) {
+            for (Release version : versions) {
+                overrides = overrides.without(version.item().name(), _ -> true);
+            }
+            operations.add(overrides.store());
+        }
         // A new fetch clears the failure of an earlier one, and updates the items of links to these files.
         operations.add(Fetch.request(namespace));
         return new Pushed(commit::comment, unchanged, operations);

@@ -7,7 +7,9 @@ import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.GitMark;
+import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.LargeChanges;
+import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.git.CommitReader.Difference;
 import dev.roster.server.config.git.Fetch.Cause;
 import dev.roster.server.config.git.Fetch.FailedException;
@@ -122,7 +124,7 @@ public final class GitFetcher {
             this.namespace = namespace;
             this.source = GitSource.get(view, namespace);
             this.unchanged = GitKeys.unchanged(view, GitMark.of(namespace), GitKeys.applied(namespace),
-                    GitKeys.fetch(namespace));
+                    GitKeys.fetch(namespace), GitOverrides.key(namespace));
             this.lastFailure = Fetch.find(view, namespace).map(Fetch::failure).orElse(null);
         }
 
@@ -206,8 +208,8 @@ public final class GitFetcher {
             // User names cannot contain parentheses, so a commit author cannot impersonate a user.
             ChangePlan plan = new ChangePlan((head.author() + " (git)").strip(), difference.changes(), unchanged,
                     _ -> further,
-                    ChangePlan.Size.PARTS);
-            releases.commitFetched(now -> {
+                    ChangePlan.Size.PARTS).exempt(WriteRules.Exemption.GIT_COMMIT);
+            releases.commit(now -> {
                 requireUnchanged(now);
                 return plan;
             }, this::propose);

@@ -6,7 +6,9 @@ import dev.roster.server.config.ConfigException.GitMismatchException;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigException.NotFollowingException;
 import dev.roster.server.config.GitMark;
+import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.GrayMark;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.git.GitSource.Settings;
@@ -55,7 +57,7 @@ public final class GitSources {
      * @param isPending whether a fetch was asked for since then
      */
     public record SourceStatus(GitSource source, @Nullable AppliedCommit applied, long files, @Nullable Fetch fetch,
-            boolean isPending) {}
+            boolean isPending, List<GitOverrides.Disabled> overrides) {}
 
     public GitSources(Store store, SecretVault vault, Repositories repositories) {
         this.store = store;
@@ -82,7 +84,8 @@ public final class GitSources {
         Fetch fetch = Fetch.find(view, namespace).map(one -> seesAll ? one : bare(one)).orElse(null);
         return GitSource.find(view, namespace).map(source -> new SourceStatus(source, applied,
                 seesAll ? view.count(GitKeys.files(namespace)) : 0, fetch,
-                fetch == null || fetch.isOutdated(view, namespace)));
+                fetch == null || fetch.isOutdated(view, namespace), GitOverrides.read(view, namespace).flags().stream()
+                        .filter(one -> caller.may(Role.READER, new ItemKey(namespace, one.item()).place())).toList()));
     }
 
     /** Returns the current value of the setting that an update keeps unless it names it; false without a source. */
@@ -223,7 +226,7 @@ public final class GitSources {
             return Txn.when(GitKeys.unchanged(view, GitMark.of(namespace)), new DeleteKeys(GitMark.of(namespace)),
                     new DeleteKeys(GitKeys.applied(namespace)), new DeleteKeys(GitKeys.fetch(namespace)),
                     new DeleteKeys(GitKeys.request(namespace)), new DeleteKeys(GitKeys.options(namespace)),
-                    new DeleteKeys(GitKeys.outcome(namespace)),
+                    new DeleteKeys(GitKeys.outcome(namespace)), new DeleteKeys(GitOverrides.key(namespace)),
                     new DeleteKeys(GitKeys.files(namespace)).withoutPrevious());
         });
     }

@@ -19,18 +19,22 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Maps files to item names. A <em>document</em> is a YAML or properties file where Config server looks for one; it gets
  * the name that Roster's own clients request, such as {@code orders-dev}. If several claim one name, Config server's
- * precedence decides. All other files are named by their path, with dots for slashes.
+ * precedence decides. Flag sets and routing rules lose their
+ * extension there too. All other files are named by their path, with dots for slashes.
  */
 final class Layout {
     static final String SHARED = "application";
 
     /** Extensions of documents, highest precedence first. */
     private static final List<String> EXTENSIONS = List.of("properties", "yml", "yaml");
+    private static final Pattern RESERVED = Pattern.compile("(roster\\.(?:flags|routing)\\..+?)(\\.json)?");
     private static final NameForm ITEM_NAME = NameForm.of("._-", 128);
     private static final int MAX_READABLE_CHARACTERS = 100;
     private static final int HASH_CHARACTERS = 8;
@@ -82,9 +86,28 @@ final class Layout {
             }
         }
         for (String path : new TreeSet<>(paths)) {
+            reservedName(path).filter(_ -> !slots.containsKey(path) && isSearched(path)).filter(taken::add)
+                    .ifPresent(name -> slots.put(path, new Slot(new ItemName(name), DocumentFormat.JSON, null)));
+        }
+        for (String path : new TreeSet<>(paths)) {
             slots.computeIfAbsent(path, _ -> new Slot(byPath(path, taken), format(path), wanted.get(path)));
         }
         return slots;
+    }
+
+    /** Returns the flag set or routing item that a JSON file, or a flag set's file without an extension, is named after. */
+    static Optional<String> reservedName(String path) {
+        Matcher name = RESERVED.matcher(path.substring(path.lastIndexOf('/') + 1));
+        boolean otherFormat = DocumentFile.of(path).filter(file -> file.format() != DocumentFormat.JSON).isPresent();
+        return name.matches() && !otherFormat && (name.group(2) != null || name.group(1).startsWith("roster.flags."))
+                ? Optional.of(name.group(1)).filter(ITEM_NAME::accepts)
+                : Optional.empty();
+    }
+
+    private boolean isSearched(String path) {
+        int slash = path.lastIndexOf('/');
+        return slash < 0 || searchPaths.stream()
+                .anyMatch(one -> one.itemName(path.substring(0, slash), SHARED, label).isPresent());
     }
 
     /** Returns whether every application reads the document of this name. */

@@ -144,6 +144,11 @@ public final class NacosItems {
             return found.map(item -> document(name, item));
         }
 
+        /** Returns whether a version is the first that its item ever had. */
+        public boolean isFirst(Document version) {
+            return new ConfigView(view).isFirst(version.item(), version.entry().version());
+        }
+
         /** Returns the newest versions that were published for all clients, newest first; also of a deleted item. */
         public List<Document> history(NacosName name) {
             Optional<ItemKey> found = find(name).map(Document::item).or(() -> name.items(namespace).stream()

@@ -12,12 +12,11 @@ import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemDetails;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemNotes;
-import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Publication;
+import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.nacos.NacosItems.Document;
 import dev.roster.server.config.nacos.NacosItems.Reading;
-import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.transfer.NacosName;
 import dev.roster.server.config.transfer.NacosType;
 import dev.roster.server.security.AccessScope;
@@ -98,7 +97,6 @@ public final class NacosPublisher {
                 && !edit.casMd5.equals(NacosItems.md5(reading.content(before.get().document())))) {
             return false;
         }
-        requireSecretsKept(releases.getRelease(caller, present.item()).content(), edit.content);
         betas.start(caller, present, successor(present, edit), addresses);
         return true;
     }
@@ -147,7 +145,6 @@ public final class NacosPublisher {
                 && present.details().with(details).equals(present.details())) {
             throw new NoChangeException(true);
         }
-        requireSecretsKept(stored, edit.content);
         return plan(view, allowed, edit.name,
                 new ItemChange.Publish(present.item(), publication, new Expectation.Version(present.entry().version())),
                 details);
@@ -165,15 +162,6 @@ public final class NacosPublisher {
     private static boolean isArray(String content) {
         return content.strip().startsWith("[")
                 && typedOrText(NacosType.JSON, "{\"a\":" + content + "}").format() == DocumentFormat.JSON;
-    }
-
-    /** Clients get secrets without their markers, so content that they edit and republish would expose them. */
-    private static void requireSecretsKept(String stored, String content) {
-        if (SecretText.hasToken(stored) && SecretText.count(content) < SecretText.count(stored)) {
-            throw new InvalidArgumentException("content", SecretText.count(content) + " secrets",
-                    "each of the " + SecretText.count(stored) + " secrets of the item marked with " + SecretText.MARK
-                            + "; remove a secret in Roster's console");
-        }
     }
 
     /** Prefers a deleted item labeled with this name, so that its history continues and it can be restored. */
@@ -201,15 +189,13 @@ public final class NacosPublisher {
 
     private static ChangePlan plan(ReadView view, Writer writer, NacosName name, ItemChange change, ItemDetails added) {
         NamespaceName namespace = change.item().namespace();
-        if (!writer.ofDubbo) {
-            NamespaceRules.requireNoReview(view, namespace);
-        }
-        List<Compare> compares = new ArrayList<>(List.of(NamespaceRules.unchanged(view, namespace)));
+        List<Compare> compares = new ArrayList<>();
         name.items(namespace).forEach(item -> compares.add(ItemNotes.unchanged(view, item)));
         ItemDetails before = ItemNotes.read(view, change.item());
         ItemDetails after = before.with(added);
         return new ChangePlan(writer.caller.name(), List.of(change), compares,
-                _ -> after.equals(before) ? List.of() : List.of(ItemNotes.put(view, change.item(), after)));
+                _ -> after.equals(before) ? List.of() : List.of(ItemNotes.put(view, change.item(), after)))
+                .exempt(writer.ofDubbo ? WriteRules.Exemption.DUBBO_METADATA : null);
     }
 
     /** Aborts a commit that would change nothing; never leaves this class. */

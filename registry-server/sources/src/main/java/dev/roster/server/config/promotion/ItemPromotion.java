@@ -2,8 +2,10 @@ package dev.roster.server.config.promotion;
 
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.edit.BulkEdits;
 import dev.roster.server.config.edit.PropertyEditException;
 import dev.roster.server.config.edit.PropertyEdits;
+import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.promotion.Differences.Obstacle;
 import dev.roster.server.config.promotion.Promoted.Change;
@@ -19,6 +21,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +70,8 @@ final class ItemPromotion {
             return new Result.Same();
         }
         boolean hasSecrets = SecretText.hasToken(source.content());
-        if (marks.isEmpty() && !hasSecrets) {
+        boolean keepsSecrets = target != null && SecretText.hasToken(target.content()) && !space.secrets.mayReplace();
+        if (marks.isEmpty() && !hasSecrets && !keepsSecrets) {
             return new Result.Text(format, source.content(), List.of());
         }
         space.secrets.learn(source);
@@ -75,7 +80,7 @@ final class ItemPromotion {
                 && space.secrets.same(format, source.content(), target.content())) {
             return new Result.Same();
         }
-        if (!PropertyEdits.supports(format) && hasSecrets && !space.secrets.mayMove()) {
+        if (!PropertyEdits.supports(format) && (hasSecrets ? !space.secrets.mayMove() : keepsSecrets)) {
             return new Result.Blocked(Obstacle.SECRET, null);
         }
         try {
@@ -133,7 +138,7 @@ final class ItemPromotion {
      * @param document its document in the source's text
      * @param theirDocument its document in the target's text; negative to delete it
      */
-    private record Restoration(String name, int document, int theirDocument) {}
+    private record Restoration(Setting setting, int document, int theirDocument) {}
 
     /** Documents are paired by their activation conditions, and in order among those with the same conditions. */
     private List<Restoration> restorations(List<Map<String, Setting>> ours, List<Map<String, Setting>> theirs) {
@@ -149,9 +154,10 @@ final class ItemPromotion {
         int next = ours.size();
         for (int left : unpaired.values().stream().flatMap(Deque::stream).sorted().toList()) {
             Map<String, Setting> document = theirs.get(left);
-            if (!specific(List.of(document)).isEmpty()) {
+            if (!specific(List.of(document)).isEmpty()
+                    || (!space.secrets.mayReplace() && document.values().stream().anyMatch(Setting::hasSecret))) {
                 for (Setting condition : document.values().stream().filter(Setting::isCondition).toList()) {
-                    restorations.add(new Restoration(condition.name(), next, left));
+                    restorations.add(new Restoration(condition, next, left));
                 }
                 compare(Map.of(), next++, document, left, restorations);
             }
@@ -168,13 +174,16 @@ final class ItemPromotion {
             Setting their = theirs.get(identity);
             Setting any = Objects.requireNonNullElse(their, our);
             boolean isSecret = our != null && our.hasSecret();
+            boolean isWithheld = isSecret
+                    ? !space.secrets.mayMove()
+                    : their != null && their.hasSecret() && !space.secrets.mayReplace();
             boolean isSame = space.secrets.same(our, their);
             Obstacle reason = !marks.covering(our, their).isEmpty()
                     ? Obstacle.ENVIRONMENT_SPECIFIC
-                    : isSecret && !space.secrets.mayMove() ? Obstacle.SECRET : null;
+                    : isWithheld ? Obstacle.SECRET : null;
             // An equal secret keeps its ciphertext, so that reviewers see no change.
             if (!any.isCondition() && (isSame ? isSecret : reason != null)) {
-                restorations.add(new Restoration(any.name(), document, their == null ? -1 : theirDocument));
+                restorations.add(new Restoration(any, document, their == null ? -1 : theirDocument));
                 if (!isSame) {
                     String value = their == null ? null : their.text();
                     kept.add(new Change(any.name(), value, value, reason));
@@ -188,20 +197,21 @@ final class ItemPromotion {
         PropertyEdits text = PropertyEdits.of(from.entry().format(), from.content());
         if (target != null) {
             PropertyEdits theirs = PropertyEdits.of(target.entry().format(), target.content());
-            for (Restoration one : restorations) {
-                if (one.theirDocument() >= 0) {
-                    space.charge(text.content());
-                    text = text.copy(one.document(), one.name(), theirs, one.theirDocument());
-                }
+            for (var document : byDocument(restorations, true).entrySet()) {
+                text = space.edits().copy(text, document.getKey(), document.getValue().stream()
+                        .map(one -> new BulkEdits.Source(one.setting(), theirs, one.theirDocument())).toList());
             }
         }
-        for (Restoration one : restorations.reversed()) {
-            if (one.theirDocument() < 0) {
-                space.charge(text.content());
-                text = text.delete(one.document(), one.name());
-            }
+        for (var document : byDocument(restorations, false).reversed().entrySet()) {
+            text = space.edits().delete(text, document.getKey(),
+                    document.getValue().stream().map(Restoration::setting).toList());
         }
         return text.content();
+    }
+
+    private static SortedMap<Integer, List<Restoration>> byDocument(List<Restoration> restorations, boolean copied) {
+        return restorations.stream().filter(one -> (one.theirDocument() >= 0) == copied)
+                .collect(Collectors.groupingBy(Restoration::document, TreeMap::new, Collectors.toList()));
     }
 
     private List<Setting> specific(List<Map<String, Setting>> documents) {

@@ -1,6 +1,7 @@
 package dev.roster.server.config.promotion;
 
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.promotion.Differences.Mark;
 import dev.roster.server.config.specific.SpecificProperties;
 import dev.roster.server.config.spring.SpringName;

@@ -2,6 +2,7 @@ package dev.roster.server.config.promotion;
 
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet;
+import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.promotion.Differences.Obstacle;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,8 @@ public record Promoted(long revision, @Nullable ChangeSet changeSet, List<Draft>
      * @param after null if the item is deleted
      * @param changes the properties that change, and those that a whole item keeps; only the first, if there are many
      */
-    public record Draft(ItemName item, @Nullable Long baseVersion, @Nullable String before, @Nullable String after,
+    public record Draft(ItemName item, @Nullable Long baseVersion, DocumentFormat format, @Nullable String before,
+            @Nullable String after,
             List<Change> changes, boolean complete) {}
 
     /**

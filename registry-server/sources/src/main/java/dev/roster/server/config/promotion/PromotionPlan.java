@@ -2,14 +2,16 @@ package dev.roster.server.config.promotion;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ChangePlan;
-import dev.roster.server.config.ConfigChecks;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.check.KilledFlags;
 import dev.roster.server.config.edit.PropertyEditException;
+import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.promotion.Differences.Obstacle;
 import dev.roster.server.config.promotion.Differences.Property;
@@ -18,6 +20,8 @@ import dev.roster.server.config.promotion.Promoted.Change;
 import dev.roster.server.config.secret.DocumentSecrets;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The drafts for a selection: whole items first, then single properties on top. Not thread-safe. */
@@ -49,7 +54,7 @@ final class PromotionPlan {
         this.route = space.route;
         try {
             List<String> names = checked(selection.properties());
-            selection.items().forEach(this::addItem);
+            selection.items().forEach(item -> addItem(item, selection.enableFlags()));
             Route.Application application = route.application();
             if (application != null && !names.isEmpty()) {
                 PropertyPromotion properties = new PropertyPromotion(space, application);
@@ -106,7 +111,7 @@ final class PromotionPlan {
                 : "a difference that can be promoted. " + problem);
     }
 
-    private void addItem(ItemName item) {
+    private void addItem(ItemName item, boolean enableFlags) {
         if (route.from().equals(route.to())) {
             throw new InvalidArgumentException("from", route.from(), "another namespace, to promote whole items");
         }
@@ -117,8 +122,20 @@ final class PromotionPlan {
             case Result.Deletion() -> space.delete(item);
             case Result.Text(DocumentFormat format, String content, List<Change> stay) -> {
                 count(content);
-                space.put(item, format, content);
-                kept.put(item, stay);
+                KilledFlags flags = KilledFlags.of(item.value());
+                String current = space.stored(route.target(item)).map(Release::content).orElse("");
+                List<String> killed = enableFlags ? List.of() : flags.enabledBy(current, content);
+                String text = flags.disable(content, killed);
+                if (!killed.isEmpty() && text.equals(current)) {
+                    throw new InvalidArgumentException("items", item,
+                            "enableFlags, since it differs only in flags that are disabled in "
+                                    + route.to() + ", such as " + killed.getFirst());
+                }
+                space.put(item, format, text);
+                kept.put(item, Stream.concat(stay.stream(), killed.stream()
+                        .map(flag -> new Change("flags." + flag + ".state", "DISABLED", "DISABLED",
+                                Obstacle.ENVIRONMENT_SPECIFIC)))
+                        .toList());
                 space.stored(route.source(item)).ifPresent(copiedFrom::add);
             }
         }
@@ -132,7 +149,7 @@ final class PromotionPlan {
         }
     }
 
-    /** Returns the changes, validated like any draft. They contain plaintext secrets and must never be exposed. */
+    /** Returns the changes. They contain plaintext secrets and must never be exposed. */
     List<ItemChange> changes(@Nullable String comment) {
         List<ItemChange> changes = new ArrayList<>();
         // Between namespaces, every ciphertext of the source that is in a draft was copied.
@@ -152,11 +169,28 @@ final class PromotionPlan {
             SecretText.tokens(next.content()).stream().filter(moved::containsKey).forEach(movedSecrets::add);
             String content = DocumentSecrets.mark(next.entry().format(), next.content(), moved);
             Publication publication = new Publication(next.entry().format(), content, comment);
-            publication.requireAllowed(key, ConfigChecks.of(space.view));
+
             changes.add(new ItemChange.Publish(key, publication,
                     base == null ? new Expectation.Absent() : new Expectation.Version(base)));
         });
         return changes;
+    }
+
+    /** Shows as a secret what the rules for drafts have kept one. */
+    void showAsStored(List<ItemChange> changes, List<String> stored) {
+        for (int i = 0; i < changes.size(); i++) {
+            if (changes.get(i) instanceof ItemChange.Publish(var item, var document, var _)
+                    && SecretText.count(stored.get(i)) > SecretText.count(document.content())) {
+                space.put(item.name(), document.format(), stored.get(i));
+            }
+        }
+    }
+
+    /** Returns the operations that give promoted items the labels by which other systems' clients find them. */
+    List<Operation> lookupLabels(ReadView view) {
+        return kept.keySet().stream().flatMap(item -> ItemNotes
+                .complete(view, route.target(item), ItemNotes.read(view, route.source(item)).lookupLabels()).stream())
+                .toList();
     }
 
     /** Returns how many of the source's secrets the {@link #changes} contain. */
@@ -172,7 +206,8 @@ final class PromotionPlan {
             List<Change> changes = new ArrayList<>(kept.getOrDefault(item, List.of()));
             changes.addAll(changed(flat(before), flat(after)));
             drafts.add(new Promoted.Draft(item, before.map(release -> release.entry().version()).orElse(null),
-                    masked(before), masked(after), changes.stream().limit(MAX_LISTED).toList(),
+                    after.or(() -> before).orElseThrow().entry().format(), masked(before), masked(after),
+                    changes.stream().limit(MAX_LISTED).toList(),
                     changes.size() <= MAX_LISTED));
         });
         return drafts;

@@ -81,7 +81,8 @@ public final class Promotions {
     public Promoted preview(Caller caller, Route route, Selection selection) {
         Workspace space = open(caller, route, selection);
         PromotionPlan plan = new PromotionPlan(space, selection);
-        var _ = plan.changes(null);
+        List<ItemChange> changes = plan.changes(comment(route));
+        plan.showAsStored(changes, changeSets.preview(space.view, caller, route.to(), changes));
         return new Promoted(space.view.revision().value(), null, plan.drafts());
     }
 
@@ -99,15 +100,20 @@ public final class Promotions {
         }
         Workspace space = open(caller, route, selection);
         PromotionPlan plan = new PromotionPlan(space, selection);
-        List<ItemChange> changes = plan.changes("Promoted from " + route.from());
+        List<ItemChange> changes = plan.changes(comment(route));
+        plan.showAsStored(changes, changeSets.preview(space.view, caller, route.to(), changes));
         List<Promoted.Draft> drafts = plan.drafts();
         if (plan.movedSecrets() > 0) {
             AuditContext.note("secrets copied from " + route.from(), "none", Integer.toString(plan.movedSecrets()));
         }
         drafts.forEach(draft -> audit(route, draft));
         ChangeSet set = changeSets.create(caller, route.to(), about, changes,
-                NamespaceRules.read(space.view, route.to()).reviewRequired());
+                NamespaceRules.read(space.view, route.to()).reviewRequired(), plan::lookupLabels);
         return new Promoted(space.view.revision().value(), set, drafts);
+    }
+
+    private static String comment(Route route) {
+        return "Promoted from " + route.from();
     }
 
     /** Names properties but no values, since auditors need not be readers. */

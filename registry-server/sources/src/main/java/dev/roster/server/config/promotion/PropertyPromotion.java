@@ -3,7 +3,10 @@ package dev.roster.server.config.promotion;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.edit.BulkEdits.Source;
+import dev.roster.server.config.edit.PropertyEditException;
 import dev.roster.server.config.edit.PropertyEdits;
+import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.promotion.Differences.Mark;
@@ -11,9 +14,11 @@ import dev.roster.server.config.promotion.Differences.Obstacle;
 import dev.roster.server.config.promotion.Differences.Property;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.SpringDocument;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -47,6 +52,13 @@ final class PropertyPromotion {
     private final Map<ItemName, PropertyEdits> edited = new HashMap<>();
     /** The formats of the items that are created. */
     private final Map<ItemName, DocumentFormat> formats = new HashMap<>();
+
+    private final Map<SpringDocument, Map<String, Setting>> settings = new IdentityHashMap<>();
+
+    /** The copies for each existing document, which are made together. */
+    private final Map<Place, List<Source>> pending = new LinkedHashMap<>();
+
+    private record Place(ItemName item, int document) {}
 
     /** Reads both sides, the target with the drafts made so far. */
     PropertyPromotion(Workspace space, Route.Application application) {
@@ -128,11 +140,11 @@ final class PropertyPromotion {
     Set<String> draft(List<Property> selected) {
         Set<String> copied = new HashSet<>();
         // Removals come first: a new value may take the place of a mapping.
-        for (Property property : selected) {
-            if (property.from() == null) {
-                property.items().forEach(item -> remove(item, Setting.identity(property.name())));
-            }
-        }
+        Map<ItemName, List<String>> removed = new HashMap<>();
+        selected.stream().filter(property -> property.from() == null).forEach(property -> property.items()
+                .forEach(item -> removed.computeIfAbsent(item, _ -> new ArrayList<>())
+                        .add(Setting.identity(property.name()))));
+        removed.forEach(this::remove);
         for (Property property : selected) {
             Setting from = source.settings().get(Setting.identity(property.name()));
             if (from != null) {
@@ -140,6 +152,8 @@ final class PropertyPromotion {
                 from.values().stream().map(DocumentProperty::value).filter(SecretText::hasToken).forEach(copied::add);
             }
         }
+        pending.forEach((place, copies) -> edited.put(place.item,
+                space.edits().copy(textOf(place.item), place.document, copies)));
         edited.forEach((item, text) -> space.put(item, formatOf(item), text.content()));
         verify(selected.stream().map(property -> Setting.identity(property.name())).collect(Collectors.toSet()));
         return copied;
@@ -150,17 +164,20 @@ final class PropertyPromotion {
         return sources.keySet().stream().map(this::sourceItem).toList();
     }
 
-    private void remove(ItemName item, String identity) {
+    private void remove(ItemName item, List<String> identities) {
         PropertyEdits text = textOf(item);
         for (int i = text.documents().size() - 1; i >= 0; i--) {
             SpringDocument document = text.documents().get(i);
-            Setting setting = Setting.of(document).get(identity);
-            if (setting != null && active.contains(Setting.conditions(document))) {
-                space.charge(text.content());
-                text = text.delete(i, setting.name());
+            if (active.contains(Setting.conditions(document))) {
+                text = space.edits().delete(text, i,
+                        identities.stream().map(settingsOf(document)::get).filter(Objects::nonNull).toList());
             }
         }
         edited.put(item, text);
+    }
+
+    private Map<String, Setting> settingsOf(SpringDocument document) {
+        return settings.computeIfAbsent(document, Setting::of);
     }
 
     private void copy(Setting setting, ItemName item) {
@@ -177,11 +194,18 @@ final class PropertyPromotion {
         PropertyEdits text = textOf(item);
         Map<String, String> conditions = conditionsFor(Setting.conditions(from.documents().get(fromDocument)));
         int document = documentFor(text, Setting.identity(setting.name()), conditions);
-        if (document == text.documents().size() && !conditions.isEmpty()) {
-            text = withConditions(text, conditions, from, fromDocument);
+        Source copy = new Source(
+                Objects.requireNonNull(
+                        settingsOf(from.documents().get(fromDocument)).get(Setting.identity(setting.name()))),
+                from, fromDocument);
+        if (document < text.documents().size()) {
+            pending.computeIfAbsent(new Place(item, document), _ -> new ArrayList<>()).add(copy);
+        } else {
+            edited.put(item,
+                    space.edits().copy(
+                            conditions.isEmpty() ? text : withConditions(text, conditions, from, fromDocument),
+                            document, List.of(copy)));
         }
-        space.charge(text.content());
-        edited.put(item, text.copy(document, setting.name(), from, fromDocument));
     }
 
     /** A value that the source has only for a profile must not reach the target's other profiles. */
@@ -200,7 +224,7 @@ final class PropertyPromotion {
     private int documentFor(PropertyEdits text, String identity, Map<String, String> conditions) {
         List<SpringDocument> documents = text.documents();
         int winner = last(text, i -> active.contains(Setting.conditions(documents.get(i)))
-                && Setting.of(documents.get(i)).containsKey(identity));
+                && settingsOf(documents.get(i)).containsKey(identity));
         if (winner >= 0 && (conditions.isEmpty() || !Setting.conditions(documents.get(winner)).isEmpty())) {
             return winner;
         }

@@ -2,6 +2,7 @@ package dev.roster.server.config.promotion;
 
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.effective.EffectiveConfig;
 import dev.roster.server.config.effective.EffectiveConfig.ConditionalDocument;
 import dev.roster.server.config.effective.EffectiveConfig.Origin;

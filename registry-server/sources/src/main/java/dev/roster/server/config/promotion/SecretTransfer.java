@@ -2,6 +2,7 @@ package dev.roster.server.config.promotion;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.DocumentSecrets;
 import dev.roster.server.config.secret.SecretException;
@@ -34,6 +35,11 @@ final class SecretTransfer {
 
     boolean mayMove() {
         return caller.readsSecrets(route.from());
+    }
+
+    /** Returns whether a whole item may replace a secret of the target by a plain value, or remove it. */
+    boolean mayReplace() {
+        return caller.readsSecrets(route.to());
     }
 
     /** Makes the secrets of a version comparable, if the caller may read those of both sides. */

@@ -12,10 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param revision the store revision of the comparison that the caller saw; null only for a preview
  * @param properties names of properties or lists, in any spelling
  * @param items whole items
+ * @param enableFlags whether flags that are disabled in the target may be enabled
  */
-public record Selection(@Nullable Long revision, List<String> properties, List<ItemName> items) {
+public record Selection(@Nullable Long revision, List<String> properties, List<ItemName> items, boolean enableFlags) {
     /** Limit (Configuration): Properties in a promotion. */
     public static final int MAX_PROPERTIES = 1000;
+
+    /** Creates a selection that enables no disabled flag. */
+    public Selection(@Nullable Long revision, List<String> properties, List<ItemName> items) {
+        this(revision, properties, items, false);
+    }
 
     /** Rejects an empty or too large selection with {@link InvalidArgumentException}. */
     public Selection {

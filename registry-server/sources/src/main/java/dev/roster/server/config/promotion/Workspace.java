@@ -5,6 +5,8 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.edit.BulkEdits;
+import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.effective.EffectiveConfigs;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
@@ -28,9 +30,9 @@ import java.util.TreeMap;
  */
 final class Workspace {
     /**
-     * Limit (Configuration): Characters parsed for a promotion; each edited property counts its whole document.
+     * Limit (Configuration): Characters parsed for a promotion.
      *
-     * <p>Bounds the CPU time of a request and the size of its response. Every edit parses its document again.
+     * <p>Bounds the CPU time of a request and the size of its response. Some layouts are parsed again for every edit.
      */
     private static final long MAX_PARSED_CHARACTERS = 16L * 1024 * 1024;
     private static final int MIN_COST = 2048;
@@ -108,6 +110,10 @@ final class Workspace {
         return read.complete()
                 ? Optional.of(read.documents().stream().map(Setting::of).toList())
                 : Optional.empty();
+    }
+
+    BulkEdits edits() {
+        return new BulkEdits(this::charge);
     }
 
     boolean isExhausted() {

@@ -6,6 +6,7 @@ import dev.roster.server.config.ItemDetails;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.check.ItemSchemas;
 import dev.roster.server.config.specific.SpecificProperties;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;
@@ -23,7 +24,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Exports a namespace as a zip: one top-level file per item, plus the manifest {@code .roster.yml}. Equal items give
+ * Exports a namespace as a zip: one top-level file per item, the schemas, and the manifest {@code .roster.yml}. Equal items give
  * identical bytes. Thread-safe.
  */
 public final class ConfigExports {
@@ -88,6 +89,10 @@ public final class ConfigExports {
                 describe(description, file, release, ItemNotes.read(store, key));
                 describeSpecific(description, SpecificProperties.read(store, key));
                 put(zip, file, release.content());
+                String schema = ItemSchemas.read(store, namespace, key.name().value()).text();
+                if (!schema.isEmpty()) {
+                    put(zip, RosterReader.SCHEMAS + key.name() + ".json", schema);
+                }
             }
             put(zip, RosterReader.DESCRIPTION, description.toString());
             zip.finish();

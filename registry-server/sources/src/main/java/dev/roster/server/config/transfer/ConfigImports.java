@@ -7,15 +7,17 @@ import dev.roster.server.config.ConfigException.ItemContendedException;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigReleases.Published;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.LargeChanges;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.changeset.ChangeSet.About;
 import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.check.ItemSchemas;
 import dev.roster.server.config.secret.SecretException;
-import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.specific.SpecificProperties;
@@ -44,6 +46,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,6 +132,10 @@ public final class ConfigImports {
             findings.add(key.toString(), key.name().value(), null, new Found(release.entry().format(),
                     marked(caller, release), ItemNotes.read(seen, key),
                     "item " + key + ", version " + release.entry().version(), SpecificProperties.read(seen, key)));
+            String schema = ItemSchemas.read(seen, from, key.name().value()).text();
+            if (!schema.isEmpty()) {
+                findings.addSchema("schema of " + key, key.name().value(), schema);
+            }
         }
         return bring(caller, to, new ArchiveReader.Reading(ImportSource.ROSTER, "what the caller said", null, findings),
                 options, progress);
@@ -138,11 +146,7 @@ public final class ConfigImports {
         if (SecretText.hasToken(release.content())) {
             caller.requireSecrets(release.item().namespace(), "item " + release.item());
         }
-        return vault.mark(place(release.item()), release.entry().format(), release.content());
-    }
-
-    private static SecretPlace place(ItemKey item) {
-        return new SecretPlace(item.namespace(), item.name().value());
+        return vault.mark(release.item().secretPlace(), release.entry().format(), release.content());
     }
 
     private ImportReport bring(Caller caller, NamespaceName to, ArchiveReader.Reading reading, ImportOptions options,
@@ -153,10 +157,14 @@ public final class ConfigImports {
         progress.reached(Phase.READING, findings.candidates().size(), findings.candidates().size());
         ReadView view = Outcome.await(store.linearizableView());
         ImportPlan seen = plan(caller, view, to, findings, options);
+        if (ImportChecks.rejectEntries(releases.judge(view, caller), seen, findings)) {
+            seen = plan(caller, view, to, findings, options);
+        }
+        ImportChecks.selectSchemas(view, caller, to, findings);
         Reports reports = new Reports(to, reading, options.preview());
         if (options.preview()) {
             return reports.of(seen, List.of(), view.revision().value(), null,
-                    seen.documents(new ConfigView(view), options.documentsOf()));
+                    seen.documents(new ConfigView(view), options.documentsOf(), preview(caller, view, seen.changes())));
         }
         if (findings.malformed() > 0 && !options.skipMalformed()) {
             throw new MalformedImportException(reports.of(seen, List.of(), view.revision().value()),
@@ -168,12 +176,25 @@ public final class ConfigImports {
                 : draft(caller, about, seen, reports, view.revision().value());
     }
 
+    /** A preview serves an import that publishes and one that creates a change set, so it assumes the review. */
+    private Map<ItemKey, String> preview(Caller caller, ReadView view, List<ItemChange> changes) {
+        return changes.isEmpty()
+                ? Map.of()
+                : releases.preview(caller, view, _ -> new ChangePlan(caller.name(), changes, List.of(), _ -> List.of(),
+                        ChangePlan.Size.PARTS).exempt(WriteRules.Exemption.APPROVED))
+                        .stream().collect(Collectors.toMap(Release::item, Release::content));
+    }
+
     /** Creates a change set from the changes. Concurrent item changes are detected when it is published. */
     private ImportReport draft(Caller caller, About about, ImportPlan plan, Reports reports, long revision) {
         requireNoConflict(plan, reports, revision);
         Long id = plan.changes().isEmpty()
                 ? null
-                : (Long) changeSets.create(caller, reports.to(), about, plan.changes()).key().id();
+                : (Long) changeSets.create(caller, reports.to(), about, plan.changes(), false,
+                        view -> Stream.concat(plan.draftDetails(view).stream(),
+                                ImportChecks.schemas(view, reports.to(), reports.reading().findings()).stream())
+                                .toList())
+                        .key().id();
         return reports.of(plan, List.of(), store.view().revision().value(), id, Map.of());
     }
 
@@ -190,16 +211,18 @@ public final class ConfigImports {
         List<Published> made;
         try {
             made = releases.commit(view -> {
-                NamespaceRules.requireNoReview(view, to);
                 ImportPlan plan = plan(caller, view, to, findings, options);
                 plans.add(plan);
                 long revision = view.revision().value();
                 requireNoConflict(plan, reports, revision);
                 if (plan.changes().isEmpty()) {
-                    throw new NothingToDoException(labelOnly(view, to, plan));
+                    throw new NothingToDoException(labelOnly(view, to, plan, findings));
                 }
                 return new ChangePlan(caller.name(), plan.changes(), conditions(view, to, plan),
-                        _ -> plan.further(view, reports.reading().source() == ImportSource.ROSTER),
+                        versions -> Stream.concat(
+                                plan.further(view, reports.reading().source() == ImportSource.ROSTER, versions)
+                                        .stream(),
+                                ImportChecks.schemas(view, to, findings).stream()).toList(),
                         ChangePlan.Size.PARTS);
             }, (compares, operations) -> large.commit(compares, operations,
                     (done, total) -> progress.reached(Phase.STORING, done, total)));
@@ -212,14 +235,19 @@ public final class ConfigImports {
         return reports.of(plans.getLast(), made, made.getFirst().release().entry().revision());
     }
 
-    /** Applies a plan that changes only labels and marks, and returns the revision that has them. */
-    private long labelOnly(ReadView view, NamespaceName to, ImportPlan plan) {
+    /** Applies a plan that changes only labels, marks and schemas, and returns the revision that has them. */
+    private long labelOnly(ReadView view, NamespaceName to, ImportPlan plan, Findings findings) {
+        NamespaceRules.requireNoReview(view, to);
         Set<ItemKey> unlabeled = new HashSet<>(plan.missingLabels(view).keySet());
         unlabeled.addAll(plan.missingMarks(view).keySet());
+        findings.schemas().keySet().forEach(item -> unlabeled.add(new ItemKey(to, item)));
         if (unlabeled.isEmpty()) {
             return view.revision().value();
         }
-        TxnResult result = large.commit(conditions(view, to, plan), plan.further(view, false), (_, _) -> {});
+        TxnResult result = large.commit(conditions(view, to, plan),
+                Stream.concat(plan.further(view, false, List.of()).stream(),
+                        ImportChecks.schemas(view, to, findings).stream()).toList(),
+                (_, _) -> {});
         if (!result.succeeded()) {
             throw new ItemContendedException(unlabeled.iterator().next());
         }
@@ -244,7 +272,7 @@ public final class ConfigImports {
 
     private String markedIfReadable(Release release) {
         try {
-            return vault.mark(place(release.item()), release.entry().format(), release.content());
+            return vault.mark(release.item().secretPlace(), release.entry().format(), release.content());
         } catch (SecretException e) {
             // An unreadable secret can still be replaced.
             return release.content();

@@ -4,6 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
+import dev.roster.server.config.check.ItemSchemas;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.LfsPointer;
 import dev.roster.server.config.secret.DocumentSecrets;
@@ -18,6 +19,7 @@ import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -27,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the items of an archive by name, and its ignored and malformed entries. Not thread-safe. */
 final class Findings {
     private final SortedMap<ItemName, Candidate> candidates = new TreeMap<>();
+    private final Map<ItemName, String> schemas = new TreeMap<>();
     private final List<ImportedItem> rest = new ArrayList<>();
     private final @Nullable String comment;
     private final @Nullable Charset encoding;
@@ -121,6 +124,27 @@ final class Findings {
                 || DocumentSecrets.masked(DocumentFormat.TEXT, text).isEmpty()
                         ? Optional.of("has the mark of a secret that cannot be encrypted")
                         : Optional.empty();
+    }
+
+    /** Turns an item into an entry that cannot be imported. */
+    void reject(Candidate candidate, ImportError flaw) {
+        candidates.values().removeIf(one -> one.entry().equals(candidate.entry()));
+        addFlaw(candidate.entry(), candidate.name().value(), flaw);
+    }
+
+    /** Adds the schema of an item, or records its error. */
+    void addSchema(String entry, String name, String text) {
+        try {
+            ItemSchemas.requireValid(text);
+            schemas.put(new ItemName(name), text);
+        } catch (InvalidArgumentException e) {
+            addFlaw(entry, name, ImportError.of("has the " + e.field() + " " + e.value(), e.expected()));
+        }
+    }
+
+    /** Returns the schemas by item, in a modifiable map. */
+    Map<ItemName, String> schemas() {
+        return schemas;
     }
 
     /** Adds an entry that cannot be imported. */

@@ -28,9 +28,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -136,22 +138,31 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
      * Returns the extra operations: history deletion and item details.
      *
      * @param allDetails whether the source has complete owners and labels; if not, existing ones are kept
+     * @param versions the new versions, in the order of the changes
      */
-    List<Operation> further(ReadView view, boolean allDetails) {
+    List<Operation> further(ReadView view, boolean allDetails, List<ReleaseEntry> versions) {
         List<Operation> operations = new ArrayList<>();
-        for (Step step : steps) {
-            ReleaseEntry current = step.current;
-            if (choice == ConflictChoice.OVERWRITE && step.outcome == Outcome.CHANGED && current != null) {
-                operations.add(ItemHistory.forgetBefore(step.key, current.version() + 1));
+        Iterator<ReleaseEntry> made = versions.iterator();
+        for (Step step : steps.stream().filter(Step::isChange).toList()) {
+            long version = made.next().version();
+            if (choice == ConflictChoice.OVERWRITE && step.outcome == Outcome.CHANGED) {
+                operations.add(ItemHistory.forgetBefore(step.key, version));
             }
-            if (step.isChange() && !step.candidate.details().isEmpty()) {
-                ItemDetails kept = allDetails ? ItemDetails.NONE : ItemNotes.read(view, step.key);
-                operations.add(ItemNotes.put(view, step.key, kept.with(step.candidate.details())));
+            if (!step.candidate.details().isEmpty()) {
+                ItemDetails present = ItemNotes.read(view, step.key);
+                operations.add(ItemNotes.put(view, step.key,
+                        (allDetails ? present.lookupLabels() : present).with(step.candidate.details())));
             }
         }
         operations.addAll(missingMarks(view).values());
         missingLabels(view).forEach((item, details) -> operations.add(ItemNotes.put(view, item, details)));
         return operations;
+    }
+
+    /** Returns the operations that give drafted items the details that they lack. */
+    List<Operation> draftDetails(ReadView view) {
+        return steps.stream().filter(Step::isChange)
+                .flatMap(step -> ItemNotes.complete(view, step.key, step.candidate.details()).stream()).toList();
     }
 
     /** Returns the operations that add the environment-specific marks of imported items. No mark is removed. */
@@ -171,8 +182,9 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
      * response. Those that would replace a document come first.
      *
      * @param only the one item whose documents are wanted, null for all
+     * @param stored the documents as the import would store them
      */
-    Map<String, Documents> documents(ConfigView view, @Nullable ItemName only) {
+    Map<String, Documents> documents(ConfigView view, @Nullable ItemName only, Map<ItemKey, String> stored) {
         Map<String, Documents> documents = new HashMap<>();
         long room = MAX_SHOWN_CHARACTERS;
         for (Step step : steps.stream().sorted(Comparator.comparing(one -> one.current == null)).toList()) {
@@ -184,8 +196,9 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
             long size = (long) before.length() + next.content().length();
             if (size <= room || only != null) {
                 room -= size;
-                DocumentSecrets.masked(next.format(), next.content()).ifPresent(after -> documents
-                        .put(step.key.name().value(), new Documents(SecretText.mask(before), after)));
+                Optional.ofNullable(stored.get(step.key)).map(SecretText::mask)
+                        .or(() -> DocumentSecrets.masked(next.format(), next.content())).ifPresent(after -> documents
+                                .put(step.key.name().value(), new Documents(SecretText.mask(before), after)));
             }
         }
         return documents;

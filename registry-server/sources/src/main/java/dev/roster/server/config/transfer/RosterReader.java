@@ -23,6 +23,9 @@ final class RosterReader implements SourceReader {
 
     /** The key of an item's environment-specific properties. */
     static final String SPECIFIC = "environmentSpecific";
+    /** The folder of the items' schemas. Earlier releases ignore it, as it is hidden. */
+    static final String SCHEMAS = ".schemas/";
+
     private static final String LABELS = "labels.";
 
     @Override
@@ -37,7 +40,11 @@ final class RosterReader implements SourceReader {
         }
         for (ArchiveEntry entry : entries) {
             Map<String, String> description = described.remove(entry.path());
-            if (entry.isHidden()) {
+            if (entry.path().startsWith(SCHEMAS) && entry.path().endsWith(".json")) {
+                findings.addSchema(entry.place(),
+                        entry.path().substring(SCHEMAS.length(), entry.path().lastIndexOf('.')),
+                        entry.description(ImportLimits.MAX_DOCUMENT_BYTES));
+            } else if (entry.isHidden()) {
                 findings.ignore(entry.place(), entry.path().equals(DESCRIPTION) ? "describes others" : "hidden");
             } else if (description == null) {
                 findings.addFlaw(entry.place(), null,

@@ -73,7 +73,7 @@ final class HistoryEndpoints {
         List<Entry> entries = new ArrayList<>();
         Document before = null;
         for (Document version : reading.history(Configs.name(request.fields())).reversed()) {
-            if (before == null ? version.entry().version() == 1 : isDeletion(before)) {
+            if (before == null ? reading.isFirst(version) : isDeletion(before)) {
                 entries.add(new Entry(version, "I", version));
             } else if (before != null) {
                 entries.add(new Entry(version, isDeletion(version) ? "D" : "U", before));

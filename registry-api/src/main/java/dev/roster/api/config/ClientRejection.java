@@ -1,0 +1,13 @@
+package dev.roster.api.config;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Running clients that will reject a document, and keep their previous version.
+ *
+ * @param item the item
+ * @param application null for clients that name none
+ * @param clients how many
+ * @param reason why, as a sentence
+ */
+public record ClientRejection(String item, @Nullable String application, int clients, String reason) {}

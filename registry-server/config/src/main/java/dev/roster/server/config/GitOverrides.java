@@ -1,0 +1,93 @@
+package dev.roster.server.config;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Value;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The flags of a Git-backed namespace that are disabled although the repository enables them. Each stays until the repository
+ * agrees, or a user enables the flag. Stored as one key in format 1, which earlier releases ignore.
+ */
+public record GitOverrides(NamespaceName namespace, List<Disabled> flags) {
+
+    /** Limit (Git): Flags of a namespace that are disabled against its repository. */
+    private static final int MAX_FLAGS = 1000;
+
+    private static final int FORMAT = 1;
+
+    /** A flag that was disabled by a user. */
+    public record Disabled(ItemName item, String flag, String by, @Nullable String reason, Instant at) {}
+
+    public GitOverrides {
+        flags = List.copyOf(flags);
+    }
+
+    public static Key key(NamespaceName namespace) {
+        return Key.of("config/git/overrides/" + namespace);
+    }
+
+    public static GitOverrides read(ReadView view, NamespaceName namespace) {
+        return view.find(key(namespace)).map(stored -> read(namespace, stored.value()))
+                .orElseGet(() -> new GitOverrides(namespace, List.of()));
+    }
+
+    static GitOverrides read(NamespaceName namespace, Value value) {
+        ValueReader in = new ValueReader(value, FORMAT);
+        List<Disabled> flags = new ArrayList<>();
+        for (int left = in.count("flags"); left > 0; left--) {
+            flags.add(new Disabled(new ItemName(in.text("item")), in.text("flag"), in.text("by"),
+                    in.optionalText("reason"),
+                    in.instant("at")));
+        }
+        in.end();
+        return new GitOverrides(namespace, flags);
+    }
+
+    /** Returns the compare that holds while a namespace's overrides are unchanged. */
+    public static Compare unchanged(ReadView view, NamespaceName namespace) {
+        Key key = key(namespace);
+        return view.find(key).map(stored -> Compare.modifiedAt(key, stored.modified()))
+                .orElseGet(() -> Compare.absent(key));
+    }
+
+    /** Returns the names of an item's overridden flags. */
+    public List<String> of(ItemName item) {
+        return flags.stream().filter(one -> one.item.equals(item)).map(Disabled::flag).toList();
+    }
+
+    public GitOverrides with(Disabled flag) {
+        if (flags.size() >= MAX_FLAGS) {
+            throw new InvalidArgumentException("flag", flag.flag,
+                    "at most " + MAX_FLAGS + " overrides: disable those flags in the repository");
+        }
+        return new GitOverrides(namespace, Stream.concat(flags.stream(), Stream.of(flag)).toList());
+    }
+
+    /** Returns these overrides without some flags of an item. */
+    public GitOverrides without(ItemName item, Predicate<String> lifted) {
+        return new GitOverrides(namespace,
+                flags.stream().filter(one -> !one.item.equals(item) || !lifted.test(one.flag)).toList());
+    }
+
+    /** Returns the operation that stores them. */
+    public Operation store() {
+        ValueWriter out = new ValueWriter(FORMAT).count(flags.size());
+        flags.forEach(
+                one -> out.text(one.item.value()).text(one.flag).text(one.by).optionalText(one.reason).instant(one.at));
+        return flags.isEmpty()
+                ? new Operation.DeleteKeys(key(namespace))
+                : new Operation.PutKey(key(namespace), out.toValue());
+    }
+}

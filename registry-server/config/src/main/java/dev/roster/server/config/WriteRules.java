@@ -1,0 +1,223 @@
+package dev.roster.server.config;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.TooManyItemsException;
+import dev.roster.server.config.check.DocumentChecks;
+import dev.roster.server.config.check.KilledFlags;
+import dev.roster.server.config.secret.KeptSecrets;
+import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.security.AccessException.ForbiddenException;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.NamespaceQuota;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.ReadView;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one decision that every write of an item passes, whichever way it comes, and that a preview shows. It covers review,
+ * secrets, schema, kind, quota and size. Thread-safe.
+ *
+ * <p>These are all the exceptions:
+ * <ul>
+ * <li>A plan with an {@link Exemption} or an {@link Emergency} skips review.
+ * <li>A rollback, an undelete and the promotion of a gray release publish a stored version as it is, and skip schema and kind.
+ * <li>A {@link ItemChange.Repair} skips the schema, and the kind too if the current version fails that. So an item that was
+ * stored before a check existed can still be stopped.
+ * <li>A Git commit decides alone which values are secrets: a plain one is readable in the repository anyway.
+ * </ul>
+ */
+public final class WriteRules {
+
+    private final InstantSource clock;
+    private final SecretVault vault;
+
+    /** Why a plan needs no review. */
+    public enum Exemption {
+        /** Its change set has the approvals that the namespace requires. */
+        APPROVED,
+        /** The text passed the rules when its gray release began. */
+        GRAY_PROMOTION,
+        /** Dubbo's providers publish their metadata when they start, and cannot wait. */
+        DUBBO_METADATA,
+        /** It was fetched from the repository, where changes are reviewed. It is not pushed. */
+        GIT_COMMIT,
+        /** It disables a flag against the repository, or lifts that; see {@link GitOverrides}. It is not pushed. */
+        GIT_OVERRIDE
+    }
+
+    public WriteRules(InstantSource clock, SecretVault vault) {
+        this.clock = clock;
+        this.vault = vault;
+    }
+
+    /** Returns the same rules for a preview. These store no data key for a namespace's first secret. */
+    public WriteRules previewing() {
+        return new WriteRules(clock, vault.previewing());
+    }
+
+    /**
+     * Decides a plan.
+     *
+     * @param caller null for a plan without one. Secrets are validated and compared only for a caller who may read them
+     * @throws ConfigException if it is rejected
+     */
+    Proposal decide(ReadView view, ChangePlan plan, @Nullable Caller caller) {
+        List<NamespaceName> namespaces = plan.changes().stream().map(change -> change.item().namespace()).distinct()
+                .toList();
+        Emergency emergency = review(view, plan, namespaces);
+        Judge judge = new Judge(view, caller, plan.exemption() != Exemption.GIT_COMMIT);
+        List<ChangeDecision> decisions = plan.changes().stream().map(change -> judge.decide(change, plan.author()))
+                .toList();
+        if (emergency != null && emergency.onCall()) {
+            decisions.forEach(decision -> requireOnCallReach(view, decision));
+        }
+        int bytes = decisions.stream().mapToInt(ChangeDecision::weight).sum();
+        if (bytes > plan.size().maxContentBytes()) {
+            throw new InvalidArgumentException("changes", bytes + " bytes of content",
+                    "at most " + plan.size().maxContentBytes() + " bytes of content together");
+        }
+        Proposal proposal = new Proposal(plan, decisions, emergency);
+        for (NamespaceName namespace : namespaces) {
+            proposal.require(NamespaceRules.unchanged(view, namespace));
+            requireRoom(view, namespace, proposal);
+        }
+        return proposal;
+    }
+
+    /** Returns the emergency if the changes are to be reviewed afterwards. */
+    private static @Nullable Emergency review(ReadView view, ChangePlan plan, List<NamespaceName> namespaces) {
+        Emergency emergency = plan.emergency();
+        if (emergency == null) {
+            if (plan.exemption() == null) {
+                namespaces.forEach(namespace -> NamespaceRules.requireNoReview(view, namespace));
+            }
+            return null;
+        }
+        if (!emergency.onCall()
+                && (plan.exemption() != null || !NamespaceRules.read(view, namespaces.getFirst()).reviewRequired())) {
+            return null;
+        }
+        Emergencies.requireRoom(view, namespaces.getFirst());
+        return emergency;
+    }
+
+    private static void requireOnCallReach(ReadView view, ChangeDecision decision) {
+        ItemKey item = decision.state().item();
+        ConfigView items = new ConfigView(view);
+        ItemHistory history = new ItemHistory(items, item);
+        Long restored = decision.entry().restoredVersion();
+        if (restored != null
+                && !history.wasCurrentSince(restored, decision.entry().publishedAt().minus(Emergency.ON_CALL_REACH))) {
+            throw Emergency.tooOld();
+        }
+        List<String> enabled = history.lastCurrent().flatMap(last -> items.findVersion(item, last.version()))
+                .map(last -> KilledFlags.of(item.name().value()).enabledBy(last.content(), decision.content()))
+                .orElse(List.of());
+        if (!enabled.isEmpty()) {
+            throw ForbiddenException.ofOnCall("not enable the disabled flag " + enabled.getFirst());
+        }
+    }
+
+    private static void requireRoom(ReadView view, NamespaceName namespace, Proposal proposal) {
+        long added = proposal.decisions().stream().filter(one -> one.state().item().namespace().equals(namespace))
+                .mapToLong(ChangeDecision::growth).sum();
+        int most = NamespaceQuota.of(view, namespace).items();
+        if (added > 0 && most != NamespaceQuota.NONE) {
+            KeyRange items = ConfigKeys.heads(namespace, "");
+            long left = most - view.count(items) - added;
+            if (left < 0) {
+                throw new TooManyItemsException(namespace, most);
+            }
+            NamespaceQuota.grownByAtMost(left, items, view).ifPresent(proposal::require);
+        }
+    }
+
+    /** Returns the rules for single changes in a view. */
+    public Judge judge(ReadView view, @Nullable Caller caller) {
+        return new Judge(view, caller, true);
+    }
+
+    /** Applies the rules that concern one item. Not thread-safe. */
+    public final class Judge {
+
+        private final ReadView view;
+        private final Predicate<NamespaceName> readsSecrets;
+        private final boolean keepsSecrets;
+        private final DocumentChecks checks;
+
+        private Judge(ReadView view, @Nullable Caller caller, boolean keepsSecrets) {
+            this.view = view;
+            this.readsSecrets = namespace -> caller != null && caller.readsSecrets(namespace);
+            this.keepsSecrets = keepsSecrets;
+            this.checks = ConfigChecks.of(view, ConfigChecks.tokens(vault, readsSecrets));
+        }
+
+        /** Rejects a change as any plan with it would be rejected. */
+        public void require(ItemChange change) {
+            var _ = decide(change, "");
+        }
+
+        /**
+         * Validates a draft, and returns it as it is stored. It keeps the markers that end a secret, for the reviewer to see.
+         *
+         * @param replaced the stored text of the draft that it replaces, whose secrets stay secrets too
+         */
+        public SecretVault.Sealed draft(ItemKey item, Publication document, @Nullable Publication replaced) {
+            Publication kept = keepingSecrets(item, document);
+            if (replaced != null) {
+                kept = kept.with(
+                        keptSecrets(item).mark(replaced.format(), replaced.content(), kept.format(), kept.content()));
+            }
+            unmarked(kept).requireAllowed(item, checks);
+            return vault.seal(view, item.secretPlace(), kept.format(), kept.content());
+        }
+
+        private ChangeDecision decide(ItemChange change, String author) {
+            ItemChange allowed = switch (change) {
+                case ItemChange.Publish(var item, var document, var expected) ->
+                    new ItemChange.Publish(item, allowed(item, document), expected);
+                case ItemChange.Stage(var item, var expected, var document) ->
+                    new ItemChange.Stage(item, expected, allowed(item, document));
+                case ItemChange.Repair(var item, var document, var expected) ->
+                    new ItemChange.Repair(item, repaired(item, document), expected);
+                case ItemChange.RollBack _,ItemChange.Delete _,ItemChange.Undelete _,ItemChange.Promote _ -> change;
+            };
+            return ChangeDecision.of(view, allowed, author, clock.instant(), vault);
+        }
+
+        private Publication allowed(ItemKey item, Publication document) {
+            Publication result = keepsSecrets ? unmarked(keepingSecrets(item, document)) : document;
+            result.requireAllowed(item, checks);
+            return result;
+        }
+
+        private Publication repaired(ItemKey item, Publication document) {
+            String name = item.name().value();
+            boolean wasValid = new ConfigView(view).findRelease(item).flatMap(current -> checks
+                    .firstFaultOfKind(item.namespace(), name, current.entry().format(), current.content())).isEmpty();
+            if (wasValid) {
+                checks.firstFaultOfKind(item.namespace(), name, document.format(), document.content())
+                        .ifPresent(document::reject);
+            }
+            return keepingSecrets(item, document);
+        }
+
+        private Publication keepingSecrets(ItemKey item, Publication document) {
+            return new ConfigView(view).findRelease(item).map(current -> document.with(keptSecrets(item)
+                    .mark(current.entry().format(), current.content(), document.format(), document.content())))
+                    .orElse(document);
+        }
+
+        private KeptSecrets keptSecrets(ItemKey item) {
+            return new KeptSecrets(vault, item.secretPlace(), readsSecrets.test(item.namespace()));
+        }
+
+        private static Publication unmarked(Publication document) {
+            return document.with(KeptSecrets.withoutExceptions(document.format(), document.content()));
+        }
+    }
+}

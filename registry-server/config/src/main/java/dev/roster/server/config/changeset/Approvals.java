@@ -1,0 +1,62 @@
+package dev.roster.server.config.changeset;
+
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.NamespaceRules.ReviewRules;
+import dev.roster.server.security.Users;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Who may approve a change set, and which approvals count. Every user who ever saved one of its drafts is an author. Those
+ * whose draft another user has replaced are in a key of their own, in format 1, which earlier releases ignore.
+ */
+final class Approvals {
+
+    private static final int FORMAT = 1;
+
+    private Approvals() {}
+
+    static Set<String> authors(ReadView view, ChangeSet set) {
+        Set<String> authors = new TreeSet<>(earlierAuthors(view, set.key()));
+        authors.add(set.author());
+        set.drafts().forEach(draft -> authors.add(draft.savedBy()));
+        return authors;
+    }
+
+    private static List<String> earlierAuthors(ReadView view, ChangeSetKey key) {
+        return view.find(ChangeSetKeys.authors(key)).map(stored -> new ValueReader(stored.value(), FORMAT).texts("authors"))
+                .orElse(List.of());
+    }
+
+    /** Returns what remembers the author of a draft that is replaced or removed, since the text may live on. */
+    static List<Operation> remember(ReadView view, ChangeSet set, ItemName item) {
+        Set<String> earlier = new TreeSet<>(earlierAuthors(view, set.key()));
+        return set.find(item).filter(draft -> !draft.savedBy().equals(set.author()) && earlier.add(draft.savedBy())).isEmpty()
+                ? List.of()
+                : List.of(new Operation.PutKey(ChangeSetKeys.authors(set.key()), new ValueWriter(FORMAT).texts(earlier).toValue()));
+    }
+
+    /** Counts approvals, without those of deleted users, and of authors unless the rules allow them. */
+    static long count(ReadView view, ChangeSet set, ReviewRules rules) {
+        Set<String> authors = rules.ownApproval() ? Set.of() : authors(view, set);
+        return set.verdicts().stream().filter(verdict -> verdict.approved() && !authors.contains(verdict.reviewer())
+                && !isDeleted(view, set, verdict.reviewer(), verdict.at())).count();
+    }
+
+    /** Returns whether a set has the approvals that it needs to be published. */
+    static boolean suffice(ReadView view, ChangeSet set, ReviewRules rules) {
+        return !rules.reviewRequired() || count(view, set, rules) >= rules.approvals();
+    }
+
+    /** Returns whether the user who did something to a change set at a time has been deleted since. */
+    static boolean isDeleted(ReadView view, ChangeSet set, String user, Instant at) {
+        return view.find(ChangeSetKeys.set(set.key())).filter(stored -> Users.isDeleted(view, user, at, stored))
+                .isPresent();
+    }
+}

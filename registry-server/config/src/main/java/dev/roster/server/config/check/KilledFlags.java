@@ -1,0 +1,40 @@
+package dev.roster.server.config.check;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+
+/** The flags of an item, for the ways of publishing that must not enable a disabled one by accident. */
+public interface KilledFlags {
+
+    /** For an item without flags. */
+    KilledFlags NONE = new KilledFlags() {
+        @Override
+        public Map<String, Boolean> states(String content) {
+            return Map.of();
+        }
+
+        @Override
+        public String disable(String content, Collection<String> flags) {
+            return content;
+        }
+    };
+
+    static KilledFlags of(String item) {
+        return DocumentChecks.kindOf(item).map(ItemKind::flags).orElse(NONE);
+    }
+
+    /** Returns whether each flag is enabled; nothing for a text that cannot be read. */
+    Map<String, Boolean> states(String content);
+
+    /** Returns a text with some of its flags disabled. */
+    String disable(String content, Collection<String> flags);
+
+    /** Returns the flags that are disabled in the current text, and enabled in the next, by name. */
+    default List<String> enabledBy(String current, String next) {
+        Map<String, Boolean> before = states(current);
+        return states(next).entrySet().stream()
+                .filter(flag -> flag.getValue() && !before.getOrDefault(flag.getKey(), true))
+                .map(Map.Entry::getKey).sorted().toList();
+    }
+}

@@ -1,0 +1,130 @@
+package dev.roster.server.config.secret;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.DocumentTexts;
+import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.format.TextQuotes;
+import dev.roster.server.config.spring.SpringName;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.UnaryOperator;
+
+/**
+ * The rule that a secret stays one. Clients read secrets without their markers, so a text that comes back would expose them.
+ * A plain value is marked again if it stands where a secret stood, or is a secret's value at a new place, unless it begins with
+ * {@link SecretText#NOT_SECRET}. Results may contain plaintext and must never be exposed.
+ *
+ * @param comparesValues whether the caller may read the secrets; any other could find them out by guessing
+ */
+public record KeptSecrets(SecretVault vault, SecretPlace place, boolean comparesValues) {
+
+    /** A property, in any spelling, under the activation conditions of its document. */
+    private record Slot(String conditions, String name) {}
+
+    private record Property(int document, String path, String value) {}
+
+    /** Returns the next text with the secrets of the stored one marked. */
+    public String mark(DocumentFormat storedFormat, String stored, DocumentFormat format, String content) {
+        if (!SecretText.hasToken(stored)) {
+            return content;
+        }
+        if (SecretVault.isMarkedUp(format)) {
+            return new KeptTextSecrets(storedFormat, stored, plaintexts(storedFormat, stored)).mark(format, content);
+        }
+        return rewrite(format, content, exposed(storedFormat, stored, format, content),
+                value -> SecretText.MARK + value);
+    }
+
+    /** Returns the values of a text in a format with properties that {@link #mark} marks. */
+    public List<DocumentText> exposed(DocumentFormat storedFormat, String stored, DocumentFormat format,
+            String content) {
+        if (!SecretText.hasToken(stored) || SecretVault.isMarkedUp(format)) {
+            return List.of();
+        }
+        Set<String> secretNames = new HashSet<>();
+        Map<Slot, Set<String>> plainValues = new HashMap<>();
+        Set<Slot> secretSlots = new HashSet<>();
+        slots(storedFormat, stored).forEach((property, slot) -> {
+            if (SecretText.hasToken(property.value)) {
+                secretNames.add(slot.name);
+                secretSlots.add(slot);
+            } else {
+                plainValues.computeIfAbsent(slot, _ -> new HashSet<>()).add(property.value);
+            }
+        });
+        Set<String> plaintexts = plaintexts(storedFormat, stored);
+        Map<Property, Slot> next = slots(format, content);
+        return DocumentTexts.select(format, content, (document, path, value) -> {
+            Slot slot = Objects.requireNonNull(next.get(new Property(document, path, value)));
+            Set<String> plain = plainValues.getOrDefault(slot, Set.of());
+            return SecretText.exposes(value) && !plain.contains(value) && (plaintexts.contains(value)
+                    || secretSlots.contains(slot) || (secretNames.contains(slot.name) && plain.isEmpty()));
+        }).texts();
+    }
+
+    /** Removes the markers that say that a value is no secret. */
+    public static String withoutExceptions(DocumentFormat format, String content) {
+        if (!content.contains(SecretText.NOT_SECRET)) {
+            return content;
+        }
+        return SecretVault.isMarkedUp(format)
+                ? content.replace(SecretText.NOT_SECRET, "")
+                : rewrite(format, content,
+                        DocumentTexts.find(format, content, value -> value.startsWith(SecretText.NOT_SECRET)).texts(),
+                        value -> value.substring(SecretText.NOT_SECRET.length()));
+    }
+
+    private static String rewrite(DocumentFormat format, String content, List<DocumentText> texts,
+            UnaryOperator<String> change) {
+        texts.stream().filter(text -> !text.hasPlace()).findFirst().ifPresent(text -> {
+            throw new InvalidArgumentException("content", text.path(),
+                    "this secret as a string without an anchor or a tag, marked with "
+                            + SecretText.MARK + ", or with " + SecretText.NOT_SECRET + " to store it as plain text");
+        });
+        return SecretVault.replace(content, texts, text -> TextQuotes.quote(format, change.apply(text.value())));
+    }
+
+    private Set<String> plaintexts(DocumentFormat format, String stored) {
+        try {
+            return comparesValues
+                    ? Set.copyOf(DocumentSecrets.decrypt(vault, place, format, stored).values())
+                    : Set.of();
+        } catch (SecretException e) {
+            // No client can have read them, and they must remain replaceable.
+            return Set.of();
+        }
+    }
+
+    private static Map<Property, Slot> slots(DocumentFormat format, String content) {
+        if (SecretVault.isMarkedUp(format)) {
+            return Map.of();
+        }
+        Map<Property, SpringName> names = new HashMap<>();
+        Map<Integer, SortedSet<String>> conditions = new HashMap<>();
+        boolean complete = DocumentTexts.select(format, content, (document, path, value) -> {
+            SpringName name = SpringName.of(path);
+            names.put(new Property(document, path, value), name);
+            if (name.isCondition()) {
+                conditions.computeIfAbsent(document, _ -> new TreeSet<>()).add(name.identity() + "=" + value);
+            }
+            return false;
+        }).complete();
+        if (!complete) {
+            throw new InvalidArgumentException("content", "too many properties",
+                    "fewer properties in a document with secrets");
+        }
+        Map<Integer, String> texts = new HashMap<>();
+        conditions.forEach((document, all) -> texts.put(document, all.toString()));
+        Map<Property, Slot> slots = new HashMap<>();
+        names.forEach((property, name) -> slots.put(property,
+                new Slot(texts.getOrDefault(property.document, ""), name.identity())));
+        return slots;
+    }
+}

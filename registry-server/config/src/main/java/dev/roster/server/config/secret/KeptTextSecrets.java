@@ -1,0 +1,90 @@
+package dev.roster.server.config.secret;
+
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.format.TextQuotes;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** {@link KeptSecrets} for XML and plain text. They have no properties, so the rest of its line is the place of a secret. */
+final class KeptTextSecrets {
+
+    private static final Pattern MARKED = Pattern
+            .compile("(?s)\\{secret}.*?(?:\\{/secret}|\\z)|\\{cipher}.*?(?:\\{/cipher}|\\z)|\\{not-secret}[^\\r\\n]*");
+
+    /** A shorter value is found by chance in any text. */
+    private static final int MIN_SEARCHED_CHARACTERS = 4;
+
+    private final String stored;
+    private final List<DocumentText> secrets;
+    private final List<String> plaintexts;
+
+    KeptTextSecrets(DocumentFormat format, String stored, Set<String> plaintexts) {
+        this.stored = stored;
+        this.secrets = SecretVault.isMarkedUp(format) ? SecretVault.texts(format, stored, false) : List.of();
+        String visible = SecretText.mask(stored);
+        this.plaintexts = plaintexts.stream()
+                .filter(secret -> secret.length() >= MIN_SEARCHED_CHARACTERS && !visible.contains(secret))
+                .sorted(Comparator.comparingInt(String::length).reversed()).toList();
+    }
+
+    String mark(DocumentFormat format, String content) {
+        String text = content;
+        for (DocumentText secret : secrets) {
+            if (!text.contains(secret.value())) {
+                text = markInPlaceOf(secret, text);
+            }
+        }
+        for (String secret : plaintexts) {
+            String shown = TextQuotes.quote(format, secret);
+            if (text.contains(shown)) {
+                text = outsideMarkers(text, part -> part.replace(shown, marked(secret)));
+            }
+        }
+        return text;
+    }
+
+    private String markInPlaceOf(DocumentText secret, String text) {
+        String before = stored.substring(stored.lastIndexOf('\n', secret.start()) + 1, secret.start()).stripLeading();
+        String after = stored.substring(secret.end()).lines().findFirst().orElse("").stripTrailing();
+        if (secret.value().equals(stored.strip())) {
+            return isUnmarked(text) && !text.isBlank()
+                    ? marked(text.stripTrailing()) + text.substring(text.stripTrailing().length())
+                    : text;
+        }
+        if (before.isBlank()) {
+            return text;
+        }
+        Pattern line = Pattern
+                .compile("(?m)^([ \\t]*+" + Pattern.quote(before) + ")(.+?)(" + Pattern.quote(after) + "[ \\t]*+)$");
+        // If plain values stand in such lines too, the line does not tell which is meant.
+        if (line.matcher(stored).results().anyMatch(match -> isUnmarked(match.group(2)))) {
+            return text;
+        }
+        return line.matcher(text).replaceAll(match -> Matcher.quoteReplacement(
+                isUnmarked(match.group(2)) && SecretText.exposes(match.group(2))
+                        ? match.group(1) + marked(match.group(2)) + match.group(3)
+                        : match.group()));
+    }
+
+    private static String outsideMarkers(String text, UnaryOperator<String> change) {
+        StringBuilder result = new StringBuilder();
+        int at = 0;
+        for (Matcher marked = MARKED.matcher(text); marked.find(); at = marked.end()) {
+            result.append(change.apply(text.substring(at, marked.start()))).append(marked.group());
+        }
+        return result.append(change.apply(text.substring(at))).toString();
+    }
+
+    private static boolean isUnmarked(String text) {
+        return !SecretText.concerns(text) && !text.contains(SecretText.NOT_SECRET);
+    }
+
+    private static String marked(String secret) {
+        return SecretText.MARK + secret + SecretText.MARK_END;
+    }
+}

@@ -1,0 +1,104 @@
+package dev.roster.server.rollout.flags;
+
+import dev.roster.client.flags.FlagJson;
+import dev.roster.server.config.check.KilledFlags;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Switches and reverts flags in the text of their set, also of one that is invalid. */
+enum FlagTexts implements KilledFlags {
+    INSTANCE;
+
+    /** A flag's rules and variants only make sense as a whole, so a revert looks no deeper than its fields. */
+    private static final int DEPTH = 3;
+
+    /** An edit in place parses the text. With more of them, it is written anew. */
+    private static final int MAX_EDITS_IN_PLACE = 10;
+
+    private static final String DISABLED = "DISABLED";
+
+    @Override
+    public Map<String, Boolean> states(String content) {
+        Map<String, Boolean> states = new HashMap<>();
+        FlagJson.fields(read(content).orElse(Map.of()).get("flags")).forEach((key, flag) -> {
+            if (flag instanceof Map<?, ?> fields) {
+                states.put(key, !DISABLED.equals(fields.get("state")));
+            }
+        });
+        return states;
+    }
+
+    @Override
+    public String disable(String content, Collection<String> flags) {
+        Map<List<String>, Optional<Object>> edits = new LinkedHashMap<>();
+        flags.forEach(flag -> edits.put(List.of("flags", flag, "state"), Optional.of(DISABLED)));
+        return edited(content, edits);
+    }
+
+    static String enable(String content, String flag) {
+        return FlagJson.with(content, "ENABLED", "flags", flag, "state");
+    }
+
+    static Optional<String> revert(String before, String after, String current, Predicate<String> overwrites) {
+        Map<List<String>, Optional<Object>> edits = new LinkedHashMap<>();
+        return read(before).flatMap(old -> read(after).flatMap(changed -> read(current).map(now -> {
+            collect(List.of(), old, changed, now, overwrites, edits);
+            return edited(current, edits);
+        })));
+    }
+
+    private static void collect(List<String> path, @Nullable Object before, @Nullable Object after,
+            @Nullable Object current,
+            Predicate<String> overwrites, Map<List<String>, Optional<Object>> edits) {
+        if (Objects.equals(before, after) || Objects.equals(before, current)) {
+            return;
+        }
+        if (path.size() < DEPTH && before instanceof Map && after instanceof Map && current instanceof Map) {
+            Set<String> keys = new LinkedHashSet<>(FlagJson.fields(before).keySet());
+            keys.addAll(FlagJson.fields(after).keySet());
+            for (String key : keys) {
+                collect(Stream.concat(path.stream(), Stream.of(key)).toList(), FlagJson.fields(before).get(key),
+                        FlagJson.fields(after).get(key), FlagJson.fields(current).get(key), overwrites, edits);
+            }
+        } else if (Objects.equals(after, current) || overwrites.test(String.join(".", path))) {
+            edits.put(path, Optional.ofNullable(before));
+        }
+    }
+
+    private static String edited(String content, Map<List<String>, Optional<Object>> edits) {
+        if (edits.size() <= MAX_EDITS_IN_PLACE) {
+            String text = content;
+            for (var edit : edits.entrySet()) {
+                text = FlagJson.with(text, edit.getValue().orElse(null), edit.getKey().toArray(String[]::new));
+            }
+            return text;
+        }
+        Map<String, @Nullable Object> root = FlagJson.fields(FlagJson.read(content));
+        edits.forEach((path, value) -> {
+            Map<String, @Nullable Object> parent = root;
+            for (String key : path.subList(0, path.size() - 1)) {
+                parent = FlagJson.fields(parent.get(key));
+            }
+            parent.compute(path.getLast(), (_, _) -> value.orElse(null));
+        });
+        return FlagJson.pretty(root) + "\n";
+    }
+
+    private static Optional<Map<String, @Nullable Object>> read(String content) {
+        try {
+            return Optional.of(FlagJson.fields(FlagJson.read(content)));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+}

@@ -1,0 +1,72 @@
+package dev.roster.server.config.transfer;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException.GrayReleaseRunningException;
+import dev.roster.server.config.ConfigException.InvalidDocumentException;
+import dev.roster.server.config.WriteRules;
+import dev.roster.server.config.check.ItemSchemas;
+import dev.roster.server.config.format.DocumentError;
+import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.ReadView;
+import java.util.List;
+
+/** Takes out of an import what the namespace would reject, so that it is named and the rest can be imported. */
+final class ImportChecks {
+
+    private ImportChecks() {}
+
+    /** Records each entry that the rules for writes reject as malformed, and returns whether there was one. */
+    static boolean rejectEntries(WriteRules.Judge judge, ImportPlan plan, Findings findings) {
+        long before = findings.malformed();
+        for (ImportPlan.Step step : plan.steps()) {
+            try {
+                if (step.isChange()) {
+                    judge.require(step.change());
+                }
+            } catch (InvalidDocumentException e) {
+                findings.reject(step.candidate(), error(e.flaw()));
+            } catch (MisplacedSecretException e) {
+                findings.reject(step.candidate(), error(e.flaw()));
+            } catch (GrayReleaseRunningException e) {
+                findings.reject(step.candidate(),
+                        ImportError.of("has a gray release in progress", "it promoted or aborted first"));
+            } catch (InvalidArgumentException e) {
+                findings.reject(step.candidate(), ImportError.of("has " + e.value(), e.expected()));
+            }
+        }
+        return findings.malformed() > before;
+    }
+
+    private static ImportError error(DocumentError flaw) {
+        return new ImportError(flaw.line(), flaw.column(), flaw.problem(), flaw.expected());
+    }
+
+    /** Keeps the schemas of imported items that have none. Only an admin sets one; those left out are reported. */
+    static void selectSchemas(ReadView view, Caller caller, NamespaceName to, Findings findings) {
+        findings.schemas().entrySet().removeIf(schema -> {
+            String present = ItemSchemas.read(view, to, schema.getKey().value()).text();
+            if (!findings.has(schema.getKey()) || present.equals(schema.getValue())) {
+                return true;
+            }
+            if (present.isEmpty() && caller.may(Role.ADMIN, AccessScope.of(to))) {
+                return false;
+            }
+            findings.ignore("schema of " + schema.getKey(),
+                    present.isEmpty()
+                            ? "only an admin of the namespace sets a schema"
+                            : "the item keeps the schema that it has");
+            return true;
+        });
+    }
+
+    /** Returns the operations that store the selected schemas. */
+    static List<Operation> schemas(ReadView view, NamespaceName to, Findings findings) {
+        return findings.schemas().entrySet().stream().map(schema -> ItemSchemas.put(to, schema.getKey().value(),
+                ItemSchemas.read(view, to, schema.getKey().value()), schema.getValue())).toList();
+    }
+}

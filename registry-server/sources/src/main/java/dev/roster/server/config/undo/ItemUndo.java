@@ -1,0 +1,176 @@
+package dev.roster.server.config.undo;
+
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.Release;
+import dev.roster.server.config.check.DocumentChecks;
+import dev.roster.server.config.check.KilledFlags;
+import dev.roster.server.config.edit.PropertyEditException;
+import dev.roster.server.config.edit.PropertyEdits;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.config.undo.SettingsText.Slot;
+import dev.roster.server.config.undo.UndoOptions.Resolution;
+import dev.roster.server.config.undo.Undone.Note;
+import dev.roster.server.config.undo.Undone.Reason;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Works out the undone text of one item. Secrets are never decrypted, so nothing can be learned about them. Not thread-safe. */
+final class ItemUndo {
+
+    private final ItemKey item;
+    private final UndoOptions options;
+    private final Predicate<Text> valid;
+    private final Set<Note> conflicts = new LinkedHashSet<>();
+    private final Set<Note> kept = new LinkedHashSet<>();
+
+    /** The text so far; null while the item does not exist. */
+    private @Nullable Text text;
+
+    record Text(DocumentFormat format, String content) {
+
+        static @Nullable Text of(@Nullable Release release) {
+            return release == null ? null : new Text(release.entry().format(), release.content());
+        }
+
+        SettingsText settings() {
+            return new SettingsText(format, content);
+        }
+    }
+
+    /** @param valid whether a merged text can be published */
+    ItemUndo(ItemKey item, @Nullable Text current, UndoOptions options, Predicate<Text> valid) {
+        this.item = item;
+        this.text = current;
+        this.options = options;
+        this.valid = valid;
+    }
+
+    @Nullable
+    Text text() {
+        return text;
+    }
+
+    Set<Note> conflicts() {
+        return conflicts;
+    }
+
+    Set<Note> kept() {
+        return kept;
+    }
+
+    void conflict(Reason reason) {
+        conflicts.add(new Note(item.name(), null, reason));
+    }
+
+    /** Takes back one change, and keeps what later ones did to other properties. */
+    void revert(@Nullable Text before, @Nullable Text after) {
+        Text current = text;
+        if (Objects.equals(after, current)) {
+            restore(before);
+        } else if (!Objects.equals(before, current) && !Objects.equals(before, after)
+                && (before == null || after == null || current == null || !merge(before, after, current))) {
+            conflict(Reason.CHANGED_AGAIN);
+            if (options.conflicts() == Resolution.OVERWRITE) {
+                restore(before);
+            }
+        }
+    }
+
+    /** Brings back a whole text, with the current secrets in it. */
+    void restore(@Nullable Text earlier) {
+        Text current = text;
+        if (earlier == null || current == null || options.restoreSecrets()
+                || (!PropertyEdits.supports(current.format)
+                        && SecretText.tokens(earlier.content).equals(SecretText.tokens(current.content)))
+                || !SecretText.hasToken(current.content)) {
+            text = earlier;
+            return;
+        }
+        try {
+            SettingsText old = earlier.settings();
+            SettingsText now = current.settings();
+            List<Slot> differences = old.differences(now);
+            List<Slot> secrets = differences.stream().filter(now::hasSecret).toList();
+            Optional<Text> result = secrets.isEmpty()
+                    ? Optional.of(earlier)
+                    : old.with(now, secrets).map(content -> new Text(earlier.format, content)).filter(valid)
+                            .or(() -> now.with(old, differences.stream().filter(slot -> !now.hasSecret(slot)).toList())
+                                    .map(content -> new Text(current.format, content)).filter(valid));
+            result.ifPresentOrElse(merged -> {
+                text = merged;
+                secrets.forEach(slot -> kept.add(note(Reason.SECRET, slot, now, old)));
+            }, () -> conflict(Reason.SECRET));
+        } catch (PropertyEditException e) {
+            conflict(Reason.SECRET);
+        }
+    }
+
+    /** Returns false if the change cannot be taken back on its own. */
+    private boolean merge(Text before, Text after, Text current) {
+        List<Note> again = new ArrayList<>();
+        List<Note> secrets = new ArrayList<>();
+        Predicate<String> overwrites = name -> {
+            again.add(new Note(item.name(), name, Reason.CHANGED_AGAIN));
+            return options.conflicts() == Resolution.OVERWRITE;
+        };
+        Optional<Text> merged = DocumentChecks.kindOf(item.name().value())
+                .flatMap(kind -> kind.revert(before.content, after.content, current.content, overwrites))
+                .or(() -> mergeSettings(before, after, current, overwrites, secrets))
+                .map(content -> new Text(current.format, content)).filter(valid);
+        if (merged.isPresent()) {
+            text = merged.get();
+            conflicts.addAll(again);
+            kept.addAll(secrets);
+        }
+        return merged.isPresent();
+    }
+
+    private Optional<String> mergeSettings(Text before, Text after, Text current, Predicate<String> overwrites,
+            List<Note> secrets) {
+        try {
+            SettingsText old = before.settings();
+            SettingsText changed = after.settings();
+            SettingsText now = current.settings();
+            List<Slot> reverted = new ArrayList<>();
+            for (Slot slot : old.differences(changed)) {
+                if (now.agrees(old, slot)) {
+                    continue;
+                }
+                Note note = note(Reason.SECRET, slot, changed, old);
+                if (now.hasSecret(slot) && !options.restoreSecrets()) {
+                    secrets.add(note);
+                } else if (now.agrees(changed, slot) || overwrites.test(Objects.requireNonNull(note.name()))) {
+                    reverted.add(slot);
+                }
+            }
+            return old.hasOrderOf(changed) ? now.with(old, reverted) : Optional.empty();
+        } catch (PropertyEditException e) {
+            return Optional.empty();
+        }
+    }
+
+    private Note note(Reason reason, Slot slot, SettingsText one, SettingsText other) {
+        Collection<String> conditions = slot.document().conditions().values();
+        return new Note(item.name(), Objects.requireNonNullElse(one.get(slot), other.get(slot)).name()
+                + (conditions.isEmpty() ? "" : " (" + SecretText.mask(String.join(", ", conditions)) + ")"), reason);
+    }
+
+    /** Keeps disabled the flags that are so in the item's last text, unless the request says otherwise. */
+    void keepFlagsDisabled(String last) {
+        Text undone = text;
+        if (undone != null && !options.enableFlags()) {
+            KilledFlags flags = KilledFlags.of(item.name().value());
+            List<String> killed = flags.enabledBy(last, undone.content);
+            killed.forEach(flag -> kept.add(new Note(item.name(), flag, Reason.DISABLED_FLAG)));
+            text = new Text(undone.format, flags.disable(undone.content, killed));
+        }
+    }
+}

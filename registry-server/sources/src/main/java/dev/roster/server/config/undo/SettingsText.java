@@ -1,0 +1,133 @@
+package dev.roster.server.config.undo;
+
+import dev.roster.server.config.edit.BulkEdits;
+import dev.roster.server.config.edit.PropertyEditException;
+import dev.roster.server.config.edit.PropertyEdits;
+import dev.roster.server.config.edit.Setting;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.spring.SpringDocument;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A text as settings that can be compared across versions. Documents are paired by their activation conditions. */
+final class SettingsText {
+
+    private final PropertyEdits text;
+    private final List<Document> documents = new ArrayList<>();
+    private final Map<Document, Integer> numbers = new HashMap<>();
+    private final Map<Slot, Setting> settings = new LinkedHashMap<>();
+
+    /** @param ordinal among the documents with the same conditions */
+    record Document(Map<String, String> conditions, int ordinal) {}
+
+    record Slot(Document document, String identity) {}
+
+    /** @throws PropertyEditException if the text has no properties that can be edited */
+    SettingsText(DocumentFormat format, String content) {
+        this(PropertyEdits.of(format, content));
+    }
+
+    private SettingsText(PropertyEdits text) {
+        this.text = text;
+        Map<Map<String, String>, Integer> counts = new HashMap<>();
+        for (SpringDocument read : text.documents()) {
+            Map<String, String> conditions = Setting.conditions(read);
+            Document document = new Document(conditions, counts.merge(conditions, 1, Integer::sum));
+            numbers.put(document, documents.size());
+            documents.add(document);
+            Setting.of(read).forEach((identity, setting) -> settings.put(new Slot(document, identity), setting));
+        }
+    }
+
+    @Nullable
+    Setting get(Slot slot) {
+        return settings.get(slot);
+    }
+
+    boolean agrees(SettingsText other, Slot slot) {
+        return Setting.same(get(slot), other.get(slot), UnaryOperator.identity());
+    }
+
+    boolean hasSecret(Slot slot) {
+        return Optional.ofNullable(get(slot)).filter(Setting::hasSecret).isPresent();
+    }
+
+    /** Returns the settings that differ from another text's, without activation conditions. */
+    List<Slot> differences(SettingsText other) {
+        return Stream.concat(settings.entrySet().stream(), other.settings.entrySet().stream())
+                .filter(one -> !one.getValue().isCondition()).map(Map.Entry::getKey).distinct()
+                .filter(slot -> !agrees(other, slot)).toList();
+    }
+
+    /** Returns whether the documents that both texts have override each other in the same order. */
+    boolean hasOrderOf(SettingsText other) {
+        return documents.stream().filter(other.numbers::containsKey).toList()
+                .equals(other.documents.stream().filter(numbers::containsKey).toList());
+    }
+
+    /** Returns this text with some settings as another has them; empty if that would change anything else. */
+    Optional<String> with(SettingsText source, List<Slot> slots) {
+        BulkEdits edits = new BulkEdits(_ -> {});
+        Map<Document, List<Slot>> byDocument = slots.stream().collect(Collectors.groupingBy(Slot::document));
+        Map<Document, List<Slot>> own = settings.keySet().stream().collect(Collectors.groupingBy(Slot::document));
+        PropertyEdits result = text;
+        // Backwards, because a document without properties gives up its number.
+        for (Document document : documents.reversed()) {
+            if (byDocument.containsKey(document)) {
+                result = edit(edits, result, document, source, byDocument.get(document),
+                        own.getOrDefault(document, List.of()));
+            }
+        }
+        for (Document document : source.documents) {
+            if (byDocument.containsKey(document) && !numbers.containsKey(document)) {
+                Stream<Slot> conditions = source.settings.entrySet().stream()
+                        .filter(one -> one.getKey().document.equals(document) && one.getValue().isCondition())
+                        .map(Map.Entry::getKey);
+                result = edits.copy(result, result.documents().size(),
+                        source.sources(Stream.concat(conditions, byDocument.get(document).stream()).toList()));
+            }
+        }
+        SettingsText made = new SettingsText(result);
+        Set<Slot> taken = Set.copyOf(slots);
+        boolean asMeant = slots.stream().allMatch(slot -> made.agrees(source, slot))
+                && taken.containsAll(made.differences(this))
+                && made.hasOrderOf(source);
+        return asMeant ? Optional.of(result.content()) : Optional.empty();
+    }
+
+    private PropertyEdits edit(BulkEdits edits, PropertyEdits edited, Document document, SettingsText source,
+            List<Slot> slots,
+            List<Slot> all) {
+        int number = Objects.requireNonNull(numbers.get(document));
+        List<BulkEdits.Source> copied = source.sources(slots);
+        List<Setting> present = all.stream().map(settings::get).filter(Objects::nonNull).toList();
+        List<Setting> gone = slots.stream().filter(slot -> source.get(slot) == null).map(settings::get)
+                .filter(Objects::nonNull).toList();
+        boolean empties = gone.size() == present.stream().filter(setting -> !setting.isCondition()).count();
+        if (empties && !source.numbers.containsKey(document)) {
+            gone = present;
+        }
+        PropertyEdits bare = edits.uncomment(edited, number, gone);
+        // A new value may take the place of a mapping, but the document must last until it is there.
+        return empties
+                ? edits.delete(edits.copy(bare, number, copied), number, gone)
+                : edits.copy(edits.delete(bare, number, gone), number, copied);
+    }
+
+    private List<BulkEdits.Source> sources(List<Slot> slots) {
+        return slots.stream().filter(settings::containsKey)
+                .map(slot -> new BulkEdits.Source(Objects.requireNonNull(get(slot)),
+                        text, Objects.requireNonNull(numbers.get(slot.document))))
+                .toList();
+    }
+}

@@ -1,0 +1,29 @@
+package dev.roster.server.config.undo;
+
+import dev.roster.server.config.ItemDifference;
+import dev.roster.server.config.ItemName;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of an undo or its preview.
+ *
+ * @param revision the store revision of the change, or the one that was read
+ * @param review whether it needs a review, and so is not published at once
+ * @param changeSet the change set that awaits that review; null for a preview
+ * @param changes by item
+ * @param conflicts what is not undone unless the request resolves it
+ * @param kept the secrets and disabled flags that stay as they are
+ */
+public record Undone(long revision, boolean review, @Nullable Long changeSet, List<ItemDifference> changes,
+        List<Note> conflicts,
+        List<Note> kept) {
+
+    /** @param name a property or flag; null for the item as a whole */
+    public record Note(ItemName item, @Nullable String name, Reason reason) {}
+
+    /** Why something is not undone. */
+    public enum Reason {
+        CHANGED_AGAIN, HISTORY_PRUNED, GRAY_RELEASE, SECRET, DISABLED_FLAG
+    }
+}

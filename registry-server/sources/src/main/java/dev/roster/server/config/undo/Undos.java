@@ -1,0 +1,167 @@
+package dev.roster.server.config.undo;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ChangePlan;
+import dev.roster.server.config.ConfigException.UndoConflictException;
+import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.Emergency;
+import dev.roster.server.config.ItemDifference;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.Release;
+import dev.roster.server.config.WriteRules;
+import dev.roster.server.config.changeset.ChangeSet;
+import dev.roster.server.config.changeset.ChangeSet.About;
+import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
+import dev.roster.server.config.changeset.ChangeSetKey;
+import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.security.Application;
+import dev.roster.server.security.ApplicationItems;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Undoes changes in one transaction. Where review is required and there is no emergency, it requests the review of a change
+ * set instead. Thread-safe; blocks on the store.
+ */
+public final class Undos {
+
+    private static final int MAX_NAMED = 3;
+
+    private final Store store;
+    private final ConfigReleases releases;
+    private final ChangeSets changeSets;
+    private final InstantSource clock;
+
+    public Undos(Store store, ConfigReleases releases, ChangeSets changeSets, InstantSource clock) {
+        this.store = store;
+        this.releases = releases;
+        this.changeSets = changeSets;
+        this.clock = clock;
+    }
+
+    /** Reverts what a change set has published. */
+    public Undone revert(Caller caller, ChangeSetKey key, UndoOptions options) {
+        return undo(caller, key.namespace(), "Revert change set " + key.id(), options, (_, plan) -> {
+            ChangeSet set = changeSets.get(caller, key);
+            if (set.published().isEmpty()) {
+                throw new InvalidArgumentException("changeSet", key.id(), "one that has published something");
+            }
+            set.published().reversed().stream()
+                    .collect(Collectors.groupingBy(PublishedDraft::item, TreeMap::new,
+                            Collectors.mapping(PublishedDraft::version, Collectors.toList())))
+                    .forEach((item, versions) -> plan.revert(new ItemKey(key.namespace(), item), versions));
+        });
+    }
+
+    /**
+     * Restores items to a time. Those that were created since are deleted.
+     *
+     * @param application the one whose items, flags and routing rules are restored; null for the whole namespace
+     */
+    public Undone restore(Caller caller, NamespaceName namespace, @Nullable String application, Instant time,
+            UndoOptions options) {
+        if (time.isAfter(clock.instant())) {
+            throw new InvalidArgumentException("at", time, "a time in the past; it is now " + clock.instant());
+        }
+        if (application == null) {
+            caller.require(Role.READER, AccessScope.every(Kind.ITEMS, namespace));
+        } else if (!ItemName.isValid(application)) {
+            throw new InvalidArgumentException("application", application, "the name of an application");
+        }
+        String title = "Restore " + Objects.requireNonNullElse(application, namespace.value()) + " to " + time;
+        return undo(caller, namespace, title, options, (view, plan) -> {
+            Predicate<ItemKey> wanted = item -> application == null
+                    || ApplicationItems.belongs(item.name().value(), application,
+                            name -> Application.exists(view, namespace, name));
+            ConfigView items = new ConfigView(view);
+            List<ItemKey> all = Stream.concat(items.itemKeys(namespace, null, wanted, Integer.MAX_VALUE).stream(),
+                    items.deletedItems(namespace, "", null, wanted, Integer.MAX_VALUE - 1).items().stream()
+                            .map(ConfigView.ItemPage.Entry::item))
+                    .sorted(Comparator.comparing(ItemKey::name)).toList();
+            if (application != null && all.isEmpty()) {
+                caller.require(Role.READER, AccessScope.of(Kind.ITEMS, namespace, application));
+                throw new InvalidArgumentException("application", application,
+                        "one that has items in namespace " + namespace);
+            }
+            all.forEach(item -> plan.restore(item, time));
+        });
+    }
+
+    private Undone undo(Caller caller, NamespaceName namespace, String title, UndoOptions options,
+            BiConsumer<ReadView, UndoPlan> planner) {
+        caller.requireSomewhere(Role.EDITOR, namespace, Kind.ITEMS);
+        ReadView view = Outcome.await(store.linearizableView());
+        UndoPlan plan = new UndoPlan(new ConfigView(view), caller, releases.judge(view, caller), options,
+                Objects.requireNonNullElse(options.comment(), title));
+        planner.accept(view, plan);
+        Emergency emergency = Emergency.toUndo(caller, namespace,
+                plan.changes.stream().map(change -> change.item().place()).toList(), options.emergency());
+        if (!options.preview() && options.conflicts() == null && !plan.conflicts.isEmpty()) {
+            throw conflicting(plan.conflicts);
+        }
+        if (plan.changes.isEmpty()) {
+            return new Undone(view.revision().value(), false, null, List.of(), plan.conflicts, plan.kept);
+        }
+        if (emergency == null && NamespaceRules.read(view, namespace).reviewRequired()) {
+            return propose(view, caller, namespace, new About(title, options.comment()), plan, options.preview());
+        }
+        if (emergency != null) {
+            emergency.requireRecent(plan.reach, clock.instant());
+        }
+        ChangePlan changes = new ChangePlan(caller.name(), plan.changes, List.of(), _ -> List.of(),
+                ChangePlan.Size.PARTS)
+                .reviewedAfterwards(emergency);
+        List<Release> made = options.preview()
+                ? releases.preview(caller, view, _ -> changes)
+                : releases.commit(_ -> changes).stream().map(ConfigReleases.Published::release).toList();
+        return new Undone(options.preview() ? view.revision().value() : made.getFirst().entry().revision(), false, null,
+                differences(view, made, true), plan.conflicts, plan.kept);
+    }
+
+    private Undone propose(ReadView view, Caller caller, NamespaceName namespace, About about, UndoPlan plan,
+            boolean preview) {
+        var _ = changeSets.preview(view, caller, namespace, plan.changes);
+        List<Release> approved = releases.preview(caller, view,
+                _ -> ChangePlan.of(caller.name(), plan.changes).exempt(WriteRules.Exemption.APPROVED));
+        Long id = preview ? null : (Long) changeSets.create(caller, namespace, about, plan.changes, true).key().id();
+        return new Undone((preview ? view : store.view()).revision().value(), true, id,
+                differences(view, approved, false), plan.conflicts, plan.kept);
+    }
+
+    private static List<ItemDifference> differences(ReadView before, List<Release> versions, boolean immediate) {
+        ConfigView items = new ConfigView(before);
+        return versions.stream()
+                .map(next -> ItemDifference.of(items.findRelease(next.item()).orElse(null), next, immediate)).toList();
+    }
+
+    private static UndoConflictException conflicting(List<Undone.Note> conflicts) {
+        String named = conflicts.stream().limit(MAX_NAMED)
+                .map(one -> (one.name() == null ? "" : one.name() + " in ") + one.item() + " ("
+                        + one.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")")
+                .collect(Collectors.joining(", "));
+        return new UndoConflictException("Nothing was undone, because of conflicts: " + named
+                + (conflicts.size() > MAX_NAMED ? " and " + (conflicts.size() - MAX_NAMED) + " more" : "")
+                + ". A preview lists them. Set conflicts to keep or overwrite");
+    }
+}

@@ -1,0 +1,159 @@
+package dev.roster.server.api.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.api.security.User;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+
+class UndoApiTest extends NamespaceTest {
+
+    private static final String UNDO = "/config-undos";
+    private static final String FLAGS = "roster.flags.orders";
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            yaml       | a: 1~# B~b: 1~l: [x, y]~z: 1~ | a: 2~l: [x]~# N~n: {m: 1}~z: 1~ | a: 2~l: [x]~# N~n: {m: 1}~z: 2~ | a: 1~l: [x, y]~z: 2~# B~b: 1~
+            properties | a=1~b=1~z=1~                  | a=2~# N~n=1~o=1~z=1~            | a=2~# N~n=1~o=1~z=2~            | a=1~z=2~b=1~
+            json       | {'a': 1, 'b': 1, 'z': 1}      | {'a': 2, 'n': 1, 'z': 1}        | {'a': 2, 'n': 1, 'z': 2}        | {'a': 1, 'z': 2, 'b': 1}
+            yaml       | a: 1~---~spring.config.activate.on-profile: p~a: 5~ | a: 1~     | a: 2~ | a: 2~---~spring:~  config:~    activate:~      on-profile: p~a: 5~
+            """)
+    void aRevertKeepsLaterEdits(String format, String before, String after, String later, String expected) {
+        admin().publish("orders", format, before.replace('~', '\n'));
+        long set = publishSet("orders", format, after.replace('~', '\n'));
+        admin().publish("orders", format, later.replace('~', '\n'));
+
+        JsonNode preview = admin().ok("POST", UNDO, "{'changeSet': " + set + ", 'preview': true}");
+        JsonNode result = admin().ok("POST", UNDO,
+                "{'changeSet': " + set + ", 'revision': " + preview.get("revision") + "}");
+
+        assertThat(admin().content("orders")).isEqualTo(expected.replace('~', '\n').replace('\'', '"'));
+        assertThat(result.get("changes")).isEqualTo(preview.get("changes"));
+        assertThat(admin().ok("POST", UNDO, "{'changeSet': " + set + "}").get("changes")).isEmpty();
+    }
+
+    @Test
+    void aConflictIsShownAndNeedsAChoice() {
+        admin().publish("orders", "properties", "a=1\nb=1\n");
+        long set = publishSet("orders", "properties", "a=2\nb=2\n");
+        admin().publish("orders", "properties", "a=3\nb=2\n");
+        String request = "{'changeSet': " + set;
+
+        JsonNode preview = admin().ok("POST", UNDO, request + ", 'preview': true}");
+
+        assertThat(preview.get("conflicts").toString())
+                .isEqualTo("[{\"item\":\"orders\",\"name\":\"a\",\"reason\":\"changed_again\"}]");
+        assertThat(admin().status("POST", UNDO, request + "}")).isEqualTo(409);
+        admin().ok("POST", UNDO, request + ", 'conflicts': 'keep'}");
+        assertThat(admin().content("orders")).isEqualTo("a=3\nb=1\n");
+        assertThat(admin().call("POST", UNDO,
+                request + ", 'conflicts': 'overwrite', 'revision': " + preview.get("revision") + "}").body())
+                .contains("after the preview");
+        admin().ok("POST", UNDO, request + ", 'conflicts': 'overwrite'}");
+        assertThat(admin().content("orders")).isEqualTo("a=1\nb=1\n");
+    }
+
+    @Test
+    void aRevertOfFlagsKeepsAKillSwitchThatCameLater() {
+        admin().publish(FLAGS, "json", flags("ENABLED", "DISABLED"));
+        long set = publishSet(FLAGS, "json", flags("ENABLED", "ENABLED"));
+        admin().ok("PUT", "/flag-sets/orders/flags/a/state", "{'enabled': false}");
+
+        admin().ok("POST", UNDO, "{'changeSet': " + set + "}");
+
+        assertThat(List.of(evaluated("a"), evaluated("b"))).containsOnly("DISABLED");
+    }
+
+    @Test
+    void restoresAnApplicationAtOneRevision() {
+        User ann = user("ann", "editor", true);
+        ann.publish("orders", "yaml", "# Good\na: 1\npassword: '{secret}old'\n");
+        ann.publish("orders-eu", "yaml", "a: 1\n");
+        ann.publish(FLAGS, "json", flags("ENABLED", "DISABLED"));
+        ann.publish("billing", "yaml", "a: 1\n");
+        String then = ann.read("/configs/billing").get("publishedAt").asString();
+        awaitALaterTime(then);
+        ann.publish("orders", "yaml", "a: 2\npassword: '{secret}rotated'\n");
+        ann.ok("DELETE", "/configs/orders-eu", "");
+        ann.publish(FLAGS, "json", flags("DISABLED", "ENABLED"));
+        ann.publish("roster.routing.orders", "yaml", "rules: []\n");
+        ann.publish("billing", "yaml", "a: 2\n");
+        assertThat(ann.read("/configs/orders-eu?at=" + then).get("version").asInt()).isOne();
+        assertThat(ann.status("GET", "/configs/roster.routing.orders?at=" + then, "")).isEqualTo(404);
+        assertThat(ann.read("/effective-config?application=orders&at=" + then).toString()).contains("old")
+                .doesNotContain("rotated");
+
+        JsonNode result = ann.ok("POST", UNDO, "{'application': 'orders', 'at': '" + then + "'}");
+
+        assertThat(ann.content("orders")).isEqualTo("# Good\na: 1\npassword: \"rotated\"\n");
+        assertThat(ann.content("billing")).isEqualTo("a: 2\n");
+        assertThat(ann.status("GET", "/configs/roster.routing.orders", "")).isEqualTo(404);
+        assertThat(List.of(evaluated("a"), evaluated("b"))).containsOnly("DISABLED");
+        assertThat(result.get("kept").findValuesAsString("reason")).containsExactly("secret", "disabled_flag");
+        assertThat(Stream.of("orders", "orders-eu", FLAGS).map(item -> ann.read("/configs/" + item).get("revision")))
+                .containsOnly(result.get("revision"));
+
+        ann.ok("POST", UNDO, "{'at': '" + then + "', 'restoreSecrets': true, 'enableFlags': true}");
+        assertThat(ann.content("orders") + ann.content("billing") + evaluated("a")).contains("\"old\"\na: 1\nSTATIC");
+    }
+
+    @Test
+    void prunedHistoryIsListedAndNotGuessed() {
+        admin().ok("PUT", "/history-policy", "{'maxVersions': 2}");
+        admin().publish("orders", "yaml", "a: 1\n");
+        String then = admin().read("/configs/orders").get("publishedAt").asString();
+        awaitALaterTime(then);
+        admin().publish("orders", "yaml", "a: 2\n");
+        admin().publish("orders", "yaml", "a: 3\n");
+
+        JsonNode result = admin().ok("POST", UNDO, "{'at': '" + then + "', 'conflicts': 'overwrite'}");
+
+        assertThat(result.at("/conflicts/0/reason").asString()).isEqualTo("history_pruned");
+        assertThat(result.get("changes")).isEmpty();
+        assertThat(admin().call("GET", "/configs/orders?at=" + then, "").body()).contains("no longer reaches back");
+    }
+
+    @Test
+    void underReviewAnUndoWaitsUnlessAUserIsOnCall() {
+        admin().publish("orders", "yaml", "a: 1\n");
+        long set = publishSet("orders", "yaml", "a: 2\n");
+        requireReview();
+
+        JsonNode proposed = user("ann", "editor", false).ok("POST", UNDO, "{'changeSet': " + set + "}");
+
+        assertThat(admin().read("/change-sets/" + proposed.get("changeSet")).get("status").asString())
+                .isEqualTo("in_review");
+        assertThat(admin().content("orders")).isEqualTo("a: 2\n");
+        user("pager", "none", false, "{'role': 'editor', 'kind': 'on_call'}").ok("POST", UNDO,
+                "{'changeSet': " + set + ", 'emergency': 'Errors'}");
+        assertThat(admin().content("orders")).isEqualTo("a: 1\n");
+        assertThat(admin().read("/emergency-publications").get("items")).hasSize(1);
+    }
+
+    @Test
+    void onCallReachesBackOneDay() {
+        admin().publish("orders", "yaml", "a: 1\n");
+
+        assertThat(user("pager", "none", false, "{'role': 'editor', 'kind': 'on_call'}")
+                .call("POST", UNDO, "{'at': '2020-01-01T00:00:00Z', 'emergency': 'Errors'}").body())
+                .contains("last 24 hours");
+    }
+
+    private long publishSet(String item, String format, String content) {
+        long set = admin().createSet();
+        admin().draft(set, item, format, content);
+        assertThat(admin().act(set, "publish").statusCode()).isEqualTo(200);
+        return set;
+    }
+
+    /** Times are stored in milliseconds. */
+    private static void awaitALaterTime(String time) {
+        Awaitility.await().atMost(PATIENCE).until(() -> Instant.now().isAfter(Instant.parse(time).plusMillis(2)));
+    }
+}

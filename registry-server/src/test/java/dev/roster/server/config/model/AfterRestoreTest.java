@@ -1,0 +1,141 @@
+package dev.roster.server.config.model;
+
+import static dev.roster.server.config.model.ConfigCenter.ADMIN;
+import static dev.roster.server.config.model.ConfigCenter.EDITORS;
+import static dev.roster.server.config.model.ConfigCenter.STAGE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.server.config.ItemChange;
+import dev.roster.server.config.ItemChange.Expectation;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Publication;
+import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.changeset.ChangeSet;
+import dev.roster.server.config.changeset.ChangeSetKey;
+import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.git.GitSource;
+import dev.roster.server.config.gray.GrayDriver;
+import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.config.gray.GrayStep;
+import dev.roster.server.kv.Scans;
+import dev.roster.server.kv.consul.Entries;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.UserName;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A restored backup repeats nothing that it was meant to undo, and its clients notice it. */
+class AfterRestoreTest {
+
+    private static final ItemKey ORDERS = new ItemKey(STAGE, new ItemName("orders"));
+
+    @AutoClose
+    private final ConfigCenter center;
+
+    AfterRestoreTest(@TempDir Path directory) {
+        center = new ConfigCenter(directory, GitSource.Edits.REFUSE);
+    }
+
+    @Test
+    void anOverdueScheduleIsHeldAndALaterOneIsNot() {
+        ChangeSetKey overdue = schedule(ADMIN, ORDERS, Duration.ofMinutes(1));
+        ChangeSetKey later = schedule(ADMIN, new ItemKey(STAGE, new ItemName("billing")), Duration.ofHours(1));
+        byte[] backup = center.backup();
+        pass(Duration.ofMinutes(2));
+
+        center.restore(backup);
+        pass(Duration.ofHours(1));
+
+        assertThat(center.view().findRelease(ORDERS)).isEmpty();
+        assertThat(center.sets.get(ADMIN, overdue).failure()).contains("backup was restored");
+        assertThat(center.sets.get(ADMIN, later).status()).isEqualTo(ChangeSet.Status.PUBLISHED);
+    }
+
+    @Test
+    void theScheduleOfADeletedUserIsHeldEvenIfTheNameIsUsedAgain() {
+        Caller ann = EDITORS.getFirst();
+        ChangeSetKey set = schedule(ann, ORDERS, Duration.ofMinutes(1));
+        center.users.delete(ADMIN, new UserName(ann.name()));
+        center.createUser(ann);
+
+        pass(Duration.ofMinutes(2));
+
+        assertThat(center.sets.get(ADMIN, set).failure()).contains("ann, who has been deleted");
+    }
+
+    @Test
+    void noVersionIsUsedAgainAndTheHistoryStaysWhole() {
+        publish("a: 1");
+        byte[] backup = center.backup();
+        long lost = publish("a: 2");
+        center.restore(backup);
+        long lostAgain = publish("a: 3");
+        center.restore(backup);
+
+        long version = publish("a: 4");
+
+        assertThat(List.of(lost, lostAgain, version)).isSorted().doesNotHaveDuplicates();
+        assertThat(center.view().history(ORDERS, Long.MAX_VALUE, 2).versions()).extracting(ReleaseEntry::version)
+                .containsExactly(version, 1L);
+    }
+
+    @Test
+    void aBlockingQueryOfConsulGetsAHigherIndex() {
+        byte[] backup = center.backup();
+        publish("a: 1");
+        long seen = center.local.revision();
+
+        center.restore(backup);
+
+        assertThat(new Entries(center.store, STAGE, new Scans(Runnable::run)).find(ADMIN, "key").index())
+                .isGreaterThan(seen);
+    }
+
+    @Test
+    void anAutomaticGrayReleaseIsPaused() {
+        long version = center.grays
+                .start(ADMIN, ORDERS, publish("a: 1"), new Publication(DocumentFormat.YAML, "a: 2", null),
+                        new GrayRelease.GrayPlan(
+                                List.of(new GrayStep(Set.of(), List.of(), Map.of(), 10, Duration.ofHours(1))), true, 0,
+                                0, 0))
+                .version();
+        center.restore(center.backup());
+
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        new GrayDriver(center.grays, new DeliveryReports(center.store, "one", center.local.clock, meters),
+                center.local.clock, new AuditLog(), meters).round();
+
+        assertThat(center.grays.get(ADMIN, ORDERS, version).status()).isEqualTo(GrayRelease.Status.PAUSED);
+    }
+
+    private long publish(String content) {
+        return center.releases
+                .publish(ADMIN, ORDERS, new Publication(DocumentFormat.YAML, content, null),
+                        center.view().findRelease(ORDERS)
+                                .<Expectation>map(current -> new Expectation.Version(current.entry().version()))
+                                .orElseGet(Expectation.Absent::new))
+                .release().entry().version();
+    }
+
+    private ChangeSetKey schedule(Caller user, ItemKey item, Duration ahead) {
+        ChangeSet set = center.sets.create(user, STAGE, new ChangeSet.About("At night", null),
+                List.of(new ItemChange.Publish(item, new Publication(DocumentFormat.YAML, "a: 1", null),
+                        new Expectation.Absent())));
+        return center.publisher.schedule(user, set.key(), set.number(), center.local.clock.instant().plus(ahead)).key();
+    }
+
+    private void pass(Duration time) {
+        center.local.clock.advance(time);
+        center.schedule.round();
+    }
+}
