@@ -63,6 +63,7 @@ nav:
           - guides/feature-flags.md
           - guides/secrets.md
           - guides/promotion.md
+          - guides/undo.md
           - guides/import-export.md
           - guides/git.md
           - guides/kubernetes-configmaps.md
