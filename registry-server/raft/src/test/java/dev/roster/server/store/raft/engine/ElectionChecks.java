@@ -42,6 +42,7 @@ final class ElectionChecks {
         long tookEntries = Long.MIN_VALUE / 2;
         long hadReasonToCampaign = Long.MIN_VALUE / 2;
         long timerStarted;
+        Object role;
         Object candidacy;
         long firstTerm;
     }
@@ -151,6 +152,11 @@ final class ElectionChecks {
         if (raft.getRole() != Role.FOLLOWER || raft.abstention().isOn() || !canPoll || raft.timing().isResting()
                 || !raft.configuration().isVoter(raft.localMemberId())) {
             history.timerStarted = Math.max(history.timerStarted, now + TIMEOUT);
+        }
+        if (history.role != raft.getRaftRole()) {
+            // A candidacy may begin and end between two checks, and its end starts the timer.
+            history.role = raft.getRaftRole();
+            history.timerStarted = Math.max(history.timerStarted, now);
         }
         long since = Math.max(Math.max(history.timerStarted, history.heardLeader),
                 member.process().unhinderedSince() + TIMEOUT);
