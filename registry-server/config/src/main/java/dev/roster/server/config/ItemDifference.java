@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 public record ItemDifference(ItemKey item, @Nullable Release before, DocumentFormat format, @Nullable String after,
         @Nullable Long version) {
 
-    /** @param immediate false if a review comes first */
+    /** Compares two versions; {@code immediate} is false if a review comes first. */
     public static ItemDifference of(@Nullable Release before, Release next, boolean immediate) {
         ReleaseEntry entry = next.entry();
         return new ItemDifference(next.item(), before, entry.format(),

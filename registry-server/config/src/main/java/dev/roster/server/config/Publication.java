@@ -77,11 +77,13 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
      * @throws InvalidDocumentException if it is not allowed; without the line if the document has secrets
      */
     public void requireAllowed(ItemKey item, DocumentChecks checks) {
-        checks.firstFault(item.namespace(), item.name().value(), format, content).ifPresent(this::reject);
+        checks.firstFault(item.namespace(), item.name().value(), format, content).ifPresent(flaw -> {
+            throw rejection(flaw);
+        });
     }
 
-    void reject(DocumentError flaw) {
-        throw refused(format, content, flaw);
+    InvalidDocumentException rejection(DocumentError flaw) {
+        return refused(format, content, flaw);
     }
 
     /** Returns this publication with another text. */

@@ -201,7 +201,9 @@ public final class WriteRules {
                     .firstFaultOfKind(item.namespace(), name, current.entry().format(), current.content())).isEmpty();
             if (wasValid) {
                 checks.firstFaultOfKind(item.namespace(), name, document.format(), document.content())
-                        .ifPresent(document::reject);
+                        .ifPresent(flaw -> {
+                            throw document.rejection(flaw);
+                        });
             }
             return keepingSecrets(item, document);
         }

@@ -53,7 +53,7 @@ final class PropertyPromotion {
     /** The formats of the items that are created. */
     private final Map<ItemName, DocumentFormat> formats = new HashMap<>();
 
-    private final Map<SpringDocument, Map<String, Setting>> settings = new IdentityHashMap<>();
+    private final IdentityHashMap<SpringDocument, Map<String, Setting>> settings = new IdentityHashMap<>();
 
     /** The copies for each existing document, which are made together. */
     private final Map<Place, List<Source>> pending = new LinkedHashMap<>();

@@ -19,7 +19,7 @@ public record Undone(long revision, boolean review, @Nullable Long changeSet, Li
         List<Note> conflicts,
         List<Note> kept) {
 
-    /** @param name a property or flag; null for the item as a whole */
+    /** Something that stays as it is: a property or flag, or without a name the whole item. */
     public record Note(ItemName item, @Nullable String name, Reason reason) {}
 
     /** Why something is not undone. */
