@@ -91,15 +91,19 @@ final class RandomOperator {
         if (filling != null && filling.process().isAlive()) {
             return;
         }
-        filling = cluster.member(leader);
-        AtomixReplicator at = filling.replicator();
+        Member member = cluster.member(leader);
+        filling = member;
+        AtomixReplicator at = member.replicator();
         CompletableFuture<?> writes = CompletableFuture.completedFuture(null);
         for (int i = 0; i < 12; i++) {
             Txn filler = Txn.of(new PutKey(Key.of(ImageFile.COLD_PREFIX.utf8() + i), Value.of("x".repeat(5_500))));
             writes = writes.thenCompose(done -> at.propose(filler));
         }
         writes.whenComplete((done, error) -> loop.after(Duration.ofMillis(20), () -> {
-            filling = null;
+            // The writes of a member that was stopped end after another one has begun.
+            if (member.equals(filling)) {
+                filling = null;
+            }
             cluster.running().forEach(name -> cluster.member(name).replicator().takeSnapshot());
         }));
     }
