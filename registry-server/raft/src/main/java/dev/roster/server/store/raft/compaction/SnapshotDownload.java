@@ -32,6 +32,8 @@ final class SnapshotDownload {
     /** A source is waited for about as long as it would take to fetch the same amount from another. */
     private static final Duration PATIENCE_PER_PIECE = Duration.ofMillis(50);
 
+    /** The first disk error may be a passing one. After the next, pulling again at once would only load the source. */
+    private static final Duration FIRST_DISK_RETRY = Duration.ofSeconds(1);
     private static final Duration DISK_RETRY = Duration.ofSeconds(10);
 
     private final DurableRaftContext raft;
@@ -41,6 +43,7 @@ final class SnapshotDownload {
     private final SnapshotHead head;
     private final PartialSnapshot partial;
     private Phase phase = Phase.NEW;
+    private volatile Duration diskRetry = FIRST_DISK_RETRY;
     private int piece;
     private long waitingSince;
     private @Nullable MemberId source;
@@ -146,9 +149,11 @@ final class SnapshotDownload {
                 raft.getThreadContext().execute(unlessCancelled(stored ? this::advance : this::needPiece));
             } catch (Exception e) {
                 if (!Thread.currentThread().isInterrupted()) {
+                    Duration retry = diskRetry;
+                    diskRetry = DISK_RETRY;
                     LOG.error("The snapshot of entry {} can't be stored; retrying in {} s: {}", index(),
-                            DISK_RETRY.toSeconds(), e.toString());
-                    raft.getThreadContext().schedule(DISK_RETRY, unlessCancelled(() -> phase = Phase.NEW));
+                            retry.toSeconds(), e.toString());
+                    raft.getThreadContext().schedule(retry, unlessCancelled(() -> phase = Phase.NEW));
                 }
             }
         });
