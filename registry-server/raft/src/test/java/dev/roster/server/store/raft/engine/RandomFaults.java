@@ -90,8 +90,10 @@ final class RandomFaults {
     void next() {
         armed = true;
         if (random.nextBoolean()) {
-            crashed.stream().filter(name -> !cluster.isRunning(name)).forEach(cluster::start);
+            // A start can make another member crash.
+            List<String> restarting = List.copyOf(crashed);
             crashed.clear();
+            restarting.stream().filter(name -> !cluster.isRunning(name)).forEach(cluster::start);
         }
         if (cluster.running().size() * 2 <= cluster.invariants.members().size() && random.nextBoolean()
                 || cluster.running().isEmpty()) {
