@@ -360,6 +360,12 @@ final class CommitReader {
         }
         before.keySet().stream().filter(path -> !after.containsKey(path))
                 .forEach(path -> operations.add(new DeleteKeys(GitKeys.file(namespace, path))));
+        Set<ItemName> remaining = after.values().stream().map(TrackedFile::item).collect(Collectors.toSet());
+        before.forEach((path, file) -> {
+            if (!remaining.contains(file.item())) {
+                operations.add(TrackedFile.rememberPath(namespace, file.item(), path));
+            }
+        });
         after.forEach((path, file) -> {
             if (!file.equals(before.get(path))) {
                 operations.add(new PutKey(GitKeys.file(namespace, path), file.toValue()));

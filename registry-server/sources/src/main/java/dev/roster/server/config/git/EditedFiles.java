@@ -12,19 +12,21 @@ import dev.roster.server.config.git.Repositories.Entry;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** The files that changes of items write and delete. An item keeps its file; a new one gets a file at the top. */
+/** The files that changes of items write and delete. An item keeps its file, also across a deletion; a new one gets a file at the top. */
 final class EditedFiles {
     private final NamespaceName namespace;
     private final Map<String, TrackedFile> tracked;
@@ -33,9 +35,9 @@ final class EditedFiles {
     private final Map<String, Release> written = new TreeMap<>();
     private final Set<String> deleted = new TreeSet<>();
 
-    EditedFiles(NamespaceName namespace, Map<String, TrackedFile> tracked, Branch branch, List<Release> versions) {
+    EditedFiles(ReadView view, NamespaceName namespace, Branch branch, List<Release> versions) {
         this.namespace = namespace;
-        this.tracked = tracked;
+        this.tracked = TrackedFile.all(view, namespace);
         this.branch = branch;
         Map<String, Entry> files = new HashMap<>();
         branch.files(CommitReader.MAX_FILES).forEach(file -> files.put(file.path(), file));
@@ -43,7 +45,7 @@ final class EditedFiles {
         Map<ItemName, String> byItem = new HashMap<>();
         tracked.forEach((path, file) -> byItem.put(file.item(), path));
         for (Release version : versions) {
-            String path = byItem.computeIfAbsent(version.item().name(), _ -> addFile(version));
+            String path = byItem.computeIfAbsent(version.item().name(), _ -> addFile(view, version));
             requireEditable(path, files.get(path));
             if (version.entry().action() == Action.DELETED) {
                 deleted.add(path);
@@ -66,14 +68,20 @@ final class EditedFiles {
         }
     }
 
-    private String addFile(Release version) {
-        String name = version.item().name().value();
-        String path = switch (version.entry().format()) {
+    private static String newPath(String name, DocumentFormat format) {
+        return switch (format) {
             case YAML -> name + ".yml";
             case PROPERTIES -> name + ".properties";
             case JSON -> Layout.reservedName(name + ".json").isPresent() ? name + ".json" : name;
             case TOML, XML, TEXT -> name;
         };
+    }
+
+    private String addFile(ReadView view, Release version) {
+        DocumentFormat format = version.entry().format();
+        String path = TrackedFile.formerPath(view, namespace, version.item().name())
+                .filter(former -> format == DocumentFormat.TEXT || format == Layout.format(former))
+                .orElseGet(() -> newPath(version.item().name().value(), format));
         String folder = path + "/";
         if (paths.stream().anyMatch(other -> other.startsWith(folder)) || !paths.add(path)) {
             throw new FollowsGitException(namespace,
@@ -135,6 +143,8 @@ final class EditedFiles {
     List<Operation> tracking() {
         List<Operation> operations = new ArrayList<>();
         deleted.forEach(path -> operations.add(new DeleteKeys(GitKeys.file(namespace, path))));
+        deleted.forEach(path -> Optional.ofNullable(tracked.get(path))
+                .ifPresent(file -> operations.add(TrackedFile.rememberPath(namespace, file.item(), path))));
         written.forEach((path, version) -> operations.add(new PutKey(GitKeys.file(namespace, path),
                 new TrackedFile(version.item().name(), branch.blobId(version.content())).toValue())));
         return operations;

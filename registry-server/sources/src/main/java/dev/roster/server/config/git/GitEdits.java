@@ -110,7 +110,7 @@ public final class GitEdits implements Upstream {
                     + " is not published. Try again in a moment; if that commit is rejected, fix it in the repository first");
         }
         List<Compare> unchanged = GitKeys.unchanged(view, GitKeys.applied(namespace), GitOverrides.key(namespace));
-        EditedFiles files = new EditedFiles(namespace, TrackedFile.all(view, namespace), branch, versions);
+        EditedFiles files = new EditedFiles(view, namespace, branch, versions);
         files.requireSameWhenFetched(source.location());
         ReleaseEntry first = versions.getFirst().entry();
         Commit commit = GitAccess.idle(() -> branch.push(files.written(), files.deleted(), first.publishedBy(),

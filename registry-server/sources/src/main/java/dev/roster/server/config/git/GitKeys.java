@@ -43,6 +43,10 @@ final class GitKeys {
         return KeyRange.prefix(file(namespace, ""));
     }
 
+    static Key formerFile(NamespaceName namespace, String item) {
+        return Key.of("config/git/former/" + namespace + '/' + item);
+    }
+
     static String path(Key file) {
         String text = file.utf8();
         return text.substring(text.indexOf('/', FILE.length()) + 1);

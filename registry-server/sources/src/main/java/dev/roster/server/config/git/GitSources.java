@@ -21,6 +21,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
@@ -227,6 +228,7 @@ public final class GitSources {
                     new DeleteKeys(GitKeys.applied(namespace)), new DeleteKeys(GitKeys.fetch(namespace)),
                     new DeleteKeys(GitKeys.request(namespace)), new DeleteKeys(GitKeys.options(namespace)),
                     new DeleteKeys(GitKeys.outcome(namespace)), new DeleteKeys(GitOverrides.key(namespace)),
+                    new DeleteKeys(KeyRange.prefix(GitKeys.formerFile(namespace, ""))).withoutPrevious(),
                     new DeleteKeys(GitKeys.files(namespace)).withoutPrevious());
         });
     }

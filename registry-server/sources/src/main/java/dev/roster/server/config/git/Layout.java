@@ -146,7 +146,7 @@ final class Layout {
         return Optional.empty();
     }
 
-    private static DocumentFormat format(String path) {
+    static DocumentFormat format(String path) {
         return DocumentFile.of(path).map(DocumentFile::format).orElse(DocumentFormat.TEXT);
     }
 

@@ -2,12 +2,15 @@ package dev.roster.server.config.git;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A file of the applied commit.
@@ -25,6 +28,26 @@ record TrackedFile(ItemName item, String blob) {
         view.read(GitKeys.files(namespace), Integer.MAX_VALUE).keys()
                 .forEach(stored -> files.put(GitKeys.path(stored.key()), read(stored.value())));
         return files;
+    }
+
+    /** Returns the operation that notes where the file of a deleted item was. */
+    static Operation rememberPath(NamespaceName namespace, ItemName item, String path) {
+        return new PutKey(GitKeys.formerFile(namespace, item.value()), pathValue(path));
+    }
+
+    static Optional<String> formerPath(ReadView view, NamespaceName namespace, ItemName item) {
+        return view.find(GitKeys.formerFile(namespace, item.value())).map(stored -> readPath(stored.value()));
+    }
+
+    static Value pathValue(String path) {
+        return new ValueWriter(VERSION).text(path).toValue();
+    }
+
+    static String readPath(Value value) {
+        ValueReader reader = new ValueReader(value, VERSION);
+        String path = reader.text("path");
+        reader.end();
+        return path;
     }
 
     Value toValue() {

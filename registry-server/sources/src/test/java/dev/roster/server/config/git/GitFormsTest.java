@@ -75,6 +75,7 @@ class GitFormsTest {
         assertStored(new Fetch(at, 9, new Failure(Cause.REFUSED, commit, "broken", remarks)), Fetch::toValue,
                 Fetch::read, "AaD2irANABIBB1JFRlVTRUQBAjlmBHRlYW0Dd2h5BmJyb2tlbgEFYS55bWwEBgNvZGQ=");
         assertStored(new TrackedFile(new ItemName("a"), "e6"), TrackedFile::toValue, TrackedFile::read, "AQFhAmU2");
+        assertStored("a/b", TrackedFile::pathValue, TrackedFile::readPath, "AQNhL2I=");
         assertStored(new GitCredentials("p", "k", "w"), one -> Value.of(one.toText()),
                 value -> GitCredentials.read(value.utf8()), "QVFGd0FXc0Jkdz09");
     }
