@@ -159,11 +159,8 @@ public final class ConfigChecks {
     private void checkSecrets(ReadView view, Caller caller, ItemKey item, Publication document,
             List<CheckFinding> findings,
             List<DocumentError> hints) {
-        KeptSecrets kept = new KeptSecrets(vault, item.secretPlace(), caller.readsSecrets(item.namespace()));
-        new ConfigView(view).findRelease(item).stream()
-                .flatMap(current -> kept
-                        .exposed(current.entry().format(), current.content(), document.format(), document.content())
-                        .stream())
+        ItemSecrets secrets = new ItemSecrets(view, vault, item, caller.readsSecrets(item.namespace()));
+        secrets.exposed(document).stream()
                 .limit(MAX_FINDINGS)
                 .forEach(
                         text -> hints.add(new DocumentError(text.line(), text.column(), text.path() + " stays a secret",
@@ -171,7 +168,8 @@ public final class ConfigChecks {
                                         + " to store it as plain text")));
         if (caller.may(Role.EDITOR, item.place())) {
             try {
-                var _ = vault.previewing().seal(view, item.secretPlace(), document.format(), document.content());
+                var _ = vault.previewing().seal(view, item.secretPlace(), document.format(),
+                        secrets.mark(document).content());
             } catch (MisplacedSecretException e) {
                 DocumentError flaw = e.flaw();
                 findings.add(CheckFinding.ofSchema(flaw.line(), flaw.column(), "", flaw.problem(), flaw.expected()));

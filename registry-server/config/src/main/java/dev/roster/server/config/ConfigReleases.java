@@ -346,7 +346,7 @@ public final class ConfigReleases {
 
     private static void tell(Emergency emergency, List<ChangeDecision> decisions) {
         int rest = decisions.size() - MAX_NAMED;
-        log.warn("{} has published {}{} without the review that the namespace requires: {}", emergency.by(),
+        log.warn("{} has published {}{} as an emergency, to be reviewed afterwards: {}", emergency.by(),
                 decisions.stream().limit(MAX_NAMED)
                         .map(decision -> "version " + decision.entry().version() + " of " + decision.state().item())
                         .collect(Collectors.joining(", ")),

@@ -4,7 +4,6 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.TooManyItemsException;
 import dev.roster.server.config.check.DocumentChecks;
-import dev.roster.server.config.check.KilledFlags;
 import dev.roster.server.config.secret.KeptSecrets;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.AccessException.ForbiddenException;
@@ -12,6 +11,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.function.Predicate;
@@ -114,9 +114,7 @@ public final class WriteRules {
                 && !history.wasCurrentSince(restored, decision.entry().publishedAt().minus(Emergency.ON_CALL_REACH))) {
             throw Emergency.tooOld();
         }
-        List<String> enabled = history.lastCurrent().flatMap(last -> items.findVersion(item, last.version()))
-                .map(last -> KilledFlags.of(item.name().value()).enabledBy(last.content(), decision.content()))
-                .orElse(List.of());
+        List<String> enabled = history.killedFlagsEnabledBy(decision.content());
         if (!enabled.isEmpty()) {
             throw ForbiddenException.ofOnCall("not enable the disabled flag " + enabled.getFirst());
         }
@@ -148,6 +146,9 @@ public final class WriteRules {
         private final Predicate<NamespaceName> readsSecrets;
         private final boolean keepsSecrets;
         private final DocumentChecks checks;
+
+        /** One time for all changes, so that a restore to a time never splits them. */
+        private final Instant now = clock.instant();
 
         private Judge(ReadView view, @Nullable Caller caller, boolean keepsSecrets) {
             this.view = view;
@@ -186,7 +187,7 @@ public final class WriteRules {
                     new ItemChange.Repair(item, repaired(item, document), expected);
                 case ItemChange.RollBack _,ItemChange.Delete _,ItemChange.Undelete _,ItemChange.Promote _ -> change;
             };
-            return ChangeDecision.of(view, allowed, author, clock.instant(), vault);
+            return ChangeDecision.of(view, allowed, author, now, vault);
         }
 
         private Publication allowed(ItemKey item, Publication document) {
@@ -209,13 +210,11 @@ public final class WriteRules {
         }
 
         private Publication keepingSecrets(ItemKey item, Publication document) {
-            return new ConfigView(view).findRelease(item).map(current -> document.with(keptSecrets(item)
-                    .mark(current.entry().format(), current.content(), document.format(), document.content())))
-                    .orElse(document);
+            return new ItemSecrets(view, vault, item, readsSecrets.test(item.namespace())).mark(document);
         }
 
         private KeptSecrets keptSecrets(ItemKey item) {
-            return new KeptSecrets(vault, item.secretPlace(), readsSecrets.test(item.namespace()));
+            return new KeptSecrets(vault, item.secretPlace(), readsSecrets.test(item.namespace()), List.of());
         }
 
         private static Publication unmarked(Publication document) {

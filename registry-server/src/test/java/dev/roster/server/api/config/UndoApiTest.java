@@ -3,13 +3,17 @@ package dev.roster.server.api.config;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.security.User;
+import dev.roster.server.fixture.git.GitHost;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 class UndoApiTest extends NamespaceTest {
@@ -101,6 +105,79 @@ class UndoApiTest extends NamespaceTest {
 
         ann.ok("POST", UNDO, "{'at': '" + then + "', 'restoreSecrets': true, 'enableFlags': true}");
         assertThat(ann.content("orders") + ann.content("billing") + evaluated("a")).contains("\"old\"\na: 1\nSTATIC");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aKilledFlagDoesNotFallBackToTheSharedSet(boolean setExisted) {
+        if (setExisted) {
+            admin().publish(FLAGS, "json", "{'flags': {}}");
+        }
+        admin().publish("roster.flags.application", "json", flags("ENABLED", "ENABLED"));
+        String then = timeOf("roster.flags.application");
+        admin().publish(FLAGS, "json", flags("DISABLED", "ENABLED"));
+
+        JsonNode result = admin().ok("POST", UNDO, "{'application': 'orders', 'at': '" + then + "'}");
+
+        assertThat(result.get("kept").findValuesAsString("name")).containsExactly("a");
+        assertThat(List.of(evaluated("a"), evaluated("b"))).containsExactly("DISABLED", "FLAG_NOT_FOUND");
+    }
+
+    @Test
+    void aFlagThatWasKilledAndThenRemovedComesBackDisabled() {
+        admin().publish(FLAGS, "json", flags("ENABLED", "ENABLED"));
+        String then = timeOf(FLAGS);
+        admin().publish(FLAGS, "json", flags("DISABLED", "ENABLED"));
+        admin().publish(FLAGS, "json", "{'flags': {}}");
+
+        admin().ok("POST", UNDO, "{'at': '" + then + "'}");
+
+        assertThat(List.of(evaluated("a"), evaluated("b"))).containsExactly("DISABLED", "STATIC");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anOldUserNameIsNotPairedWithANewPasswordUnasked(boolean editedLater) {
+        User ann = user("ann", "editor", true);
+        String text = "db.username=%s\ndb.password={secret}%s\ndb.pool=%s\n";
+        ann.publish("orders", "properties", text.formatted("one", "first", 1));
+        String undo = "{'changeSet': " + publishSet("orders", "properties", text.formatted("two", "second", 2));
+        if (editedLater) {
+            ann.publish("orders", "properties", ann.content("orders") + "a=1\n");
+        }
+
+        assertThat(ann.call("POST", UNDO, undo + "}").body()).contains("db.username in orders (secret)");
+        ann.ok("POST", UNDO, undo + ", 'conflicts': 'keep'}");
+        assertThat(ann.content("orders")).startsWith("db.username=two\ndb.password=second\ndb.pool=1\n");
+    }
+
+    @Test
+    void deletedFilesComeBackWhereTheyWere() {
+        try (GitHost host = new GitHost()) {
+            Map<String, String> files = Map.of("web/nginx.conf", "gzip on;\n", "web/application-dev.yml", "a: 2\n",
+                    "mail.properties", "a=3\n", "mail.yml", "b: 4\n");
+            host.commit(files);
+            host.commit(Map.of("web.yml", "a: 1\n"));
+            admin().ok("PUT", "/git", "{'url': '" + host.httpUrl()
+                    + "', 'pollInterval': 'P1D', 'edits': 'commit', 'searchPaths': ['{application}']}");
+            admin().ok("POST", "/git/fetch", "");
+            String then = timeOf("web");
+            host.commit(files.keySet().stream().collect(Collectors.toMap(path -> path, _ -> GitHost.DELETED)));
+            admin().ok("POST", "/git/fetch", "");
+
+            admin().ok("POST", UNDO, "{'at': '" + then + "'}");
+
+            files.forEach((path, text) -> assertThat(host.read(path)).as(path).isEqualTo(text));
+        } finally {
+            admin().call("DELETE", "/git", "");
+        }
+    }
+
+    /** Returns when an item was published, once that time has passed. */
+    private String timeOf(String item) {
+        String time = admin().read("/configs/" + item).get("publishedAt").asString();
+        awaitALaterTime(time);
+        return time;
     }
 
     @Test

@@ -18,6 +18,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -73,6 +74,41 @@ class WriteRulesApiTest extends NamespaceTest {
 
         assertThat(script.masked("orders")).contains(MASK).doesNotContain("hunter2", "4321");
         assertThat(script.content("orders")).containsAnyOf("hunter2", "4321").doesNotContain("{secret}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"rollback", "abort", "delete"})
+    void aSecretStaysOneWhenItsTextIsTriedAgain(String wayBack) {
+        User ann = user("ann", "editor", true);
+        String text = "a: 2\npassword: '{secret}hunter2'\n";
+        ann.publish("orders", "yaml", "a: 1\n");
+        long version = wayBack.equals("abort")
+                ? ann.startGray("orders", "yaml", text)
+                : ann.publish("orders", "yaml", text);
+        String read = ann.read("/configs/orders/versions/" + version).get("content").asString();
+        switch (wayBack) {
+            case "rollback" -> ann.ok("POST", "/configs/orders/rollback", "{'toVersion': 1}");
+            case "abort" ->
+                ann.ok("POST", "/configs/orders/gray-releases/" + version + "/actions", "{'action': 'abort'}");
+            default -> ann.ok("DELETE", "/configs/orders", "");
+        }
+
+        ann.publish("orders", "yaml", read);
+
+        assertThat(ann.masked("orders")).contains(MASK).doesNotContain("hunter2");
+    }
+
+    @Test
+    void aSecretIsNotExposedInAnotherValueOrAComment() {
+        User ann = user("ann", "editor", true);
+        ann.publish("orders", "yaml", "password: '{secret}Sup3rS3cret'\n");
+        String commented = "{" + document("yaml", "a: 1\n# password: Sup3rS3cret\npassword: new\n") + "}";
+
+        assertThat(ann.ok("POST", "/configs/orders/check", commented).get("publishable").asBoolean()).isFalse();
+        assertThat(ann.call("PUT", "/configs/orders", commented).body()).contains("line 2", "comment")
+                .doesNotContain("Sup3rS3cret");
+        ann.publish("orders", "yaml", "url: jdbc:x://ann:Sup3rS3cret@db#1\n");
+        assertThat(ann.masked("orders")).contains(MASK).doesNotContain("Sup3rS3cret");
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.roster.server.config.check;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The flags of an item, for the ways of publishing that must not enable a disabled one by accident. */
 public interface KilledFlags {
@@ -29,6 +30,20 @@ public interface KilledFlags {
 
     /** Returns a text with some of its flags disabled. */
     String disable(String content, Collection<String> flags);
+
+    /** Returns the item whose flags apply where a set lacks them. */
+    default Optional<String> sharedItem() {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the next text with some flags disabled. Those that it lacks are taken from the current one.
+     *
+     * @param next empty if the item would be deleted
+     */
+    default String keepDisabled(String current, String next, Collection<String> flags) {
+        return next;
+    }
 
     /** Returns the flags that are disabled in the current text, and enabled in the next, by name. */
     default List<String> enabledBy(String current, String next) {

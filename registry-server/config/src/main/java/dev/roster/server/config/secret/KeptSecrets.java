@@ -5,6 +5,7 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.config.format.TextQuotes;
+import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.spring.SpringName;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,36 +19,54 @@ import java.util.function.UnaryOperator;
 
 /**
  * The rule that a secret stays one. Clients read secrets without their markers, so a text that comes back would expose them.
- * A plain value is marked again if it stands where a secret stood, or is a secret's value at a new place, unless it begins with
+ * A plain value is marked again if it stands where a secret stood, or holds a secret's value at a new place, unless it begins with
  * {@link SecretText#NOT_SECRET}. Results may contain plaintext and must never be exposed.
  *
  * @param comparesValues whether the caller may read the secrets; any other could find them out by guessing
+ * @param earlier other recent versions, whose text may be tried again after a rollback, an abort or a deletion
  */
-public record KeptSecrets(SecretVault vault, SecretPlace place, boolean comparesValues) {
+public record KeptSecrets(SecretVault vault, SecretPlace place, boolean comparesValues, List<Stored> earlier) {
+
+    /** A text with encrypted secrets. */
+    public record Stored(DocumentFormat format, String content) {}
 
     /** A property, in any spelling, under the activation conditions of its document. */
     private record Slot(String conditions, String name) {}
 
     private record Property(int document, String path, String value) {}
 
-    /** Returns the next text with the secrets of the stored one marked. */
+    /**
+    * Returns the next text with the secrets of the stored one marked.
+    *
+    * @param stored empty if the item does not exist
+    * @throws MisplacedSecretException if a comment shows a secret
+    */
     public String mark(DocumentFormat storedFormat, String stored, DocumentFormat format, String content) {
-        if (!SecretText.hasToken(stored)) {
+        if (!SecretText.hasToken(stored) && earlier.isEmpty()) {
             return content;
         }
+        Set<String> plaintexts = plaintexts(storedFormat, stored);
         if (SecretVault.isMarkedUp(format)) {
-            return new KeptTextSecrets(storedFormat, stored, plaintexts(storedFormat, stored)).mark(format, content);
+            return new KeptTextSecrets(storedFormat, stored, plaintexts).mark(format, content);
         }
-        return rewrite(format, content, exposed(storedFormat, stored, format, content),
+        SecretSearch search = new SecretSearch(plaintexts, stored);
+        search.requireInNoComment(place, format, content);
+        return rewrite(format, content, exposed(storedFormat, stored, format, content, plaintexts, search),
                 value -> SecretText.MARK + value);
     }
 
     /** Returns the values of a text in a format with properties that {@link #mark} marks. */
     public List<DocumentText> exposed(DocumentFormat storedFormat, String stored, DocumentFormat format,
             String content) {
-        if (!SecretText.hasToken(stored) || SecretVault.isMarkedUp(format)) {
+        if ((!SecretText.hasToken(stored) && earlier.isEmpty()) || SecretVault.isMarkedUp(format)) {
             return List.of();
         }
+        Set<String> plaintexts = plaintexts(storedFormat, stored);
+        return exposed(storedFormat, stored, format, content, plaintexts, new SecretSearch(plaintexts, stored));
+    }
+
+    private static List<DocumentText> exposed(DocumentFormat storedFormat, String stored, DocumentFormat format,
+            String content, Set<String> plaintexts, SecretSearch search) {
         Set<String> secretNames = new HashSet<>();
         Map<Slot, Set<String>> plainValues = new HashMap<>();
         Set<Slot> secretSlots = new HashSet<>();
@@ -59,13 +78,13 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
                 plainValues.computeIfAbsent(slot, _ -> new HashSet<>()).add(property.value);
             }
         });
-        Set<String> plaintexts = plaintexts(storedFormat, stored);
         Map<Property, Slot> next = slots(format, content);
         return DocumentTexts.select(format, content, (document, path, value) -> {
             Slot slot = Objects.requireNonNull(next.get(new Property(document, path, value)));
             Set<String> plain = plainValues.getOrDefault(slot, Set.of());
-            return SecretText.exposes(value) && !plain.contains(value) && (plaintexts.contains(value)
-                    || secretSlots.contains(slot) || (secretNames.contains(slot.name) && plain.isEmpty()));
+            return SecretText.exposes(value) && !plain.contains(value)
+                    && (plaintexts.contains(value) || search.isIn(value)
+                            || secretSlots.contains(slot) || (secretNames.contains(slot.name) && plain.isEmpty()));
         }).texts();
     }
 
@@ -92,8 +111,19 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
     }
 
     private Set<String> plaintexts(DocumentFormat format, String stored) {
+        Set<String> plaintexts = new HashSet<>();
+        earlier.forEach(version -> plaintexts.addAll(decrypted(version.format, version.content)));
+        if (!plaintexts.isEmpty()) {
+            // A value that is plain by now has been declared to be no secret.
+            slots(format, stored).keySet().forEach(property -> plaintexts.remove(property.value));
+        }
+        plaintexts.addAll(decrypted(format, stored));
+        return plaintexts;
+    }
+
+    private Set<String> decrypted(DocumentFormat format, String stored) {
         try {
-            return comparesValues
+            return comparesValues && SecretText.hasToken(stored)
                     ? Set.copyOf(DocumentSecrets.decrypt(vault, place, format, stored).values())
                     : Set.of();
         } catch (SecretException e) {
@@ -103,7 +133,7 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
     }
 
     private static Map<Property, Slot> slots(DocumentFormat format, String content) {
-        if (SecretVault.isMarkedUp(format)) {
+        if (SecretVault.isMarkedUp(format) || content.isEmpty()) {
             return Map.of();
         }
         Map<Property, SpringName> names = new HashMap<>();

@@ -109,8 +109,8 @@ class EmergenciesTest {
 
         assertThat(releases.getRelease(EDITOR, ORDERS).entry().version()).isEqualTo(1);
         assertThat(output).contains("WARN")
-                .contains("the-admin has published version 1 of shop/orders without the review that"
-                        + " the namespace requires: Payments are down");
+                .contains("the-admin has published version 1 of shop/orders as an emergency,"
+                        + " to be reviewed afterwards: Payments are down");
         assertThat(act.action()).isEqualTo("config.publish-emergency");
         assertThat(act.allowedBy()).isEqualTo("admin everywhere");
         assertThat(act.changes()).anySatisfy(change -> assertThat(change.after()).contains(REASON));

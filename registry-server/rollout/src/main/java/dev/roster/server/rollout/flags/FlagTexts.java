@@ -1,6 +1,7 @@
 package dev.roster.server.rollout.flags;
 
 import dev.roster.client.flags.FlagJson;
+import dev.roster.client.flags.FlagSet;
 import dev.roster.server.config.check.KilledFlags;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ enum FlagTexts implements KilledFlags {
     private static final int MAX_EDITS_IN_PLACE = 10;
 
     private static final String DISABLED = "DISABLED";
+    private static final String EVALUATORS = "$evaluators";
 
     @Override
     public Map<String, Boolean> states(String content) {
@@ -43,6 +45,31 @@ enum FlagTexts implements KilledFlags {
         Map<List<String>, Optional<Object>> edits = new LinkedHashMap<>();
         flags.forEach(flag -> edits.put(List.of("flags", flag, "state"), Optional.of(DISABLED)));
         return edited(content, edits);
+    }
+
+    @Override
+    public Optional<String> sharedItem() {
+        return Optional.of(FlagSet.ITEM_PREFIX + FlagSet.SHARED);
+    }
+
+    @Override
+    public String keepDisabled(String current, String next, Collection<String> flags) {
+        Map<String, @Nullable Object> from = read(current).orElse(Map.of());
+        Map<String, @Nullable Object> to = read(next).orElse(Map.of());
+        Map<String, @Nullable Object> all = new LinkedHashMap<>(FlagJson.fields(to.get("flags")));
+        List<String> missing = flags.stream().filter(flag -> !all.containsKey(flag)).toList();
+        if (missing.isEmpty()) {
+            return disable(next, flags);
+        }
+        missing.forEach(flag -> all.put(flag, FlagJson.fields(from.get("flags")).get(flag)));
+        String text = FlagJson.with(to.isEmpty() ? "{}\n" : next, all, "flags");
+        if (from.containsKey(EVALUATORS)
+                && missing.stream().anyMatch(flag -> FlagJson.compact(all.get(flag)).contains("$ref"))) {
+            Map<String, @Nullable Object> evaluators = new LinkedHashMap<>(FlagJson.fields(from.get(EVALUATORS)));
+            evaluators.putAll(FlagJson.fields(to.get(EVALUATORS)));
+            text = FlagJson.with(text, evaluators, EVALUATORS);
+        }
+        return disable(text, flags);
     }
 
     static String enable(String content, String flag) {

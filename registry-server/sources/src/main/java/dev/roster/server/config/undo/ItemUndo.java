@@ -1,5 +1,6 @@
 package dev.roster.server.config.undo;
 
+import dev.roster.server.config.ItemHistory;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.check.DocumentChecks;
@@ -99,14 +100,22 @@ final class ItemUndo {
             SettingsText now = current.settings();
             List<Slot> differences = old.differences(now);
             List<Slot> secrets = differences.stream().filter(now::hasSecret).toList();
+            List<Slot> logins = now.loginsOf(secrets, differences);
+            Set<Slot> staying = new LinkedHashSet<>(secrets);
+            if (options.conflicts() != Resolution.OVERWRITE) {
+                staying.addAll(logins);
+            }
             Optional<Text> result = secrets.isEmpty()
                     ? Optional.of(earlier)
-                    : old.with(now, secrets).map(content -> new Text(earlier.format, content)).filter(valid)
-                            .or(() -> now.with(old, differences.stream().filter(slot -> !now.hasSecret(slot)).toList())
+                    : old.with(now, List.copyOf(staying)).map(content -> new Text(earlier.format, content))
+                            .filter(valid)
+                            .or(() -> now
+                                    .with(old, differences.stream().filter(slot -> !staying.contains(slot)).toList())
                                     .map(content -> new Text(current.format, content)).filter(valid));
             result.ifPresentOrElse(merged -> {
                 text = merged;
                 secrets.forEach(slot -> kept.add(note(Reason.SECRET, slot, now, old)));
+                logins.forEach(slot -> conflicts.add(note(Reason.SECRET, slot, now, old)));
             }, () -> conflict(Reason.SECRET));
         } catch (PropertyEditException e) {
             conflict(Reason.SECRET);
@@ -123,7 +132,7 @@ final class ItemUndo {
         };
         Optional<Text> merged = DocumentChecks.kindOf(item.name().value())
                 .flatMap(kind -> kind.revert(before.content, after.content, current.content, overwrites))
-                .or(() -> mergeSettings(before, after, current, overwrites, secrets))
+                .or(() -> mergeSettings(before, after, current, overwrites, secrets, again))
                 .map(content -> new Text(current.format, content)).filter(valid);
         if (merged.isPresent()) {
             text = merged.get();
@@ -134,12 +143,13 @@ final class ItemUndo {
     }
 
     private Optional<String> mergeSettings(Text before, Text after, Text current, Predicate<String> overwrites,
-            List<Note> secrets) {
+            List<Note> secrets, List<Note> undecided) {
         try {
             SettingsText old = before.settings();
             SettingsText changed = after.settings();
             SettingsText now = current.settings();
             List<Slot> reverted = new ArrayList<>();
+            List<Slot> staying = new ArrayList<>();
             for (Slot slot : old.differences(changed)) {
                 if (now.agrees(old, slot)) {
                     continue;
@@ -147,9 +157,15 @@ final class ItemUndo {
                 Note note = note(Reason.SECRET, slot, changed, old);
                 if (now.hasSecret(slot) && !options.restoreSecrets()) {
                     secrets.add(note);
+                    staying.add(slot);
                 } else if (now.agrees(changed, slot) || overwrites.test(Objects.requireNonNull(note.name()))) {
                     reverted.add(slot);
                 }
+            }
+            List<Slot> logins = now.loginsOf(staying, reverted);
+            logins.forEach(slot -> undecided.add(note(Reason.SECRET, slot, changed, old)));
+            if (options.conflicts() != Resolution.OVERWRITE) {
+                reverted.removeAll(Set.copyOf(logins));
             }
             return old.hasOrderOf(changed) ? now.with(old, reverted) : Optional.empty();
         } catch (PropertyEditException e) {
@@ -163,14 +179,14 @@ final class ItemUndo {
                 + (conditions.isEmpty() ? "" : " (" + SecretText.mask(String.join(", ", conditions)) + ")"), reason);
     }
 
-    /** Keeps disabled the flags that are so in the item's last text, unless the request says otherwise. */
-    void keepFlagsDisabled(String last) {
-        Text undone = text;
-        if (undone != null && !options.enableFlags()) {
-            KilledFlags flags = KilledFlags.of(item.name().value());
-            List<String> killed = flags.enabledBy(last, undone.content);
+    /** Keeps killed flags disabled, unless the request says otherwise. */
+    void keepFlagsDisabled(@Nullable Text last, ItemHistory history) {
+        String undone = text == null ? "" : text.content;
+        List<String> killed = options.enableFlags() ? List.of() : history.killedFlagsEnabledBy(undone);
+        if (last != null && !killed.isEmpty()) {
             killed.forEach(flag -> kept.add(new Note(item.name(), flag, Reason.DISABLED_FLAG)));
-            text = new Text(undone.format, flags.disable(undone.content, killed));
+            text = new Text(last.format,
+                    KilledFlags.of(item.name().value()).keepDisabled(last.content, undone, killed));
         }
     }
 }

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** A text as settings that can be compared across versions. Documents are paired by their activation conditions. */
 final class SettingsText {
 
+    private static final Set<String> LOGINS = Set.of("user", "username", "login", "clientid", "accesskey",
+            "accesskeyid", "keyid");
+
     private final PropertyEdits text;
     private final List<Document> documents = new ArrayList<>();
     private final Map<Document, Integer> numbers = new HashMap<>();
@@ -30,7 +33,12 @@ final class SettingsText {
     /** @param ordinal among the documents with the same conditions */
     record Document(Map<String, String> conditions, int ordinal) {}
 
-    record Slot(Document document, String identity) {}
+    record Slot(Document document, String identity) {
+
+        private Slot parent() {
+            return new Slot(document, identity.substring(0, identity.lastIndexOf('.') + 1));
+        }
+    }
 
     /** @throws PropertyEditException if the text has no properties that can be edited */
     SettingsText(DocumentFormat format, String content) {
@@ -60,6 +68,13 @@ final class SettingsText {
 
     boolean hasSecret(Slot slot) {
         return Optional.ofNullable(get(slot)).filter(Setting::hasSecret).isPresent();
+    }
+
+    /** Returns those of some settings that name the account of a secret beside them. The two only work as a pair. */
+    List<Slot> loginsOf(List<Slot> secrets, List<Slot> candidates) {
+        Set<Slot> parents = secrets.stream().map(Slot::parent).collect(Collectors.toSet());
+        return candidates.stream().filter(slot -> parents.contains(slot.parent()) && !hasSecret(slot)
+                && LOGINS.contains(slot.identity.substring(slot.identity.lastIndexOf('.') + 1))).toList();
     }
 
     /** Returns the settings that differ from another text's, without activation conditions. */

@@ -121,7 +121,7 @@ final class UndoPlan {
     /** @param target the version that the text may be equal to */
     private void end(ItemKey item, ItemUndo undo, ItemHistory history, @Nullable Release target) {
         Optional<Release> last = history.lastCurrent().flatMap(entry -> items.findVersion(item, entry.version()));
-        undo.keepFlagsDisabled(last.map(Release::content).orElse(""));
+        undo.keepFlagsDisabled(Text.of(last.orElse(null)), history);
         Release current = items.findRelease(item).orElse(null);
         Text text = undo.text();
         if (!Objects.equals(text, Text.of(current))) {

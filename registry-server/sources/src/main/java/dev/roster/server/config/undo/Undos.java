@@ -141,6 +141,11 @@ public final class Undos {
 
     private Undone propose(ReadView view, Caller caller, NamespaceName namespace, About about, UndoPlan plan,
             boolean preview) {
+        if (plan.changes.size() > ChangePlan.MAX_CHANGES) {
+            throw new InvalidArgumentException("application", plan.changes.size() + " items", "an undo of at most "
+                    + ChangePlan.MAX_CHANGES
+                    + " items under review. Restore one application at a time, or declare an emergency");
+        }
         var _ = changeSets.preview(view, caller, namespace, plan.changes);
         List<Release> approved = releases.preview(caller, view,
                 _ -> ChangePlan.of(caller.name(), plan.changes).exempt(WriteRules.Exemption.APPROVED));
@@ -162,6 +167,9 @@ public final class Undos {
                 .collect(Collectors.joining(", "));
         return new UndoConflictException("Nothing was undone, because of conflicts: " + named
                 + (conflicts.size() > MAX_NAMED ? " and " + (conflicts.size() - MAX_NAMED) + " more" : "")
-                + ". A preview lists them. Set conflicts to keep or overwrite");
+                + ". A preview lists them. "
+                + (conflicts.stream().anyMatch(one -> one.reason() == Undone.Reason.GRAY_RELEASE)
+                        ? "Abort the gray release, or set conflicts to keep"
+                        : "Set conflicts to keep or overwrite"));
     }
 }

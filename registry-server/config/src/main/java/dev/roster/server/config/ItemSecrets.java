@@ -1,0 +1,52 @@
+package dev.roster.server.config;
+
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.secret.KeptSecrets;
+import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.store.ReadView;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Applies {@link KeptSecrets} to an item as it is stored. */
+final class ItemSecrets {
+
+    /** Limit (Configuration): Recent versions of an item whose secrets are recognized by their value. */
+    static final int RECENT_VERSIONS = 10;
+
+    private final KeptSecrets kept;
+    private final DocumentFormat format;
+    private final String content;
+
+    /** @param readsSecrets whether the caller may */
+    ItemSecrets(ReadView view, SecretVault vault, ItemKey item, boolean readsSecrets) {
+        ConfigView items = new ConfigView(view);
+        Optional<Release> current = items.findRelease(item);
+        this.format = current.map(release -> release.entry().format()).orElse(DocumentFormat.TEXT);
+        this.content = current.map(Release::content).orElse("");
+        Set<String> tokens = new HashSet<>(readsSecrets ? SecretText.tokens(content) : List.of());
+        List<KeptSecrets.Stored> earlier = new ArrayList<>();
+        if (readsSecrets) {
+            for (ReleaseEntry entry : items.history(item, Long.MAX_VALUE, RECENT_VERSIONS).versions()) {
+                items.findVersion(item, entry.version())
+                        .filter(version -> SecretText.hasToken(version.content())
+                                && tokens.addAll(SecretText.tokens(version.content())))
+                        .ifPresent(version -> earlier
+                                .add(new KeptSecrets.Stored(version.entry().format(), version.content())));
+            }
+        }
+        this.kept = new KeptSecrets(vault, item.secretPlace(), readsSecrets, earlier);
+    }
+
+    Publication mark(Publication document) {
+        return document.with(kept.mark(format, content, document.format(), document.content()));
+    }
+
+    List<DocumentText> exposed(Publication document) {
+        return kept.exposed(format, content, document.format(), document.content());
+    }
+}
