@@ -92,6 +92,8 @@ final class RandomChanges {
         this.accepted = accepted;
         this.model = new ChangeModel(center);
         this.texts = new RandomTexts(random, center, model);
+        commit();
+        model.check(false);
         this.backup = center.backup();
         this.saved = model.save();
         add(22, "publish", (user, item) -> apply(user, change(user, item), reason(user)));
