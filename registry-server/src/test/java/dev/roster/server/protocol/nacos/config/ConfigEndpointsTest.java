@@ -147,7 +147,8 @@ class ConfigEndpointsTest extends ServerTest {
         assertThat(plain).isEqualTo("a: \"hidden\"");
         assertThat(poll(NacosItems.md5(plain), 0)).isEmpty();
         assertThat(at(call("GET", "/v2/cs/config", ""), "/data")).isEqualTo(plain);
-        assertThat(publish(plain + "\nb: 1", "").body()).contains("{secret}").doesNotContain("hidden");
+        assertThat(publish(plain + "\nb: 1", "").body()).isEqualTo("true");
+        assertThat(call("GET", V1, "").body()).isEqualTo(plain + "\nb: 1");
 
         useToken("\"role\": \"editor\"");
         assertThat(call("GET", V1, "").statusCode()).isEqualTo(403);
