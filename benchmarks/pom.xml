@@ -26,6 +26,10 @@
             <artifactId>registry-api</artifactId>
         </dependency>
         <dependency>
+            <groupId>tools.jackson.core</groupId>
+            <artifactId>jackson-databind</artifactId>
+        </dependency>
+        <dependency>
             <groupId>dev.roster</groupId>
             <artifactId>registry-server</artifactId>
             <scope>runtime</scope>
