@@ -347,8 +347,30 @@ class MembershipTest {
      * Makes a change, and repeats it where operators are told to: during an election, while another change is pending,
      * and while the leader has not yet received a learner's acknowledgement.
      */
-    private void change(String by, MembershipChange change) throws Exception {
+    private void attempt(String by, MembershipChange change) throws Exception {
         await(change + " has its turn").atMost(LONG).until(() -> hasBeenMade(by, change));
+    }
+
+    /** Makes a change, once more if an election leaves its outcome unknown. */
+    private void change(String by, MembershipChange change) throws Exception {
+        try {
+            attempt(by, change);
+        } catch (ExecutionException e) {
+            rethrowUnless(e, Reason.LEADER_CHANGED);
+            try {
+                attempt(by, change);
+            } catch (ExecutionException again) {
+                // The first attempt was applied.
+                rethrowUnless(again, Reason.EXISTS, Reason.UNKNOWN_MEMBER, Reason.NOTHING_TO_DO);
+            }
+        }
+    }
+
+    private static void rethrowUnless(ExecutionException e, Reason... reasons) throws ExecutionException {
+        if (!(e.getCause() instanceof MembershipRefusedException refused
+                && List.of(reasons).contains(refused.reason()))) {
+            throw e;
+        }
     }
 
     private boolean hasBeenMade(String by, MembershipChange change) throws Exception {
@@ -367,7 +389,7 @@ class MembershipTest {
 
     private Reason refusal(String by, MembershipChange change) throws Exception {
         try {
-            change(by, change);
+            attempt(by, change);
         } catch (ExecutionException e) {
             if (e.getCause() instanceof MembershipRefusedException refused) {
                 return refused.reason();
