@@ -53,6 +53,7 @@ import dev.roster.api.config.ConfigImportRun;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigMetadata;
 import dev.roster.api.config.ConfigOverride;
+import dev.roster.api.config.ConfigPreview;
 import dev.roster.api.config.ConfigSchema;
 import dev.roster.api.config.ConfigSchemaRequest;
 import dev.roster.api.config.ConfigSummary;
@@ -123,6 +124,8 @@ import dev.roster.api.config.SecretKeys;
 import dev.roster.api.config.SecretRotation;
 import dev.roster.api.config.SuppliedMetadata;
 import dev.roster.api.config.UndeleteRequest;
+import dev.roster.api.config.UndoRequest;
+import dev.roster.api.config.UndoResult;
 import dev.roster.api.coordination.ArrivalRequest;
 import dev.roster.api.coordination.Barrier;
 import dev.roster.api.coordination.BarrierArrival;
@@ -262,7 +265,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ChangeSetActionRequest.class, ChangeSetDraft.class, ChangeSetRequest.class, ChangeSetSummary.class,
             ChangeSetVerdict.class, ChangedConfig.class, ConfigAdoption.class, ConfigChangeRequest.class,
             ConfigChanges.class, ConfigChangesRequest.class, ConfigCheck.class, ConfigClient.class,
-            ConfigComparison.class, ConfigCopyRequest.class, ConfigDetails.class, ConfigDetailsRequest.class,
+            ConfigComparison.class, ConfigCopyRequest.class, ConfigPreview.class, UndoRequest.class, UndoResult.class,
+            ConfigDetails.class, ConfigDetailsRequest.class,
             EnvironmentSpecific.class, EnvironmentSpecificRequest.class, PromotableItem.class, PromotableProperty.class,
             PromotedProperty.class, PromotionComparison.class, PromotionDraft.class, PromotionRequest.class,
             PromotionResult.class, PropertyMark.class,
