@@ -32,7 +32,6 @@
         <dependency>
             <groupId>dev.roster</groupId>
             <artifactId>registry-server</artifactId>
-            <scope>runtime</scope>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>

@@ -1,9 +1,11 @@
 package dev.roster.benchmarks.server;
 
 import dev.roster.benchmarks.measure.HttpCalls;
+import dev.roster.server.trust.MasterKeys;
 import dev.roster.test.RosterCluster;
 import java.net.URI;
 import java.net.http.HttpRequest;
+import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,7 +42,9 @@ public final class ChangeCosts {
     /** Runs the benchmark and prints its tables. */
     public static void main(String[] args) {
         int rounds = args.length > 0 ? Integer.parseInt(args[0]) : 15;
-        try (RosterCluster server = RosterCluster.start(1, member -> member.untunedJvm());
+        String masterKey = MasterKeys.random(new SecureRandom());
+        try (RosterCluster server = RosterCluster.start(1,
+                member -> member.untunedJvm().property("roster.secrets.master-key", masterKey));
                 HttpCalls http = new HttpCalls(server.addresses().getFirst())) {
             ChangeCosts costs = new ChangeCosts(http, server.token());
             System.out.printf(
