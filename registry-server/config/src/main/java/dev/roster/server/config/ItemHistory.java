@@ -2,15 +2,11 @@ package dev.roster.server.config;
 
 import dev.roster.server.config.ConfigException.HistoryPrunedException;
 import dev.roster.server.config.ReleaseEntry.Action;
-import dev.roster.server.config.check.KilledFlags;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import java.time.Instant;
-import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -86,51 +82,9 @@ public final class ItemHistory {
         return states.stream().filter(entry -> entry.action() != Action.DELETED).findFirst();
     }
 
-    /**
-     * Returns the flags that were last disabled, and that a text would enable, by name. That includes a disabled flag that it
-     * removes, if the shared set has it enabled.
-     *
-     * @param next empty for a deletion
-     */
-    public List<String> killedFlagsEnabledBy(String next) {
-        KilledFlags flags = KilledFlags.of(item.name().value());
-        Optional<ItemKey> sharedItem = flags.sharedItem()
-                .map(name -> new ItemKey(item.namespace(), new ItemName(name)));
-        if (sharedItem.isEmpty()) {
-            return List.of();
-        }
-        Map<String, Boolean> now = view.findRelease(item).map(current -> flags.states(current.content()))
-                .orElse(Map.of());
-        Map<String, Boolean> then = flags.states(next);
-        List<String> enabled = then.keySet().stream().filter(flag -> then.getOrDefault(flag, false)).toList();
-        Map<String, Boolean> before = lastStates(flags, enabled);
-        Stream<String> uncovered = Stream.empty();
-        if (!sharedItem.get().equals(item)) {
-            view.findRelease(sharedItem.get())
-                    .ifPresent(shared -> flags.states(shared.content()).forEach((flag, on) -> {
-                        if (!on && !now.containsKey(flag)) {
-                            before.put(flag, false);
-                        }
-                    }));
-            List<String> removed = now.keySet().stream()
-                    .filter(flag -> !now.getOrDefault(flag, true) && !then.containsKey(flag)).toList();
-            Map<String, Boolean> shared = new ItemHistory(view, sharedItem.get()).lastStates(flags, removed);
-            uncovered = removed.stream().filter(flag -> shared.getOrDefault(flag, false));
-        }
-        return Stream.concat(enabled.stream().filter(flag -> !before.getOrDefault(flag, true)), uncovered).sorted()
-                .toList();
-    }
-
-    /** Returns whether flags were enabled in the last version that had them. */
-    private Map<String, Boolean> lastStates(KilledFlags flags, List<String> wanted) {
-        Map<String, Boolean> found = new HashMap<>();
-        for (Iterator<ReleaseEntry> older = states.iterator(); older.hasNext() && found.size() < wanted.size();) {
-            Map<String, Boolean> all = view.findVersion(item, older.next().version())
-                    .map(version -> flags.states(version.content())).orElse(Map.of());
-            wanted.stream().filter(all::containsKey)
-                    .forEach(flag -> found.putIfAbsent(flag, all.getOrDefault(flag, true)));
-        }
-        return found;
+    /** Returns the texts that were current, newest first. Each is read when it is needed. */
+    Stream<String> texts() {
+        return states.stream().flatMap(entry -> view.findVersion(item, entry.version()).stream()).map(Release::content);
     }
 
     /** Returns whether a version was current at some time since the given one. */

@@ -114,7 +114,7 @@ public final class WriteRules {
                 && !history.wasCurrentSince(restored, decision.entry().publishedAt().minus(Emergency.ON_CALL_REACH))) {
             throw Emergency.tooOld();
         }
-        List<String> enabled = history.killedFlagsEnabledBy(decision.content());
+        List<String> enabled = new DisabledFlags(items, item).enabledBy(decision.content());
         if (!enabled.isEmpty()) {
             throw ForbiddenException.ofOnCall("not enable the disabled flag " + enabled.getFirst());
         }
@@ -175,6 +175,12 @@ public final class WriteRules {
             }
             unmarked(kept).requireAllowed(item, checks);
             return vault.seal(view, item.secretPlace(), kept.format(), kept.content());
+        }
+
+        /** Validates a repair that has to be reviewed, and returns it as it is stored. */
+        public SecretVault.Sealed draft(ItemChange.Repair repair) {
+            Publication kept = repaired(repair.item(), repair.publication());
+            return vault.seal(view, repair.item().secretPlace(), kept.format(), kept.content());
         }
 
         private ChangeDecision decide(ItemChange change, String author) {

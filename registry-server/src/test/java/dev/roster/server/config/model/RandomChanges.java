@@ -228,8 +228,11 @@ final class RandomChanges {
         ItemKey drafted = set.drafts().isEmpty() || random.nextInt(4) == 0
                 ? item
                 : new ItemKey(item.namespace(), pick(set.drafts()).item());
-        var _ = center.sets.saveDraft(user, set.key(), set.number(), change(user, drafted));
-        model.wrote(set.key(), user);
+        // Colleagues often work on one draft, and then only the last of them is named in it.
+        for (Caller author : random.nextBoolean() ? List.of(user) : List.of(user, pick(EDITORS), user)) {
+            set = center.sets.saveDraft(author, set.key(), set.number(), change(author, drafted));
+            model.wrote(set.key(), author);
+        }
     }
 
     private List<ChangeSet> pending(ItemKey item) {
@@ -283,8 +286,8 @@ final class RandomChanges {
                     String draft = center.sets.getDraft(ADMIN, set.key(), item.name()).content();
                     String current = center.view().findRelease(new ItemKey(PROD, item.name())).map(Release::content)
                             .orElse("");
-                    assertThat(KilledFlags.of(item.name().value()).enabledBy(current,
-                            Objects.requireNonNullElse(draft, ""))).isEmpty();
+                    assertThat(enabledFlags(item.name().value(), current, Objects.requireNonNullElse(draft, "")))
+                            .isEmpty();
                     return Collections.singletonList(draft == null ? null : SecretText.mask(draft));
                 });
     }
@@ -339,9 +342,16 @@ final class RandomChanges {
         String before = flagText(namespace);
         action.run();
         if (checked) {
-            assertThat(KilledFlags.of("roster.flags.orders").enabledBy(before, flagText(namespace))).as("enabled flags")
+            assertThat(enabledFlags("roster.flags.orders", before, flagText(namespace))).as("enabled flags")
                     .isEmpty();
         }
+    }
+
+    private static List<String> enabledFlags(String item, String current, String next) {
+        Map<String, Boolean> before = KilledFlags.of(item).states(current);
+        return KilledFlags.of(item).states(next).entrySet().stream()
+                .filter(flag -> flag.getValue() && !before.getOrDefault(flag.getKey(), true)).map(Map.Entry::getKey)
+                .toList();
     }
 
     private String flagText(NamespaceName namespace) {

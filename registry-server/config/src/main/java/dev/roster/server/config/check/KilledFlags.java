@@ -1,7 +1,6 @@
 package dev.roster.server.config.check;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -43,13 +42,5 @@ public interface KilledFlags {
      */
     default String keepDisabled(String current, String next, Collection<String> flags) {
         return next;
-    }
-
-    /** Returns the flags that are disabled in the current text, and enabled in the next, by name. */
-    default List<String> enabledBy(String current, String next) {
-        Map<String, Boolean> before = states(current);
-        return states(next).entrySet().stream()
-                .filter(flag -> flag.getValue() && !before.getOrDefault(flag.getKey(), true))
-                .map(Map.Entry::getKey).sorted().toList();
     }
 }

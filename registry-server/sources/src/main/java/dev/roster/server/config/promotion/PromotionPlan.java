@@ -2,6 +2,8 @@ package dev.roster.server.config.promotion;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ChangePlan;
+import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.DisabledFlags;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
@@ -119,26 +121,39 @@ final class PromotionPlan {
             case Result.Same() -> throw new InvalidArgumentException("items", item, "an item that differs");
             case Result.Blocked(Obstacle obstacle, String problem) ->
                 throw rejection("items", item.value(), obstacle, List.of(item), problem);
-            case Result.Deletion() -> space.delete(item);
+            case Result.Deletion() -> put(item, space.stored(route.target(item)).orElseThrow().entry().format(), null,
+                    List.of(), enableFlags);
             case Result.Text(DocumentFormat format, String content, List<Change> stay) -> {
                 count(content);
-                KilledFlags flags = KilledFlags.of(item.value());
-                String current = space.stored(route.target(item)).map(Release::content).orElse("");
-                List<String> killed = enableFlags ? List.of() : flags.enabledBy(current, content);
-                String text = flags.disable(content, killed);
-                if (!killed.isEmpty() && text.equals(current)) {
-                    throw new InvalidArgumentException("items", item,
-                            "enableFlags, since it differs only in flags that are disabled in "
-                                    + route.to() + ", such as " + killed.getFirst());
-                }
-                space.put(item, format, text);
-                kept.put(item, Stream.concat(stay.stream(), killed.stream()
-                        .map(flag -> new Change("flags." + flag + ".state", "DISABLED", "DISABLED",
-                                Obstacle.ENVIRONMENT_SPECIFIC)))
-                        .toList());
+                put(item, format, content, stay, enableFlags);
                 space.stored(route.source(item)).ifPresent(copiedFrom::add);
             }
         }
+    }
+
+    /** @param content null to delete the item; it stays if that would enable a disabled flag */
+    private void put(ItemName item, DocumentFormat format, @Nullable String content, List<Change> stay,
+            boolean enableFlags) {
+        String next = Objects.requireNonNullElse(content, "");
+        List<String> killed = enableFlags
+                ? List.of()
+                : new DisabledFlags(new ConfigView(space.view), route.target(item)).enabledBy(next);
+        if (content == null && killed.isEmpty()) {
+            space.delete(item);
+            return;
+        }
+        String current = space.stored(route.target(item)).map(Release::content).orElse("");
+        String text = killed.isEmpty() ? next : KilledFlags.of(item.value()).keepDisabled(current, next, killed);
+        if (!killed.isEmpty() && text.equals(current)) {
+            throw new InvalidArgumentException("items", item,
+                    "enableFlags, since it differs only in flags that are disabled in "
+                            + route.to() + ", such as " + killed.getFirst());
+        }
+        space.put(item, format, text);
+        kept.put(item, Stream.concat(stay.stream(), killed.stream()
+                .map(flag -> new Change("flags." + flag + ".state", "DISABLED", "DISABLED",
+                        Obstacle.ENVIRONMENT_SPECIFIC)))
+                .toList());
     }
 
     private void count(String content) {

@@ -1,6 +1,6 @@
 package dev.roster.server.config.undo;
 
-import dev.roster.server.config.ItemHistory;
+import dev.roster.server.config.DisabledFlags;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.check.DocumentChecks;
@@ -180,9 +180,9 @@ final class ItemUndo {
     }
 
     /** Keeps killed flags disabled, unless the request says otherwise. */
-    void keepFlagsDisabled(@Nullable Text last, ItemHistory history) {
+    void keepFlagsDisabled(@Nullable Text last, DisabledFlags disabled) {
         String undone = text == null ? "" : text.content;
-        List<String> killed = options.enableFlags() ? List.of() : history.killedFlagsEnabledBy(undone);
+        List<String> killed = options.enableFlags() ? List.of() : disabled.enabledBy(undone);
         if (last != null && !killed.isEmpty()) {
             killed.forEach(flag -> kept.add(new Note(item.name(), flag, Reason.DISABLED_FLAG)));
             text = new Text(last.format,

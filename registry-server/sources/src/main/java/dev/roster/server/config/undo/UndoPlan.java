@@ -4,6 +4,7 @@ import dev.roster.server.config.ConfigException.GrayReleaseRunningException;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ConfigException.UndoConflictException;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.DisabledFlags;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemHistory;
@@ -121,7 +122,7 @@ final class UndoPlan {
     /** @param target the version that the text may be equal to */
     private void end(ItemKey item, ItemUndo undo, ItemHistory history, @Nullable Release target) {
         Optional<Release> last = history.lastCurrent().flatMap(entry -> items.findVersion(item, entry.version()));
-        undo.keepFlagsDisabled(Text.of(last.orElse(null)), history);
+        undo.keepFlagsDisabled(Text.of(last.orElse(null)), new DisabledFlags(items, item));
         Release current = items.findRelease(item).orElse(null);
         Text text = undo.text();
         if (!Objects.equals(text, Text.of(current))) {
