@@ -214,6 +214,27 @@ class UndoApiTest extends NamespaceTest {
     }
 
     @Test
+    void aReviewedUndoSkipsTheSchemaUntilItsDraftIsEdited() {
+        User ann = user("ann", "editor", false);
+        admin().publish("orders", "yaml", "a: 1\nb: 1\n");
+        String undo = "{'changeSet': " + publishSet("orders", "yaml", "a: 2\nb: 1\n") + "}";
+        admin().publish("orders", "yaml", "a: 2\nb: 2\n");
+        requireReview();
+        long edited = ann.ok("POST", UNDO, undo).get("changeSet").asLong();
+        assertThat(ann.act(edited, "reopen").statusCode()).isEqualTo(200);
+        ann.draft(edited, "orders", "yaml", "a: 0\n");
+        ann.act(edited, "request_review");
+        admin().ok("PUT", "/configs/orders/schema", "{'schema': '{\\'properties\\': {\\'a\\': {\\'minimum\\': 2}}}'}");
+
+        long merged = ann.ok("POST", UNDO, undo).get("changeSet").asLong();
+        List.of(edited, merged).forEach(set -> admin().act(set, "approve"));
+
+        assertThat(ann.act(edited, "publish").body()).contains("minimum");
+        assertThat(ann.act(merged, "publish").statusCode()).isEqualTo(200);
+        assertThat(admin().content("orders")).isEqualTo("a: 1\nb: 2\n");
+    }
+
+    @Test
     void onCallReachesBackOneDay() {
         admin().publish("orders", "yaml", "a: 1\n");
 

@@ -14,6 +14,7 @@ final class ChangeSetKeys {
     private static final String LAST = "config/changeset-last/";
     private static final String DUE = "config/changeset-due/";
     private static final String DRAFT = "config/draft/";
+    private static final String REPAIR = "config/changeset-repair/";
 
     private ChangeSetKeys() {}
 
@@ -32,6 +33,14 @@ final class ChangeSetKeys {
 
     static Key authors(ChangeSetKey key) {
         return Key.of("config/changeset-authors/" + path(key));
+    }
+
+    static Key repair(ChangeSetKey key, ItemName item) {
+        return Key.of(REPAIR + path(key) + '/' + item);
+    }
+
+    static KeyRange repairs(ChangeSetKey key) {
+        return KeyRange.prefix(REPAIR + path(key) + '/');
     }
 
     static Key open(ChangeSetKey key) {

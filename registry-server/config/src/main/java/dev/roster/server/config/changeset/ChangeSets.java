@@ -6,7 +6,6 @@ import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
-import dev.roster.server.config.Publication;
 import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.changeset.ChangeSet.About;
 import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
@@ -255,19 +254,17 @@ public final class ChangeSets {
         String content = draft.content();
         List<Operation> operations = new ArrayList<>(Approvals.remember(view, set, draft.entry().item()));
         operations.add(content == null ? new DeleteKeys(contentKey) : new PutKey(contentKey, ChangeSetRecord.writeText(content)));
+        operations.addAll(Drafts.noteRepair(view, set, change));
         return new ChangeSetUpdate(set.withDrafts(drafts), sealed.compares(), operations);
     }
 
     /** Validates the document of a change, and returns it with its secrets encrypted; an empty one if it has none. */
     private static SecretVault.Sealed sealed(ReadView view, ChangeSet set, ItemChange change, WriteRules.Judge judge) {
-        Publication document = switch (change) {
-            case ItemChange.Publish publish -> publish.publication();
-            case ItemChange.Repair repair -> repair.publication();
-            default -> null;
+        return switch (change) {
+            case ItemChange.Publish(var item, var document, var _) -> judge.draft(item, document, Drafts.withSecrets(view, set, item.name()));
+            case ItemChange.Repair repair -> judge.draft(repair);
+            default -> new SecretVault.Sealed("", List.of());
         };
-        return document == null
-                ? new SecretVault.Sealed("", List.of())
-                : judge.draft(change.item(), document, Drafts.withSecrets(view, set, change.item().name()));
     }
 
     /**
@@ -317,7 +314,7 @@ public final class ChangeSets {
         operations.add(new PutKey(ChangeSetKeys.set(key), ChangeSetRecord.write(set)));
         operations.add(new PutKey(ChangeSetKeys.open(key), ChangeSetRecord.writeNumber(key.id())));
         finishedBefore(view, key.namespace(), key.id() - KEPT + 1)
-                .ifPresent(old -> operations.addAll(List.of(new DeleteKeys(ChangeSetKeys.set(old)), new DeleteKeys(ChangeSetKeys.authors(old)))));
+                .ifPresent(old -> operations.addAll(List.of(new DeleteKeys(ChangeSetKeys.set(old)), new DeleteKeys(ChangeSetKeys.authors(old)), new DeleteKeys(ChangeSetKeys.repairs(old)))));
         List<Compare> compares = new ArrayList<>();
         compares.add(
                 seen.map(found -> Compare.modifiedAt(last, found.modified())).orElseGet(() -> Compare.absent(last)));

@@ -12,8 +12,11 @@ import dev.roster.server.config.changeset.ChangeSetException.DraftNotFoundExcept
 import dev.roster.server.config.changeset.ChangeSets.Draft;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -79,14 +82,29 @@ final class Drafts {
             case PUBLISH -> {
                 DocumentFormat format = Objects.requireNonNull(entry.format());
                 String content = Objects.requireNonNull(read(view, set, entry.item()).content());
-                yield new ItemChange.Publish(item, new Publication(format, content, entry.comment()),
-                        base == null ? new Expectation.Absent() : new Expectation.Version(base));
+                Expectation expected = base == null ? new Expectation.Absent() : new Expectation.Version(base);
+                yield isRepair(view, set, entry)
+                        ? new ItemChange.Repair(item, new Publication(format, content, entry.comment(), false), expected)
+                        : new ItemChange.Publish(item, new Publication(format, content, entry.comment()), expected);
             }
             case ROLL_BACK -> new ItemChange.RollBack(item, base, Objects.requireNonNull(entry.toVersion()),
                     entry.comment());
             case DELETE -> new ItemChange.Delete(item, base, entry.comment());
             case UNDELETE -> new ItemChange.Undelete(item, base, entry.comment());
         };
+    }
+
+    /** Returns what stores whether a draft is a repair. The key has the draft's time, since earlier releases do not delete it. */
+    static List<Operation> noteRepair(ReadView view, ChangeSet set, ItemChange change) {
+        Key key = ChangeSetKeys.repair(set.key(), change.item().name());
+        return change instanceof ItemChange.Repair
+                ? List.of(new Operation.PutKey(key, ChangeSetRecord.writeNumber(set.updatedAt().toEpochMilli())))
+                : view.find(key).<Operation>map(_ -> new Operation.DeleteKeys(key)).stream().toList();
+    }
+
+    private static boolean isRepair(ReadView view, ChangeSet set, DraftEntry entry) {
+        return view.find(ChangeSetKeys.repair(set.key(), entry.item()))
+                .filter(found -> ChangeSetRecord.readNumber(found) == entry.savedAt().toEpochMilli()).isPresent();
     }
 
     private static long base(Expectation expected) {

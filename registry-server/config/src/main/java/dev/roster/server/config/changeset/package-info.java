@@ -11,6 +11,7 @@
  * <li>{@code config/changeset/<namespace>/<id>}: a change set without the content of its drafts
  * <li>{@code config/changeset-open/<namespace>/<id>}: there while the change set is neither published nor abandoned
  * <li>{@code config/changeset-authors/<namespace>/<id>}: the users whose drafts were replaced or removed
+ * <li>{@code config/changeset-repair/<namespace>/<id>/<item>}: when an undo saved a merged draft, in milliseconds since 1970
  * <li>{@code config/changeset-last/<namespace>}: the highest id assigned
  * <li>{@code config/changeset-due/<seconds since 1970>/<namespace>/<id>}: when a change set is to be published
  * <li>{@code config/draft/<namespace>/<id>/<item>}: the document of a draft that publishes one
