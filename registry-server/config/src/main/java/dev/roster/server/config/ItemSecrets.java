@@ -6,6 +6,7 @@ import dev.roster.server.config.secret.KeptSecrets;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RecordingView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Set;
 /** Applies {@link KeptSecrets} to an item as it is stored. */
 final class ItemSecrets {
 
-    /** Limit (Configuration): Recent versions of an item whose secrets are recognized by their value. */
+    /** Limit (Configuration): Recent versions of an item whose secrets stay secrets. */
     static final int RECENT_VERSIONS = 10;
 
     private final KeptSecrets kept;
@@ -24,20 +25,19 @@ final class ItemSecrets {
 
     /** @param readsSecrets whether the caller may */
     ItemSecrets(ReadView view, SecretVault vault, ItemKey item, boolean readsSecrets) {
-        ConfigView items = new ConfigView(view);
+        // Every new version changes a key that its successor's transaction compares.
+        ConfigView items = new ConfigView(RecordingView.covered(view));
         Optional<Release> current = items.findRelease(item);
         this.format = current.map(release -> release.entry().format()).orElse(DocumentFormat.TEXT);
         this.content = current.map(Release::content).orElse("");
-        Set<String> tokens = new HashSet<>(readsSecrets ? SecretText.tokens(content) : List.of());
+        Set<String> tokens = new HashSet<>(SecretText.tokens(content));
         List<KeptSecrets.Stored> earlier = new ArrayList<>();
-        if (readsSecrets) {
-            for (ReleaseEntry entry : items.history(item, Long.MAX_VALUE, RECENT_VERSIONS).versions()) {
-                items.findVersion(item, entry.version())
-                        .filter(version -> SecretText.hasToken(version.content())
-                                && tokens.addAll(SecretText.tokens(version.content())))
-                        .ifPresent(version -> earlier
-                                .add(new KeptSecrets.Stored(version.entry().format(), version.content())));
-            }
+        for (ReleaseEntry entry : items.history(item, Long.MAX_VALUE, RECENT_VERSIONS).versions()) {
+            items.findVersion(item, entry.version())
+                    .filter(version -> SecretText.hasToken(version.content())
+                            && tokens.addAll(SecretText.tokens(version.content())))
+                    .ifPresent(version -> earlier
+                            .add(new KeptSecrets.Stored(version.entry().format(), version.content())));
         }
         this.kept = new KeptSecrets(vault, item.secretPlace(), readsSecrets, earlier);
     }

@@ -99,6 +99,17 @@ class WriteRulesApiTest extends NamespaceTest {
     }
 
     @Test
+    void aSecretStaysOneWhenACallerWhoCannotReadItTriesAgain() {
+        admin().publish("orders", "yaml", "a: 1\n");
+        admin().publish("orders", "yaml", "a: 2\npassword: '{secret}hunter2'\n");
+        admin().ok("POST", "/configs/orders/rollback", "{'toVersion': 1}");
+
+        user("pipeline", "editor", false).publish("orders", "yaml", "a: 2\npassword: hunter2\n");
+
+        assertThat(admin().masked("orders")).contains("a: 2", MASK).doesNotContain("hunter2");
+    }
+
+    @Test
     void aSecretIsNotExposedInAnotherValueOrAComment() {
         User ann = user("ann", "editor", true);
         ann.publish("orders", "yaml", "password: '{secret}Sup3rS3cret'\n");
@@ -302,6 +313,19 @@ class WriteRulesApiTest extends NamespaceTest {
         assertThat(List.of(evaluated("a"), evaluated("b"))).containsOnly("DISABLED");
         promote(admin(), "'items': ['roster.flags.orders'], 'enableFlags': true");
         assertThat(evaluated("a")).isEqualTo("STATIC");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPromotionDoesNotUncoverAKilledFlagInTheSharedSet(boolean sourceHasSet) {
+        User stage = admin().in(namespace + "-stage");
+        stage.publish(sourceHasSet ? "roster.flags.orders" : "orders", "json", "{'flags': {}}");
+        admin().publish("roster.flags.application", "json", flags("ENABLED", "ENABLED"));
+        admin().publish("roster.flags.orders", "json", flags("DISABLED", "ENABLED"));
+
+        promote(admin(), "'items': ['roster.flags.orders']");
+
+        assertThat(List.of(evaluated("a"), evaluated("b"))).containsExactly("DISABLED", "FLAG_NOT_FOUND");
     }
 
     @Test

@@ -24,6 +24,11 @@ public final class RecordingView implements ReadView {
         this.view = view;
     }
 
+    /** Returns a view whose reads are not recorded, for keys that change only together with one whose read is. */
+    public static ReadView covered(ReadView view) {
+        return view instanceof RecordingView recording ? recording.view : view;
+    }
+
     /** Returns the compares; empty if they are too many, or if a read cannot be expressed by them. */
     public Optional<Set<Compare>> compares() {
         return complete && compares.size() <= MAX_COMPARES ? Optional.of(compares) : Optional.empty();

@@ -65,7 +65,7 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
         return exposed(storedFormat, stored, format, content, plaintexts, new SecretSearch(plaintexts, stored));
     }
 
-    private static List<DocumentText> exposed(DocumentFormat storedFormat, String stored, DocumentFormat format,
+    private List<DocumentText> exposed(DocumentFormat storedFormat, String stored, DocumentFormat format,
             String content, Set<String> plaintexts, SecretSearch search) {
         Set<String> secretNames = new HashSet<>();
         Map<Slot, Set<String>> plainValues = new HashMap<>();
@@ -78,6 +78,11 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
                 plainValues.computeIfAbsent(slot, _ -> new HashSet<>()).add(property.value);
             }
         });
+        earlier.forEach(version -> slots(version.format, version.content).forEach((property, slot) -> {
+            if (SecretText.hasToken(property.value)) {
+                secretNames.add(slot.name);
+            }
+        }));
         Map<Property, Slot> next = slots(format, content);
         return DocumentTexts.select(format, content, (document, path, value) -> {
             Slot slot = Objects.requireNonNull(next.get(new Property(document, path, value)));

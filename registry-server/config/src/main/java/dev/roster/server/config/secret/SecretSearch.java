@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Finds the values of secrets inside other text, in linear time. Holds plaintext, and must never be exposed. */
+/** Finds the values of secrets inside other text, looking them up by their beginning. Holds plaintext, and must never be exposed. */
 final class SecretSearch {
 
     /** A shorter value is found by chance in the URLs and comments of a document. */
