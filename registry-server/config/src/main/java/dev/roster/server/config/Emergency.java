@@ -60,7 +60,7 @@ public record Emergency(String by, String reason, long changeSet, boolean onCall
         }
         caller.requirePerson();
         caller.require(Role.ADMIN, AccessScope.of(namespace));
-        return new Emergency(caller.name(), checked(reason), changeSet);
+        return new Emergency(caller.name(), checked("emergency", reason), changeSet);
     }
 
     /**
@@ -71,6 +71,12 @@ public record Emergency(String by, String reason, long changeSet, boolean onCall
      */
     public static @Nullable Emergency toUndo(Caller caller, NamespaceName namespace, List<AccessScope> items,
             @Nullable String reason) {
+        return toUndo(caller, namespace, items, reason, "emergency");
+    }
+
+    /** Does the same for a request that has the reason in another field. */
+    public static @Nullable Emergency toUndo(Caller caller, NamespaceName namespace, List<AccessScope> items,
+            @Nullable String reason, String field) {
         boolean onCall = !caller.may(Role.ADMIN, AccessScope.of(namespace))
                 && items.stream().allMatch(caller::isOnCall);
         if (!onCall || (reason == null && items.stream().allMatch(item -> caller.may(Role.EDITOR, item)))) {
@@ -78,7 +84,7 @@ public record Emergency(String by, String reason, long changeSet, boolean onCall
             return of(caller, namespace, reason, 0);
         }
         items.forEach(caller::requireOnCall);
-        return new Emergency(caller.name(), checked(reason), 0, true);
+        return new Emergency(caller.name(), checked(field, reason), 0, true);
     }
 
     /** Denies a user who is on call a state that ended too long ago. */
@@ -93,9 +99,9 @@ public record Emergency(String by, String reason, long changeSet, boolean onCall
                 .ofOnCall("restore only what was current in the last " + ON_CALL_REACH.toHours() + " hours");
     }
 
-    private static String checked(@Nullable String reason) {
+    private static String checked(String field, @Nullable String reason) {
         if (reason == null || !REASON.matcher(reason).matches()) {
-            throw new InvalidArgumentException("emergency", reason,
+            throw new InvalidArgumentException(field, reason,
                     "why this cannot wait for review, in one line of 1 to " + MAX_REASON_CHARACTERS + " characters");
         }
         return reason;

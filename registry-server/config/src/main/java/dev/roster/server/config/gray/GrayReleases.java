@@ -1,6 +1,5 @@
 package dev.roster.server.config.gray;
 
-import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigException;
@@ -249,11 +248,8 @@ public final class GrayReleases {
     public GrayRelease abort(Caller caller, ItemKey item, long version, long expectedNumber,
             @Nullable String comment) {
         Publication.checkComment(comment);
-        if (comment == null && !caller.may(Role.EDITOR, item.place()) && caller.isOnCall(item.place())) {
-            throw new InvalidArgumentException("comment", null, "why you abort it while on call");
-        }
         Emergency onCall = Emergency.toUndo(caller, item.namespace(), List.of(item.place()),
-                caller.may(Role.EDITOR, item.place()) ? null : comment);
+                caller.may(Role.EDITOR, item.place()) ? null : comment, "comment");
         return change(item, version, expectedNumber, caller.name(), Kind.ABORTED, comment, onCall);
     }
 
