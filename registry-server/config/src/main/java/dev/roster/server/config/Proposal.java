@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Builds the transaction for a plan. Not thread-safe. */
 final class Proposal {
     private final ChangePlan plan;
+    private final List<NamespaceName> namespaces;
     private final @Nullable Emergency emergency;
     private final List<ChangeDecision> decisions;
     /** A set, because changes in one namespace share the compare on its data key. */
@@ -20,7 +21,9 @@ final class Proposal {
     private final List<Operation> further = new ArrayList<>();
 
     /** @param emergency null unless the changes are to be reviewed afterwards */
-    Proposal(ChangePlan plan, List<ChangeDecision> decisions, @Nullable Emergency emergency) {
+    Proposal(ChangePlan plan, List<NamespaceName> namespaces, List<ChangeDecision> decisions,
+            @Nullable Emergency emergency) {
+        this.namespaces = namespaces;
         this.emergency = emergency;
         this.plan = plan;
         this.decisions = new ArrayList<>(decisions);
@@ -53,7 +56,7 @@ final class Proposal {
     }
 
     List<NamespaceName> namespaces() {
-        return plan.changes().stream().map(change -> change.item().namespace()).distinct().toList();
+        return namespaces;
     }
 
     List<Release> versions() {

@@ -80,7 +80,7 @@ public final class WriteRules {
             throw new InvalidArgumentException("changes", bytes + " bytes of content",
                     "at most " + plan.size().maxContentBytes() + " bytes of content together");
         }
-        Proposal proposal = new Proposal(plan, decisions, emergency);
+        Proposal proposal = new Proposal(plan, namespaces, decisions, emergency);
         for (NamespaceName namespace : namespaces) {
             proposal.require(NamespaceRules.unchanged(view, namespace));
             requireRoom(view, namespace, proposal);
@@ -121,10 +121,12 @@ public final class WriteRules {
     }
 
     private static void requireRoom(ReadView view, NamespaceName namespace, Proposal proposal) {
-        long added = proposal.decisions().stream().filter(one -> one.state().item().namespace().equals(namespace))
-                .mapToLong(ChangeDecision::growth).sum();
         int most = NamespaceQuota.of(view, namespace).items();
-        if (added > 0 && most != NamespaceQuota.NONE) {
+        long added = most == NamespaceQuota.NONE
+                ? 0
+                : proposal.decisions().stream().filter(one -> one.state().item().namespace().equals(namespace))
+                        .mapToLong(ChangeDecision::growth).sum();
+        if (added > 0) {
             KeyRange items = ConfigKeys.heads(namespace, "");
             long left = most - view.count(items) - added;
             if (left < 0) {

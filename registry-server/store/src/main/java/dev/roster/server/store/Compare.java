@@ -1,6 +1,7 @@
 package dev.roster.server.store;
 
 import dev.roster.server.store.StoreException.InvalidCommandException;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,5 +51,19 @@ public record Compare(KeyRange range, Field field, Relation relation, long numbe
     /** Holds when the key has just this value. */
     public static Compare valueIs(Key key, Value value) {
         return new Compare(KeyRange.of(key), Field.VALUE, Relation.EQUAL, 0, value);
+    }
+
+    /** Hashes only the first key, which caches its hash: every publication puts its compares into sets. */
+    @Override
+    public int hashCode() {
+        return range.from().hashCode();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Compare that && field == that.field && relation == that.relation
+                && number == that.number
+                && range.from().equals(that.range.from()) && Objects.equals(range.to(), that.range.to())
+                && Objects.equals(value, that.value);
     }
 }

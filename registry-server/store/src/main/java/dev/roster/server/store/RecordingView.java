@@ -2,8 +2,10 @@ package dev.roster.server.store;
 
 import dev.roster.server.store.OperationResult.KeysFound;
 import dev.roster.server.store.OperationResult.KeysRead;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -18,6 +20,7 @@ public final class RecordingView implements ReadView {
 
     private final ReadView view;
     private final Set<Compare> compares = new LinkedHashSet<>();
+    private final Map<Key, Optional<KeyValue>> seen = HashMap.newHashMap(MAX_COMPARES / 2);
     private boolean complete = true;
 
     public RecordingView(ReadView view) {
@@ -41,6 +44,10 @@ public final class RecordingView implements ReadView {
 
     @Override
     public Optional<KeyValue> find(Key key) {
+        return seen.computeIfAbsent(key, this::record);
+    }
+
+    private Optional<KeyValue> record(Key key) {
         Optional<KeyValue> found = view.find(key);
         compares.add(found.isPresent() ? Compare.modifiedAt(key, found.get().modified()) : Compare.absent(key));
         return found;
