@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  * retried, and the log is kept until a snapshot succeeds.
  *
  * <p>A snapshot is taken when the log since the last one is as large as that snapshot, and at least 64 MiB: so the log
- * on disk is never much larger than the state, and each byte of log costs at most one byte of snapshot.
+ * on disk is never much larger than the state. Many small entries cause one sooner, so that a restart stays short.
  */
 public final class SnapshotTaker {
 
@@ -54,6 +54,12 @@ public final class SnapshotTaker {
 
     /** A shorter log replays too quickly to justify a snapshot. */
     static final long MIN_LOG_BYTES = 4L * MemberDirectory.SEGMENT_BYTES;
+
+    /** A restart takes time for each entry, however small it is, and 64 MiB can be a quarter of a million. */
+    private static final long MIN_LOG_ENTRIES = 40_000;
+
+    /** Keeps small entries from causing frequent snapshots of a large state. */
+    private static final long SNAPSHOT_BYTES_PER_ENTRY = 1024;
 
     /** No larger than a log entry, so a network that carries the log also carries a piece of a state file in time. */
     private static final int PIECE_BYTES = 2 * 1024 * 1024;
@@ -123,7 +129,8 @@ public final class SnapshotTaker {
         try {
             metrics.recordLog(raft.memberLog().segments().size() * (long) MemberDirectory.SEGMENT_BYTES,
                     raft.getCommitIndex() - raft.getLastApplied());
-            if (!busy && nanoTime.getAsLong() - notBefore >= 0 && (requested || bytesToCompact() >= threshold())) {
+            if (!busy && nanoTime.getAsLong() - notBefore >= 0 && (requested || isDue(bytesToCompact(),
+                    raft.getLastApplied() - raft.snapshots().boundary().index(), raft.snapshots().totalSize()))) {
                 var _ = take();
             }
         } catch (RuntimeException e) {
@@ -132,8 +139,10 @@ public final class SnapshotTaker {
         }
     }
 
-    private long threshold() {
-        return Math.max(MIN_LOG_BYTES, raft.snapshots().totalSize());
+    /** Returns whether the log after a snapshot is long enough for the next one. */
+    static boolean isDue(long logBytes, long logEntries, long snapshotBytes) {
+        return logBytes >= Math.max(MIN_LOG_BYTES, snapshotBytes)
+                || logEntries >= Math.max(MIN_LOG_ENTRIES, snapshotBytes / SNAPSHOT_BYTES_PER_ENTRY);
     }
 
     /** Returns the size of the files that hold nothing but applied entries after the last snapshot. */
