@@ -42,6 +42,7 @@ public record BulkEdits(Consumer<String> charge) {
         Map<String, String> wanted = text.values(document);
         Map<String, Map<String, NewValue>> units = new LinkedHashMap<>();
         Map<String, String> comments = new HashMap<>();
+        Set<String> inherited = new HashSet<>();
         Set<String> mappings = parents(wanted.keySet());
         for (Source source : sources) {
             Setting old = own.get(Setting.identity(source.setting.name()));
@@ -52,7 +53,7 @@ public record BulkEdits(Consumer<String> charge) {
                 source.text.commentOf(source.document, theirs).filter(comment -> !comment.isEmpty())
                         .ifPresent(comment -> comments.put(ours, comment));
                 if (source.text.documents().get(source.document).properties().containsKey(theirs)) {
-                    values.put(ours, source.text.newValue(source.document, theirs));
+                    values.put(ours, source.text.newValue(source.document, theirs, text));
                 }
             }
             parents(Set.of(source.setting.name())).stream().filter(parent -> !mappings.contains(parent))
@@ -62,8 +63,11 @@ public record BulkEdits(Consumer<String> charge) {
             if (replaced.equals(values.keySet())) {
                 // A list of the same shape keeps the comments inside.
                 values.forEach((path, value) -> {
-                    if (!value.text().equals(wanted.get(path))) {
+                    if (!text.holds(document, path, value)) {
                         units.put(path, Map.of(path, value));
+                        if (source.text.isInherited(source.document, path) && text.isInherited(document, path)) {
+                            inherited.add(path);
+                        }
                     }
                 });
             } else {
@@ -72,9 +76,16 @@ public record BulkEdits(Consumer<String> charge) {
             wanted.keySet().removeAll(replaced);
             values.forEach((path, value) -> wanted.put(path, value.text()));
         }
-        PropertyEdits result = sources.size() == 1
-                ? null
-                : attempt(text, document, text.editor(document, "").setAll(units), wanted);
+        PropertyEdits result = null;
+        if (!inherited.isEmpty()) {
+            // What both texts inherit may follow its anchor, and should not be written out.
+            Map<String, Map<String, NewValue>> anchored = new LinkedHashMap<>(units);
+            anchored.keySet().removeAll(inherited);
+            result = attempt(text, document, text.editor(document, "").setAll(anchored), wanted);
+        }
+        if (result == null && sources.size() > 1) {
+            result = attempt(text, document, text.editor(document, "").setAll(units), wanted);
+        }
         if (result == null) {
             result = text;
             for (Source source : sources) {

@@ -6,6 +6,7 @@ import dev.roster.server.config.edit.PropertyNames.Element;
 import dev.roster.server.config.edit.SourceText.Edit;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.format.SourceNode;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.SpringDocument;
@@ -120,7 +121,7 @@ public final class PropertyEdits {
 
     private PropertyEdits set(int document, String name, NewValue value) {
         Map<String, String> wanted = values(document);
-        if (value.text().equals(wanted.get(name))) {
+        if (holds(document, name, value)) {
             return this;
         }
         SyntaxEditor editor = editor(document, name);
@@ -213,7 +214,7 @@ public final class PropertyEdits {
         String ours = spelling(document, name);
         Map<String, NewValue> copied = new LinkedHashMap<>();
         for (String other : from.unit(fromDocument, theirs)) {
-            copied.put(ours + other.substring(theirs.length()), from.newValue(fromDocument, other));
+            copied.put(ours + other.substring(theirs.length()), from.newValue(fromDocument, other, this));
         }
         if (copied.isEmpty()) {
             throw new PropertyEditException(Reason.MISSING, name);
@@ -224,7 +225,7 @@ public final class PropertyEdits {
             return set(document, ours, Objects.requireNonNull(copied.get(ours)));
         }
         List<String> changed = copied.entrySet().stream()
-                .filter(value -> !value.getValue().text().equals(wanted.get(value.getKey()))).map(Map.Entry::getKey)
+                .filter(value -> !holds(document, value.getKey(), value.getValue())).map(Map.Entry::getKey)
                 .toList();
         List<String> surplus = old.stream().filter(other -> !copied.containsKey(other)).toList();
         old.forEach(wanted::remove);
@@ -251,9 +252,32 @@ public final class PropertyEdits {
         return verified(document, ours, editor(document, name).replace(ours, copied), List.of(wanted));
     }
 
-    NewValue newValue(int document, String name) {
+    /** Returns a value as it is written into another text. */
+    NewValue newValue(int document, String name, PropertyEdits target) {
         Object value = Objects.requireNonNull(documents.get(document).values().get(name)).value();
-        return NewValue.of(value.toString(), value instanceof String && format != DocumentFormat.PROPERTIES);
+        NewValue plain = NewValue.of(value.toString(), value instanceof String && format != DocumentFormat.PROPERTIES);
+        return format == target.format ? editor(document, name).asWritten(name, plain) : plain;
+    }
+
+    /** Returns whether a property has a value already. Copied between JSON texts, its type counts too. */
+    boolean holds(int document, String name, NewValue value) {
+        return document < documents.size() && documents.get(document).properties().containsKey(name)
+                && documents.get(document).property(name).value().equals(value.text())
+                && (format != DocumentFormat.JSON || value.written() == null
+                        || Objects.equals(newValue(document, name, this).literal(), value.literal()));
+    }
+
+    boolean isInherited(int document, String name) {
+        return format == DocumentFormat.YAML && content().indexOf('*') >= 0
+                && editor(document, name).asWritten(name, NewValue.of("", false)).written() == null;
+    }
+
+    /** Returns whether a setting that Spring reads alike in another JSON text has other types there, as {@code []} and null do. */
+    public boolean differsInType(int document, Setting setting, PropertyEdits other, int otherDocument) {
+        return format == DocumentFormat.JSON && other.format == format
+                && setting.values().stream().map(DocumentProperty::path)
+                        .filter(other.documents.get(otherDocument).properties()::containsKey)
+                        .anyMatch(path -> !holds(document, path, other.newValue(otherDocument, path, this)));
     }
 
     /** Returns the names that are copied together: a value with its list elements, or else all of a mapping. */

@@ -41,6 +41,11 @@ interface SyntaxEditor {
     /** Removes many properties and whole lists at once. */
     List<Edit> deleteAll(Set<String> names);
 
+    /** Adds to the value of a property how it is written here. */
+    default NewValue asWritten(String name, NewValue value) {
+        return value;
+    }
+
     /** Returns whether a property is written at its own place, and not reached through an alias. */
     boolean defines(String name);
 

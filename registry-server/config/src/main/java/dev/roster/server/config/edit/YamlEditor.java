@@ -9,16 +9,20 @@ import dev.roster.server.config.format.SourceNode.Style;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Proposes edits of a YAML document. JSON is treated as YAML in flow style. */
 final class YamlEditor implements SyntaxEditor {
+    /** What means the same in block and flow style. */
+    private static final Pattern LITERAL = Pattern.compile("[\\w.+~-]+");
+
     private final SourceText source;
     private final @Nullable SourceNode root;
     private final boolean first;
@@ -26,6 +30,9 @@ final class YamlEditor implements SyntaxEditor {
 
     /** The entries without children. If a name is written twice, as {@code a.b} and below {@code a}, the last wins. */
     private final Map<String, Place> leaves = new HashMap<>();
+
+    /** The keys that lead to each of them. */
+    private final Map<String, List<String>> parents = new HashMap<>();
 
     /** An entry with its property name, and whether it is inside braces or brackets. */
     private record Place(String name, Entry entry, boolean inFlow) {
@@ -48,17 +55,19 @@ final class YamlEditor implements SyntaxEditor {
                         .map(entry -> column(entry.value().entries().getFirst()) - column(entry)).findFirst().orElse(2);
         this.writer = new YamlWriter(json, " ".repeat(Math.max(1, step)));
         if (root != null) {
-            index(root, "");
+            index(root, "", List.of());
         }
     }
 
-    private void index(SourceNode node, String path) {
+    private void index(SourceNode node, String path, List<String> above) {
         for (Entry entry : node.entries()) {
             String name = entry.nameIn(path);
             if (entry.value().entries().isEmpty()) {
                 leaves.put(name, new Place(name, entry, node.isFlow()));
+                parents.put(name, above);
+            } else {
+                index(entry.value(), name, Stream.concat(above.stream(), Stream.of(entry.key())).toList());
             }
-            index(entry.value(), name);
         }
     }
 
@@ -95,6 +104,25 @@ final class YamlEditor implements SyntaxEditor {
     }
 
     @Override
+    public NewValue asWritten(String name, NewValue value) {
+        Place place = leaves.get(name);
+        if (place == null) {
+            return value;
+        }
+        SourceNode node = place.value();
+        String text = source.text().substring(node.valueStart(), node.end());
+        String literal = switch (node.style()) {
+            case FLOW_LIST -> "[]";
+            case FLOW_MAPPING -> "{}";
+            case PLAIN -> node.start() == node.valueStart() && !(value.string() && text.equals(value.text()))
+                    && LITERAL.matcher(text).matches() ? text : null;
+            default -> null;
+        };
+        return value.as(new NewValue.Written(literal, Stream
+                .concat(parents.getOrDefault(name, List.of()).stream(), Stream.of(place.entry().key())).toList()));
+    }
+
+    @Override
     public List<Edit> set(String name, NewValue value) {
         Place place = leaves.get(name);
         return place == null ? insert(name, value) : overwrite(place, value);
@@ -103,13 +131,7 @@ final class YamlEditor implements SyntaxEditor {
     @Override
     public List<Edit> replace(String name, Map<String, NewValue> values) {
         Place place = find(name);
-        return place == null ? insert(name, tree(name, values)) : overwrite(place, tree(name, values));
-    }
-
-    private static NewValue tree(String name, Map<String, NewValue> values) {
-        Map<String, NewValue> relative = new LinkedHashMap<>();
-        values.forEach((full, value) -> relative.put(full.substring(name.length()), value));
-        return NewValue.of(relative);
+        return place == null ? insert(name, NewValue.of(name, values)) : overwrite(place, NewValue.of(name, values));
     }
 
     @Override
@@ -120,10 +142,10 @@ final class YamlEditor implements SyntaxEditor {
         units.forEach((name, values) -> {
             Place place = leaves.containsKey(name) ? leaves.get(name) : find(name);
             if (place == null) {
-                Insertion one = insertion(name, tree(name, values));
+                Insertion one = insertion(name, NewValue.of(name, values));
                 insertions.merge(one.parent == null ? "" : one.parent.name(), one, Insertion::plus);
             } else {
-                splices.addAll(overwrite(place, tree(name, values)).getFirst().splices());
+                splices.addAll(overwrite(place, NewValue.of(name, values)).getFirst().splices());
             }
         });
         insertions.values().forEach(one -> splices.addAll(insert(one).getFirst().splices()));
@@ -218,12 +240,20 @@ final class YamlEditor implements SyntaxEditor {
     private Insertion insertion(String name, NewValue value) {
         // If the name already has children, its value needs a dotted key further out.
         int needed = defines(name) ? 2 : 1;
+        // Programs other than Spring read JSON too, so its keys stay as they are written.
+        boolean exact = writer.json() && needed == 1 && value.writtenKeys(name, 0, name.length()) != null;
         Place parent = along(name).reversed().stream()
                 .filter(place -> PropertyNames.segments(name.substring(place.name().length())).size() >= needed)
+                .filter(place -> !exact || value.writtenKeys(name, place.name().length(), name.length()) != null)
                 .filter(place -> place.value().isMapping() || place.value().isList() || isEmpty(place.value())
                         || place.value().style() == Style.ALIAS)
                 .max(Comparator.comparingInt(place -> place.name().length())).orElse(null);
-        List<String> keys = PropertyNames.segments(name.substring(parent == null ? 0 : parent.name().length()));
+        int from = parent == null ? 0 : parent.name().length();
+        if (exact) {
+            List<String> written = value.keys(name, from, name.length());
+            return new Insertion(parent, value.below(written), value.below(written));
+        }
+        List<String> keys = PropertyNames.segments(name.substring(from));
         int list = keys.contains("[0]") ? Math.max(1, keys.indexOf("[0]")) : keys.size();
         return new Insertion(parent, value.below(keys),
                 value.below(keys.subList(list, keys.size())).below(List.of(PropertyNames.join(keys.subList(0, list)))));

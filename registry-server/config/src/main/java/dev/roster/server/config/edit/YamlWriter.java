@@ -24,6 +24,10 @@ record YamlWriter(boolean json, String step) {
 
     /** Writes a value on one line, in the given style if possible. */
     String scalar(NewValue value, Style style, boolean inFlow) {
+        String literal = value.literal();
+        if (literal != null) {
+            return literal;
+        }
         String text = value.text();
         if (style == Style.DOUBLE_QUOTED || !text.codePoints().allMatch(YamlWriter::isVisible)) {
             return quoted(text);

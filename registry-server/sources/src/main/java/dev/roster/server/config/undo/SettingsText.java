@@ -5,6 +5,7 @@ import dev.roster.server.config.edit.PropertyEditException;
 import dev.roster.server.config.edit.PropertyEdits;
 import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.SpringDocument;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -63,11 +64,38 @@ final class SettingsText {
     }
 
     boolean agrees(SettingsText other, Slot slot) {
-        return Setting.same(get(slot), other.get(slot), UnaryOperator.identity());
+        Setting own = get(slot);
+        return Setting.same(own, other.get(slot), UnaryOperator.identity()) && (own == null || !text.differsInType(
+                Objects.requireNonNull(numbers.get(slot.document)), own, other.text,
+                Objects.requireNonNull(other.numbers.get(slot.document))));
     }
 
     boolean hasSecret(Slot slot) {
         return Optional.ofNullable(get(slot)).filter(Setting::hasSecret).isPresent();
+    }
+
+    /** Returns whether taking a setting from another text would lose or replace a secret. */
+    boolean losesSecret(SettingsText other, Slot slot) {
+        return !other.values(slot, true).entrySet().containsAll(values(slot, true).entrySet());
+    }
+
+    /** Returns whether a list differs from another text's in more than its secrets. */
+    boolean differsBesideSecrets(SettingsText other, Slot slot) {
+        Map<String, String> theirs = other.values(slot, false);
+        theirs.keySet().removeAll(values(slot, true).keySet());
+        return other.get(slot) != null && !theirs.equals(values(slot, false));
+    }
+
+    private Map<String, String> values(Slot slot, boolean secret) {
+        Map<String, String> values = new HashMap<>();
+        Optional.ofNullable(get(slot)).stream().flatMap(setting -> setting.values().stream())
+                .filter(one -> SecretText.hasToken(one.value()) == secret)
+                .forEach(one -> values.put(Setting.identity(one.path()), one.value()));
+        return values;
+    }
+
+    List<Slot> secrets() {
+        return settings.keySet().stream().filter(this::hasSecret).toList();
     }
 
     /** Returns those of some settings that name the account of a secret beside them. The two only work as a pair. */
