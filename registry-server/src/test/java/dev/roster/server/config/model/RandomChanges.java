@@ -181,8 +181,7 @@ final class RandomChanges {
     private static void previewed(Supplier<Object> preview, Supplier<Object> result) {
         Object expected = outcome(preview);
         Object actual = outcome(result);
-        if (!actual.toString().contains("is not published. Try again")
-                && !actual.toString().contains("it must keep 1 to")) {
+        if (!actual.toString().contains("is not published. Try again")) {
             assertThat(actual).as("the result, against its preview").isEqualTo(expected);
         }
         reject(actual instanceof Rejected, actual);

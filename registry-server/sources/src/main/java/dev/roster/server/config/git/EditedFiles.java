@@ -14,6 +14,7 @@ import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,30 +31,43 @@ import org.jspecify.annotations.Nullable;
 final class EditedFiles {
     private final NamespaceName namespace;
     private final Map<String, TrackedFile> tracked;
-    private final Branch branch;
     private final Set<String> paths = new HashSet<>();
     private final Map<String, Release> written = new TreeMap<>();
     private final Set<String> deleted = new TreeSet<>();
 
-    EditedFiles(ReadView view, NamespaceName namespace, Branch branch, List<Release> versions) {
+    /** @param branch null for a preview, which knows only the files that are published */
+    EditedFiles(ReadView view, NamespaceName namespace, @Nullable Branch branch, List<Release> versions) {
         this.namespace = namespace;
         this.tracked = TrackedFile.all(view, namespace);
-        this.branch = branch;
         Map<String, Entry> files = new HashMap<>();
-        branch.files(CommitReader.MAX_FILES).forEach(file -> files.put(file.path(), file));
-        paths.addAll(files.keySet());
+        if (branch != null) {
+            branch.files(CommitReader.MAX_FILES).forEach(file -> files.put(file.path(), file));
+        }
+        paths.addAll(branch == null ? tracked.keySet() : files.keySet());
         Map<ItemName, String> byItem = new HashMap<>();
         tracked.forEach((path, file) -> byItem.put(file.item(), path));
         for (Release version : versions) {
             String path = byItem.computeIfAbsent(version.item().name(), _ -> addFile(view, version));
-            requireEditable(path, files.get(path));
+            if (branch != null) {
+                requireEditable(path, files.get(path));
+            }
             if (version.entry().action() == Action.DELETED) {
                 deleted.add(path);
+            } else if (bringsBackAnotherFormat(path, version)) {
+                deleted.add(path);
+                written.put(add(newPath(path.substring(0, path.lastIndexOf('.')), version.entry().format())), version);
             } else {
                 written.put(path, version);
             }
         }
         paths.removeAll(deleted);
+    }
+
+    /** A commit may convert a file between YAML and properties, so the way back has to do that too. */
+    private static boolean bringsBackAnotherFormat(String path, Release version) {
+        Set<DocumentFormat> formats = EnumSet.of(Layout.format(path), version.entry().format());
+        return version.entry().action() == Action.ROLLED_BACK
+                && formats.equals(EnumSet.of(DocumentFormat.YAML, DocumentFormat.PROPERTIES));
     }
 
     private void requireEditable(String path, @Nullable Entry file) {
@@ -79,9 +93,12 @@ final class EditedFiles {
 
     private String addFile(ReadView view, Release version) {
         DocumentFormat format = version.entry().format();
-        String path = TrackedFile.formerPath(view, namespace, version.item().name())
+        return add(TrackedFile.formerPath(view, namespace, version.item().name())
                 .filter(former -> format == DocumentFormat.TEXT || format == Layout.format(former))
-                .orElseGet(() -> newPath(version.item().name().value(), format));
+                .orElseGet(() -> newPath(version.item().name().value(), format)));
+    }
+
+    private String add(String path) {
         String folder = path + "/";
         if (paths.stream().anyMatch(other -> other.startsWith(folder)) || !paths.add(path)) {
             throw new FollowsGitException(namespace,
@@ -140,7 +157,7 @@ final class EditedFiles {
     }
 
     /** Returns the operations that record the files as those of the applied commit. */
-    List<Operation> tracking() {
+    List<Operation> tracking(Branch branch) {
         List<Operation> operations = new ArrayList<>();
         deleted.forEach(path -> operations.add(new DeleteKeys(GitKeys.file(namespace, path))));
         deleted.forEach(path -> Optional.ofNullable(tracked.get(path))

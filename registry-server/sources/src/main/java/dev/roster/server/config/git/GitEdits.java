@@ -80,7 +80,9 @@ public final class GitEdits implements Upstream {
     @Override
     public void check(ReadView view, List<Release> versions) {
         NamespaceName namespace = versions.getFirst().item().namespace();
-        requirePushable(namespace, GitSource.get(view, namespace), versions);
+        GitSource source = GitSource.get(view, namespace);
+        requirePushable(namespace, source, versions);
+        new EditedFiles(view, namespace, null, versions).requireSameWhenFetched(source.location());
     }
 
     private static void requirePushable(NamespaceName namespace, GitSource source, List<Release> versions) {
@@ -115,7 +117,7 @@ public final class GitEdits implements Upstream {
         ReleaseEntry first = versions.getFirst().entry();
         Commit commit = GitAccess.idle(() -> branch.push(files.written(), files.deleted(), first.publishedBy(),
                 message(versions), first.publishedAt()));
-        List<Operation> operations = new ArrayList<>(files.tracking());
+        List<Operation> operations = new ArrayList<>(files.tracking(branch));
         operations.addAll(new AppliedCommit(source.location(), commit, first.publishedAt(),
                 applied.notes().stream().filter(note -> !files.isWritten(note.file())).toList(), false,
                 applied.unavailable()).store(namespace));
