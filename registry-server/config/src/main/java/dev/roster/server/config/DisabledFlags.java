@@ -58,7 +58,7 @@ public final class DisabledFlags {
     /** Returns whether flags were enabled in the last version of a set that had them. */
     private Map<String, Boolean> lastStates(ItemKey set, List<String> wanted) {
         Map<String, Boolean> found = new HashMap<>();
-        Iterator<String> older = new ItemHistory(view, set).texts().iterator();
+        Iterator<String> older = new ItemHistory(view, set).releases().map(Release::content).iterator();
         while (found.size() < wanted.size() && older.hasNext()) {
             Map<String, Boolean> all = flags.states(older.next());
             wanted.stream().filter(all::containsKey)

@@ -82,9 +82,10 @@ public final class ItemHistory {
         return states.stream().filter(entry -> entry.action() != Action.DELETED).findFirst();
     }
 
-    /** Returns the texts that were current, newest first. Each is read when it is needed. */
-    Stream<String> texts() {
-        return states.stream().flatMap(entry -> view.findVersion(item, entry.version()).stream()).map(Release::content);
+    /** Returns the versions that were current, newest first. Each is read when it is needed. */
+    public Stream<Release> releases() {
+        return states.stream().map(entry -> view.findVersion(item, entry.version()).orElse(null))
+                .filter(Objects::nonNull);
     }
 
     /** Returns whether a version was current at some time since the given one. */

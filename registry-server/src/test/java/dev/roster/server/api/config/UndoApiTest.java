@@ -27,6 +27,10 @@ class UndoApiTest extends NamespaceTest {
             properties | a=1~b=1~z=1~                  | a=2~# N~n=1~o=1~z=1~            | a=2~# N~n=1~o=1~z=2~            | a=1~z=2~b=1~
             json       | {'a': 1, 'b': 1, 'z': 1}      | {'a': 2, 'n': 1, 'z': 1}        | {'a': 2, 'n': 1, 'z': 2}        | {'a': 1, 'z': 2, 'b': 1}
             yaml       | a: 1~---~spring.config.activate.on-profile: p~a: 5~ | a: 1~     | a: 2~ | a: 2~---~spring:~  config:~    activate:~      on-profile: p~a: 5~
+            json       | {'z': 1, 'l': [], 'p': null, 'm': {'a.b.c': 1.10}, 'r': [{'x.y': []}]} | {'z': 1, 'l': ['x'], 'p': 'p', 'm': {}, 'r': []} | {'z': 2, 'l': ['x'], 'p': 'p', 'm': {}, 'r': []} | {'z': 2, 'l': [], 'p': null, 'r': [{'x.y': []}], 'm': {'a.b.c': 1.10}}
+            json       | {'z': 1, 'n': 1, 'e': {}} | {'z': 1, 'n': '1', 'e': null} | {'z': 2, 'n': '1', 'e': null} | {'z': 2, 'n': 1, 'e': {}}
+            yaml       | z: 1~l: []~v: 1.10~o: off~m: 0755~ | z: 1~l: [x]~v: 2~o: on~m: 1~ | z: 2~l: [x]~v: 2~o: on~m: 1~ | z: 2~l: []~v: 1.10~o: off~m: 0755~
+            yaml       | d: &d~  t: 1~a:~  <<: *d~z: 1~ | d: &d~  t: 9~a:~  <<: *d~z: 1~ | d: &d~  t: 9~a:~  <<: *d~z: 2~ | d: &d~  t: 1~a:~  <<: *d~z: 2~
             """)
     void aRevertKeepsLaterEdits(String format, String before, String after, String later, String expected) {
         admin().publish("orders", format, before.replace('~', '\n'));
@@ -149,6 +153,57 @@ class UndoApiTest extends NamespaceTest {
         assertThat(ann.call("POST", UNDO, undo + "}").body()).contains("db.username in orders (secret)");
         ann.ok("POST", UNDO, undo + ", 'conflicts': 'keep'}");
         assertThat(ann.content("orders")).startsWith("db.username=two\ndb.password=second\ndb.pool=1\n");
+    }
+
+    @Test
+    void aListIsRevertedIfItsSecretIsUnchangedAndAConflictOtherwise() {
+        User ann = user("ann", "editor", true);
+        ann.publish("orders", "yaml", "ds:\n  - url: good\n    password: '{secret}same'\n");
+        String stored = ann.read("/configs/orders?secrets=cipher").get("content").asString();
+
+        ann.ok("POST", UNDO, "{'changeSet': " + publishSet("orders", "yaml", stored.replace("good", "bad")) + "}");
+
+        assertThat(ann.content("orders")).contains("good", "same");
+        long both = publishSet("orders", "yaml", "ds:\n  - url: bad\n    password: '{secret}other'\n");
+        assertThat(ann.call("POST", UNDO, "{'changeSet': " + both + "}").body()).contains("ds in orders (secret)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a: 3\n", "a: 3\npassword: ${PASSWORD}\n"})
+    void aRemovedSecretComesBackWithItsLastValue(String last) {
+        User ann = user("ann", "editor", true);
+        ann.publish("orders", "yaml", "a: 1\npassword: '{secret}leaked'\n");
+        String then = timeOf("orders");
+        ann.publish("orders", "yaml", "a: 2\npassword: '{secret}rotated'\n");
+        ann.ok(last.isEmpty() ? "DELETE" : "PUT", "/configs/orders", "{" + document("yaml", last) + "}");
+
+        JsonNode result = ann.ok("POST", UNDO, "{'at': '" + then + "'}");
+
+        assertThat(ann.content("orders")).contains("a: 1", "rotated");
+        assertThat(result.get("kept").findValuesAsString("name")).containsExactly("password");
+    }
+
+    @Test
+    void aRestoreConvertsAFileBackAndAPreviewKnowsThatAnEditCannot() {
+        try (GitHost host = new GitHost()) {
+            host.commit(Map.of("web.properties", "a=1\n"));
+            admin().ok("PUT", "/git", "{'url': '" + host.httpUrl() + "', 'pollInterval': 'P1D', 'edits': 'commit'}");
+            admin().ok("POST", "/git/fetch", "");
+            String then = timeOf("web");
+            host.commit(Map.of("web.properties", GitHost.DELETED, "web.yml", "a: 2\n"));
+            admin().ok("POST", "/git/fetch", "");
+
+            assertThat(admin().call("POST", "/config-changes/preview",
+                    "{'changes': [{'name': 'web', 'action': 'publish', 'expectedVersion': 2, "
+                            + document("properties", "a=3\n") + "}]}")
+                    .body()).contains("keeps its format");
+            admin().ok("POST", UNDO, "{'at': '" + then + "'}");
+            admin().ok("POST", "/git/fetch", "");
+
+            assertThat(List.of(host.read("web.properties"), admin().content("web"))).containsOnly("a=1\n");
+        } finally {
+            admin().call("DELETE", "/git", "");
+        }
     }
 
     @Test

@@ -15,12 +15,15 @@ import dev.roster.server.config.undo.Undone.Note;
 import dev.roster.server.config.undo.Undone.Reason;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Works out the undone text of one item. Secrets are never decrypted, so nothing can be learned about them. Not thread-safe. */
@@ -88,18 +91,67 @@ final class ItemUndo {
     /** Brings back a whole text, with the current secrets in it. */
     void restore(@Nullable Text earlier) {
         Text current = text;
-        if (earlier == null || current == null || options.restoreSecrets()
-                || (!PropertyEdits.supports(current.format)
-                        && SecretText.tokens(earlier.content).equals(SecretText.tokens(current.content)))
-                || !SecretText.hasToken(current.content)) {
+        if (earlier == null || current == null || options.restoreSecrets()) {
             text = earlier;
+        } else {
+            withSecrets(earlier, current, _ -> true).ifPresent(merged -> text = merged);
+        }
+    }
+
+    /**
+     * Gives the secrets that come back the values that they had last, since earlier ones may be revoked.
+     *
+     * @param current the text before the undo
+     * @param history the versions that were current, newest first
+     */
+    void keepLastSecrets(@Nullable Text current, Iterator<Text> history) {
+        Text undone = text;
+        if (undone == null || undone.equals(current) || options.restoreSecrets()
+                || !SecretText.hasToken(undone.content)) {
             return;
+        }
+        if (!PropertyEdits.supports(undone.format)) {
+            text = current != null || !history.hasNext() || withSecrets(undone, history.next(), _ -> true).isPresent()
+                    ? undone
+                    : null;
+            return;
+        }
+        Set<Slot> open = new HashSet<>(secretsOf(undone));
+        Optional.ofNullable(current).map(ItemUndo::secretsOf).ifPresent(slots -> slots.forEach(open::remove));
+        while (!open.isEmpty() && history.hasNext()) {
+            Text version = history.next();
+            Set<Slot> found = secretsOf(version).stream().filter(open::remove).collect(Collectors.toSet());
+            Text merged = found.isEmpty() ? undone : withSecrets(undone, version, found::contains).orElse(null);
+            if (merged == null) {
+                text = current;
+                return;
+            }
+            undone = merged;
+        }
+        text = undone;
+    }
+
+    private static List<Slot> secretsOf(Text version) {
+        try {
+            return SecretText.hasToken(version.content) ? version.settings().secrets() : List.of();
+        } catch (PropertyEditException e) {
+            // Such a version has no properties to take a secret from.
+            return List.of();
+        }
+    }
+
+    /** Returns an earlier text with some secrets of a later one. Without a result, it notes a conflict. */
+    private Optional<Text> withSecrets(Text earlier, Text later, Predicate<Slot> wanted) {
+        if (!SecretText.hasToken(later.content) || (!PropertyEdits.supports(later.format)
+                && SecretText.tokens(earlier.content).equals(SecretText.tokens(later.content)))) {
+            return Optional.of(earlier);
         }
         try {
             SettingsText old = earlier.settings();
-            SettingsText now = current.settings();
+            SettingsText now = later.settings();
             List<Slot> differences = old.differences(now);
-            List<Slot> secrets = differences.stream().filter(now::hasSecret).toList();
+            List<Slot> secrets = differences.stream().filter(wanted).filter(slot -> now.losesSecret(old, slot))
+                    .toList();
             List<Slot> logins = now.loginsOf(secrets, differences);
             Set<Slot> staying = new LinkedHashSet<>(secrets);
             if (options.conflicts() != Resolution.OVERWRITE) {
@@ -111,14 +163,16 @@ final class ItemUndo {
                             .filter(valid)
                             .or(() -> now
                                     .with(old, differences.stream().filter(slot -> !staying.contains(slot)).toList())
-                                    .map(content -> new Text(current.format, content)).filter(valid));
-            result.ifPresentOrElse(merged -> {
-                text = merged;
-                secrets.forEach(slot -> kept.add(note(Reason.SECRET, slot, now, old)));
+                                    .map(content -> new Text(later.format, content)).filter(valid));
+            result.ifPresentOrElse(_ -> {
+                secrets.forEach(slot -> (now.differsBesideSecrets(old, slot) ? conflicts : kept)
+                        .add(note(Reason.SECRET, slot, now, old)));
                 logins.forEach(slot -> conflicts.add(note(Reason.SECRET, slot, now, old)));
             }, () -> conflict(Reason.SECRET));
+            return result;
         } catch (PropertyEditException e) {
             conflict(Reason.SECRET);
+            return Optional.empty();
         }
     }
 
@@ -155,8 +209,8 @@ final class ItemUndo {
                     continue;
                 }
                 Note note = note(Reason.SECRET, slot, changed, old);
-                if (now.hasSecret(slot) && !options.restoreSecrets()) {
-                    secrets.add(note);
+                if (now.losesSecret(old, slot) && !options.restoreSecrets()) {
+                    (now.differsBesideSecrets(old, slot) ? undecided : secrets).add(note);
                     staying.add(slot);
                 } else if (now.agrees(changed, slot) || overwrites.test(Objects.requireNonNull(note.name()))) {
                     reverted.add(slot);

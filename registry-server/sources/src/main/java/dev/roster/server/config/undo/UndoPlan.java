@@ -124,6 +124,8 @@ final class UndoPlan {
         Optional<Release> last = history.lastCurrent().flatMap(entry -> items.findVersion(item, entry.version()));
         undo.keepFlagsDisabled(Text.of(last.orElse(null)), new DisabledFlags(items, item));
         Release current = items.findRelease(item).orElse(null);
+        undo.keepLastSecrets(Text.of(current),
+                history.releases().map(version -> new Text(version.entry().format(), version.content())).iterator());
         Text text = undo.text();
         if (!Objects.equals(text, Text.of(current))) {
             Long version = items.findLast(item).orElseThrow().version();
