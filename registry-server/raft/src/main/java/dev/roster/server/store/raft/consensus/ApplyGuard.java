@@ -36,17 +36,17 @@ final class ApplyGuard extends RaftServiceManager {
         if (entry.type() == QueryEntry.class) {
             return applied;
         }
-        return applied.handle((_, error) -> counts(entry.index(), entry.entry().term(), error))
+        return applied.handle((_, error) -> counts(entry.index(), entry.entry(), error))
                 .thenCompose(counts -> counts ? applied : new CompletableFuture<>());
     }
 
-    private boolean counts(long index, long term, @Nullable Throwable error) {
+    private boolean counts(long index, RaftLogEntry entry, @Nullable Throwable error) {
         if (raft.snapshots().isToBeInstalled(index)) {
             // The entry may have been skipped. The first one after the snapshot installs that.
             return true;
         }
         if (state.advanceTo(index)) {
-            raft.history().applied(index, term);
+            raft.history().applied(index, entry);
             return true;
         }
         fatal.fatal(

@@ -7,6 +7,8 @@ import dev.roster.server.store.raft.transport.ClusterScope;
 import io.atomix.cluster.MemberId;
 import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.protocols.raft.protocol.AppendRequest;
+import io.atomix.protocols.raft.storage.log.entry.InitializeEntry;
+import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -89,12 +91,13 @@ public final class CommittedHistory {
         });
     }
 
-    void applied(long index, long term) {
+    void applied(long index, RaftLogEntry entry) {
+        long term = entry.term();
         Boundary before = applied;
         applied = new Boundary(index, term);
         if (term != before.term()) {
             terms.add(before.index(), before.term());
-            terms.add(index, term);
+            terms.add(index, term, entry instanceof InitializeEntry election ? Math.max(0, election.timestamp()) : 0);
             termsChanged.set(true);
         }
     }

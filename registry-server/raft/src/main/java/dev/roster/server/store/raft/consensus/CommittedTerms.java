@@ -22,12 +22,23 @@ import org.slf4j.LoggerFactory;
 final class CommittedTerms {
 
     private static final Logger LOG = LoggerFactory.getLogger(CommittedTerms.class);
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
     private static final int MOST_TERMS = 1_000;
 
     private final NavigableMap<Long, Range> byTerm = new TreeMap<>();
 
-    private record Range(long first, long last) {}
+    /** @param elected the time in the entry {@code first} if it began the term, else 0; format 1 lacks it */
+    private record Range(long first, long last, long elected) {
+        Range plus(Range other) {
+            Range earliest = other.first < first || (other.first == first && elected == 0) ? other : this;
+            return new Range(earliest.first, Math.max(last, other.last), earliest.elected);
+        }
+
+        /** A restored majority may elect a leader in the same term and at the same entry as the cluster once did. */
+        boolean isOfAnotherElection(Range other) {
+            return first == other.first && elected != 0 && other.elected != 0 && elected != other.elected;
+        }
+    }
 
     /** Reads the file. If it is damaged, nothing is known, as on a member that was upgraded. */
     static CommittedTerms read(Path file) {
@@ -45,7 +56,8 @@ final class CommittedTerms {
         ValueReader in = new ValueReader(bytes, FORMAT);
         CommittedTerms terms = new CommittedTerms();
         for (int left = in.count("terms"); left > 0; left--) {
-            terms.byTerm.put(in.number("term"), new Range(in.number("first"), in.number("last")));
+            terms.byTerm.put(in.number("term"),
+                    new Range(in.number("first"), in.number("last"), in.version() > 1 ? in.number("elected") : 0));
         }
         long checksum = checksum(bytes, in.offset());
         if (in.fixed("checksum") != checksum) {
@@ -56,7 +68,8 @@ final class CommittedTerms {
 
     synchronized byte[] encode() {
         ValueWriter out = new ValueWriter(FORMAT).count(byTerm.size());
-        byTerm.forEach((term, range) -> out.number(term).number(range.first()).number(range.last()));
+        byTerm.forEach(
+                (term, range) -> out.number(term).number(range.first()).number(range.last()).number(range.elected()));
         return out.fixed(checksum(out.toBytes(), out.size())).toBytes();
     }
 
@@ -66,10 +79,14 @@ final class CommittedTerms {
         return checksum.getValue();
     }
 
-    synchronized void add(long index, long term) {
+    void add(long index, long term) {
+        add(index, term, 0);
+    }
+
+    /** @param elected the leader's time in the entry that begins its term; 0 for any other entry */
+    synchronized void add(long index, long term, long elected) {
         if (index > 0 && term > 0) {
-            byTerm.merge(term, new Range(index, index),
-                    (known, _) -> new Range(Math.min(known.first(), index), Math.max(known.last(), index)));
+            byTerm.merge(term, new Range(index, index, elected), Range::plus);
         }
         if (byTerm.size() > MOST_TERMS) {
             byTerm.pollFirstEntry();
@@ -79,7 +96,7 @@ final class CommittedTerms {
     /** Adds what another member knows. {@code other} must not be shared between threads. */
     void addAll(CommittedTerms other) {
         other.byTerm.forEach((term, range) -> {
-            add(range.first(), term);
+            add(range.first(), term, range.elected());
             add(range.last(), term);
         });
     }
@@ -92,7 +109,9 @@ final class CommittedTerms {
             if (later != null && later.getValue().first() <= ours.getValue().last()) {
                 return ours.getValue().last();
             }
-            if (earlier != null && earlier.getValue().last() >= ours.getValue().first()) {
+            Range same = other.byTerm.get(ours.getKey());
+            if ((earlier != null && earlier.getValue().last() >= ours.getValue().first())
+                    || (same != null && same.isOfAnotherElection(ours.getValue()))) {
                 return ours.getValue().first();
             }
         }

@@ -13,6 +13,8 @@ class CommittedTermsTest {
 
     private static final String FORMAT_1 = "01020202c60104c801c80100000000e5ebbbcd";
 
+    private static final String FORMAT_2 = "02020202c6010004c801c801d00f00000000d5d4e821";
+
     @Test
     void historiesAgreeWhenOneContinuesTheOtherOrKnowsLess() {
         CommittedTerms ours = terms(1, 1, 99, 1, 100, 2, 575, 2);
@@ -32,9 +34,24 @@ class CommittedTermsTest {
     }
 
     @Test
+    void anotherElectionAtTheSameEntryIsFoundInFormat2() {
+        CommittedTerms ours = elected(1_000);
+
+        assertThat(HexFormat.of().formatHex(ours.encode())).isEqualTo(FORMAT_2);
+        assertThat(ours.contradictionBy(CommittedTerms.decode(HexFormat.of().parseHex(FORMAT_2)))).isZero();
+        assertThat(ours.contradictionBy(terms(100, 2))).isZero();
+        assertThat(ours.contradictionBy(CommittedTerms.decode(elected(2_000).encode()))).isEqualTo(100);
+    }
+
+    private static CommittedTerms elected(long time) {
+        CommittedTerms terms = terms(1, 1, 99, 1, 100, 2);
+        terms.add(100, 2, time);
+        return terms;
+    }
+
+    @Test
     void readsFormat1AndIgnoresADamagedFile(@TempDir Path directory) throws IOException {
         byte[] sample = HexFormat.of().parseHex(FORMAT_1);
-        assertThat(HexFormat.of().formatHex(terms(1, 1, 99, 1, 100, 2).encode())).isEqualTo(FORMAT_1);
         Path file = Files.write(directory.resolve("terms"), sample);
         assertThat(CommittedTerms.read(file).contradictionBy(terms(69, 2))).isEqualTo(99);
 

@@ -144,6 +144,38 @@ class DivergenceTest {
     }
 
     @Test
+    void aRestoredMajorityThatRepeatsAnElectionDoesNotReplaceNewerData(@TempDir Path directory) {
+        run(directory, cluster -> {
+            cluster.allowReplicas();
+            String newest = cluster.leader();
+            List<String> restored = cluster.followers();
+            cluster.put(newest, "setting", "monday");
+            cluster.loop.run(ofSeconds(3));
+            List<Path> copies = restored.stream().map(member -> copyOf(cluster, member)).toList();
+            cluster.change(new MembershipChange.TransferLeadership(restored.getFirst()));
+            cluster.put(newest, "setting", "tuesday");
+            cluster.loop.run(ofSeconds(2));
+            long last = cluster.member(newest).raft().memberLog().lastIndex();
+            cluster.kill(newest);
+            restore(cluster, restored.getFirst(), copies.getFirst());
+            restore(cluster, restored.getLast(), copies.getLast());
+            cluster.forgetHistory();
+            restored.forEach(cluster::start);
+            for (int i = 0; i < 20; i++) {
+                cluster.put(restored.getFirst(), "later", "1");
+            }
+            cluster.compactLeadersLog();
+            assertThat(cluster.member(cluster.leader()).raft().memberLog().firstIndex()).isGreaterThan(last + 1);
+
+            cluster.start(newest);
+
+            cluster.await("the verdict", () -> divergence(cluster, newest).isPresent());
+            assertOnlyDiverged(cluster, newest);
+            assertThat(cluster.member(newest).raft().snapshots().boundary().index()).isZero();
+        });
+    }
+
+    @Test
     void aRestoredLeadersSnapshotDoesNotReplaceNewerData(@TempDir Path directory) {
         for (boolean pulled : List.of(false, true)) {
             run(directory, cluster -> {
@@ -285,7 +317,7 @@ class DivergenceTest {
 
     private static Path copyOf(SimulatedCluster cluster, String member) {
         Path data = cluster.raftDirectory(member).getParent();
-        Path copy = data.resolveSibling("copy");
+        Path copy = data.resolveSibling("copy-" + member);
         try {
             FileSystemUtils.copyRecursively(data, copy);
         } catch (IOException e) {
