@@ -7,6 +7,7 @@ import dev.roster.server.file.AtomicFile;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.raft.MemberStartException;
+import dev.roster.server.store.raft.disk.Divergence;
 import dev.roster.server.store.raft.engine.AtomixReplicator;
 import dev.roster.server.store.raft.engine.LoneMember;
 import dev.roster.server.store.state.ReplicatedStore;
@@ -103,9 +104,12 @@ public final class ForceNewClusterCommand implements Callable<String> {
                         origin.lastEntry().map(time -> "It last heard of a change of the log at " + time + ".\n")
                                 .orElse(""),
                         origin.member(),
-                        origin.abstained()
+                        (origin.abstained()
                                 ? "\nIt had lost its data once before and was still resyncing: much may be missing."
-                                : "");
+                                : "")
+                                + (Files.exists(data.resolve(DataDirectory.LOG_FOLDER).resolve(Divergence.FILE))
+                                        ? "\nIt has diverged from the others: its last entries, and that time, may be theirs."
+                                        : ""));
     }
 
     private static String next(String member) {

@@ -9,8 +9,8 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.security.cert.CertificateExpiredException;
 import java.time.Duration;
 import java.time.Instant;
@@ -130,6 +130,9 @@ final class MemberCheck {
             case RefusedException refused when refused.isAboutCredentials() -> Finding.bad(CHECK,
                     url + " rejects the credentials with " + refused.getMessage(), expected,
                     "Give those of a reader of the whole cluster: --user with --password-file, or --token-file.");
+            case RefusedException refused when refused.status == 503 ->
+                Finding.bad(CHECK, url + " runs, but serves no request", expected,
+                        "It is starting, stalled or has diverged: see the other findings, and its log.");
             case SSLHandshakeException _ -> Finding.bad(CHECK, url + " is not trusted: " + ReportText.reason(failure),
                     expected,
                     "Call it by a name in its certificate with --url, and name its authority with --ca-file.");
