@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ class RollingUpgradeIT {
         });
                 HttpApi api = new HttpApi(cluster.token());
                 Supervisor supervisor = new Supervisor(cluster, settings, new Random(random.nextLong()));
-                SampleProcess _ = sample("inventory", freePort(), cluster);
+                SampleProcess inventory = sample("inventory", freePort(), cluster);
                 SampleProcess orders = sample("orders", ordersPort, cluster)) {
             await("orders finds inventory").atMost(PATIENCE).until(() -> orders.get("/orders/book").startsWith("200"));
             List<Follower> followers = follow(cluster, api);
@@ -102,7 +103,7 @@ class RollingUpgradeIT {
             assertSameEverywhere(cluster, api, churn.newest());
             cluster.members().forEach(
                     member -> assertThat(member.log()).doesNotContain("has diverged", "have different data"));
-            assertThat(calls.failures()).isEmpty();
+            assertThat(calls.failures()).as(() -> "failed calls; the log of inventory:\n" + inventory.log()).isEmpty();
         }
     }
 
@@ -111,6 +112,7 @@ class RollingUpgradeIT {
         Path token = Files.writeString(directory.resolve("token"), cluster.token());
         String members = cluster.members().stream().map(member -> cluster.id(member) + "=" + member.address())
                 .collect(Collectors.joining(","));
+        System.out.println("The members begin to restart at " + Instant.now());
         supervisor.install(program, KILLS);
 
         ServerCommand command = ServerCommand.run(directory, Duration.ofMinutes(15), "cluster", "upgrade",

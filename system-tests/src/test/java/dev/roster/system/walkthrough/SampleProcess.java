@@ -106,7 +106,7 @@ public final class SampleProcess implements AutoCloseable {
         process.destroyForcibly().onExit().join();
     }
 
-    String log() {
+    public String log() {
         try {
             return Files.readString(log);
         } catch (IOException e) {
