@@ -3,8 +3,8 @@ package dev.roster.server.doctor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.roster.api.cluster.ClusterStatus.Member;
 import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.cluster.ClusterStatus.Member;
 import dev.roster.api.cluster.MemberUsage;
 import dev.roster.server.doctor.Finding.Level;
 import java.io.IOException;
@@ -110,6 +110,12 @@ class MemberCheckTest {
         assertThat(ask(Duration.ZERO, serve(401, "{}"), serve(401, "{}"))).singleElement().asString()
                 .startsWith("bad").contains("rejects the credentials").doesNotContain("hush");
         assertThat(requests).hasValue(1);
+    }
+
+    @Test
+    void aMemberThatStepsAsideIsNoWrongAddress() throws IOException {
+        assertThat(ask(Duration.ZERO, serve(503, "{}"))).singleElement().asString()
+                .contains("runs, but serves no request");
     }
 
     @Test
