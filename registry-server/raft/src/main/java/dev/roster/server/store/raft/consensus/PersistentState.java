@@ -9,10 +9,12 @@ import dev.roster.server.store.raft.log.HighWaterMark;
 import dev.roster.server.store.raft.log.SegmentFile;
 import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.protocols.raft.storage.log.entry.RaftLogEntry;
+import io.atomix.protocols.raft.storage.system.Configuration;
 import io.atomix.protocols.raft.storage.system.MetaStore;
 import io.atomix.storage.journal.Indexed;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A member's persistent state besides the log and snapshots, each part in its own file.
@@ -49,11 +51,26 @@ public record PersistentState(VoteLedger votes, NonVotingRecovery abstention, Hi
 
     /** See {@link ConfigurationLedger#completeFrom}. */
     public void completeMembers(Indexed<RaftLogEntry> last, RaftStorage storage) {
-        configurations.completeFrom(last, () -> {
-            try (MetaStore file = storage.openMetaStore()) {
+        configurations.completeFrom(last, () -> listedMembers(storage));
+    }
+
+    /**
+     * Returns the member list in Atomix's own file, null if it has none.
+     *
+     * @throws MemberStartException if it can't be read
+     */
+    public static @Nullable Configuration listedMembers(RaftStorage storage) {
+        try (MetaStore file = storage.openMetaStore()) {
+            try {
                 return file.loadConfiguration();
+            } catch (RuntimeException e) {
+                // The file has no checksum, so its decoder can fail in any way.
+                throw new MemberStartException(
+                        "The file " + storage.directory().toPath().resolve(storage.prefix() + ".conf")
+                                + ", which holds the list of members, is damaged.",
+                        MemberStartException.TAKE_STATE_ANEW, e);
             }
-        });
+        }
     }
 
     /** Atomix starts with the member list in its own file, which may be older than the ledger's. */

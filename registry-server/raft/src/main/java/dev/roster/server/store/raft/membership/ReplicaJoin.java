@@ -8,6 +8,7 @@ import dev.roster.server.store.raft.OutsiderException;
 import dev.roster.server.store.raft.RaftConfig;
 import dev.roster.server.store.raft.consensus.ActiveConfiguration;
 import dev.roster.server.store.raft.consensus.DurableRaftContext;
+import dev.roster.server.store.raft.consensus.PersistentState;
 import dev.roster.server.store.raft.disk.ClusterIdentity;
 import dev.roster.server.store.raft.transport.PeerStatus;
 import dev.roster.server.store.raft.transport.PeerStatusRpc;
@@ -16,7 +17,6 @@ import io.atomix.cluster.messaging.ClusterCommunicationService;
 import io.atomix.protocols.raft.cluster.RaftMember;
 import io.atomix.protocols.raft.storage.RaftStorage;
 import io.atomix.protocols.raft.storage.system.Configuration;
-import io.atomix.protocols.raft.storage.system.MetaStore;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -73,18 +73,16 @@ public final class ReplicaJoin {
 
     /** Rejects the data of a voter or learner for a replica, and the reverse: the leader relies on the listed role. */
     public static void checkRole(RaftConfig config, RaftStorage storage) {
-        try (MetaStore file = storage.openMetaStore()) {
-            Configuration list = file.loadConfiguration();
-            RaftMember.Type type = list == null
-                    ? null
-                    : ActiveConfiguration.typeOf(MemberId.from(config.member()), list.members());
-            if (type != null && config.replica() != (type == ActiveConfiguration.REPLICA)) {
-                throw new MemberStartException("roster.cluster.replica is " + config.replica() + ", but "
-                        + config.directory() + " has the data of a "
-                        + (config.replica() ? "voter or learner." : "read replica."),
-                        "Set it to " + !config.replica() + ". To change the role, remove the member from the cluster"
-                                + " and start it with an empty data directory.");
-            }
+        Configuration list = PersistentState.listedMembers(storage);
+        RaftMember.Type type = list == null
+                ? null
+                : ActiveConfiguration.typeOf(MemberId.from(config.member()), list.members());
+        if (type != null && config.replica() != (type == ActiveConfiguration.REPLICA)) {
+            throw new MemberStartException("roster.cluster.replica is " + config.replica() + ", but "
+                    + config.directory() + " has the data of a "
+                    + (config.replica() ? "voter or learner." : "read replica."),
+                    "Set it to " + !config.replica() + ". To change the role, remove the member from the cluster"
+                            + " and start it with an empty data directory.");
         }
     }
 
