@@ -31,7 +31,7 @@ public interface Upstream {
      */
     TxnResult push(ReadView view, List<Release> versions, List<Compare> compares, Function<Pushed, TxnResult> storing);
 
-    /** Rejects what {@link #push} would reject without calling the repository. */
+    /** Rejects what {@link #push} would reject before it sends the commit. */
     default void check(ReadView view, List<Release> versions) {}
 
     /**

@@ -35,22 +35,17 @@ final class EditedFiles {
     private final Map<String, Release> written = new TreeMap<>();
     private final Set<String> deleted = new TreeSet<>();
 
-    /** @param branch null for a preview, which knows only the files that are published */
-    EditedFiles(ReadView view, NamespaceName namespace, @Nullable Branch branch, List<Release> versions) {
+    EditedFiles(ReadView view, NamespaceName namespace, Branch branch, List<Release> versions) {
         this.namespace = namespace;
         this.tracked = TrackedFile.all(view, namespace);
         Map<String, Entry> files = new HashMap<>();
-        if (branch != null) {
-            branch.files(CommitReader.MAX_FILES).forEach(file -> files.put(file.path(), file));
-        }
-        paths.addAll(branch == null ? tracked.keySet() : files.keySet());
+        branch.files(CommitReader.MAX_FILES).forEach(file -> files.put(file.path(), file));
+        paths.addAll(files.keySet());
         Map<ItemName, String> byItem = new HashMap<>();
         tracked.forEach((path, file) -> byItem.put(file.item(), path));
         for (Release version : versions) {
             String path = byItem.computeIfAbsent(version.item().name(), _ -> addFile(view, version));
-            if (branch != null) {
-                requireEditable(path, files.get(path));
-            }
+            requireEditable(path, files.get(path));
             if (version.entry().action() == Action.DELETED) {
                 deleted.add(path);
             } else if (bringsBackAnotherFormat(path, version)) {

@@ -1,6 +1,7 @@
 package dev.roster.server.config.git;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigException.FollowsGitException;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.GitMark;
@@ -65,10 +66,7 @@ public final class GitEdits implements Upstream {
                 return result;
             } catch (FailedException e) {
                 metrics.countPush("failed");
-                Failure failure = e.failure();
-                throw failure.cause() == Cause.REFUSED
-                        ? new FollowsGitException(namespace, "make the change there. " + failure.reason())
-                        : new GitUnavailableException(namespace, failure.reason());
+                throw rejection(namespace, e.failure());
             } catch (OutcomeUnknownException e) {
                 metrics.countPush("unknown");
                 requestFetch(namespace);
@@ -82,7 +80,19 @@ public final class GitEdits implements Upstream {
         NamespaceName namespace = versions.getFirst().item().namespace();
         GitSource source = GitSource.get(view, namespace);
         requirePushable(namespace, source, versions);
-        new EditedFiles(view, namespace, null, versions).requireSameWhenFetched(source.location());
+        var _ = access.inTurn(namespace, () -> {
+            try (Branch branch = access.fetch(namespace, source)) {
+                return editedFiles(Outcome.await(store.linearizableView()), source, branch, versions);
+            } catch (FailedException e) {
+                throw rejection(namespace, e.failure());
+            }
+        });
+    }
+
+    private static ConfigException rejection(NamespaceName namespace, Failure failure) {
+        return failure.cause() == Cause.REFUSED
+                ? new FollowsGitException(namespace, "make the change there. " + failure.reason())
+                : new GitUnavailableException(namespace, failure.reason());
     }
 
     private static void requirePushable(NamespaceName namespace, GitSource source, List<Release> versions) {
@@ -102,7 +112,8 @@ public final class GitEdits implements Upstream {
         }
     }
 
-    private Pushed pushCommit(ReadView view, GitSource source, Branch branch, List<Release> versions) {
+    /** Rejects changes that cannot be committed on top of the branch. */
+    private EditedFiles editedFiles(ReadView view, GitSource source, Branch branch, List<Release> versions) {
         NamespaceName namespace = versions.getFirst().item().namespace();
         AppliedCommit applied = AppliedCommit.find(view, namespace).orElse(null);
         if (applied == null || !applied.location().equals(source.location())
@@ -111,9 +122,16 @@ public final class GitEdits implements Upstream {
             throw new FollowsGitException(namespace, "its commit " + branch.head().id()
                     + " is not published. Try again in a moment; if that commit is rejected, fix it in the repository first");
         }
-        List<Compare> unchanged = GitKeys.unchanged(view, GitKeys.applied(namespace), GitOverrides.key(namespace));
         EditedFiles files = new EditedFiles(view, namespace, branch, versions);
         files.requireSameWhenFetched(source.location());
+        return files;
+    }
+
+    private Pushed pushCommit(ReadView view, GitSource source, Branch branch, List<Release> versions) {
+        NamespaceName namespace = versions.getFirst().item().namespace();
+        EditedFiles files = editedFiles(view, source, branch, versions);
+        AppliedCommit applied = AppliedCommit.find(view, namespace).orElseThrow();
+        List<Compare> unchanged = GitKeys.unchanged(view, GitKeys.applied(namespace), GitOverrides.key(namespace));
         ReleaseEntry first = versions.getFirst().entry();
         Commit commit = GitAccess.idle(() -> branch.push(files.written(), files.deleted(), first.publishedBy(),
                 message(versions), first.publishedAt()));

@@ -8,6 +8,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.ItemChange;
+import dev.roster.server.config.ItemChange.Expectation;
+import dev.roster.server.config.Publication;
+import dev.roster.server.config.Release;
 import dev.roster.server.config.edit.PropertyEdits;
 import dev.roster.server.config.effective.ConfigEnvironments;
 import dev.roster.server.config.effective.ConfigEnvironments.Reading;
@@ -252,6 +256,25 @@ class TeamRepositoriesTest extends GitFixture {
 
         assertThat(member.fetch().faults()).hasSize(1);
         assertThat(items()).isEqualTo(Map.of("orders", "a: 1", "stock", "a: 3", "mail", "a: 3"));
+    }
+
+    @Test
+    void aPreviewRejectsWhatTheEditRejects() {
+        push(Map.of("orders.yml", "a: 1", "stock.yml", "a: 1", "mail.yml", GitHost.LINK + "stock.yml"));
+        push(Map.of("orders.yml", "a: 2", "orders-dev.yml", BROKEN));
+
+        assertThatThrownBy(() -> preview("orders")).hasMessageContaining("held back");
+        assertThatThrownBy(() -> preview("mail")).hasMessageContaining("symbolic link");
+        assertThat(preview("stock")).extracting(Release::content).containsExactly("a: 3");
+        assertThat(items()).containsEntry("stock", "a: 1");
+
+        host.commit(Map.of("stock.yml", "a: 2"));
+        assertThatThrownBy(() -> preview("stock")).hasMessageContaining("is not published");
+    }
+
+    private List<Release> preview(String name) {
+        return member.releases.preview(ADMIN, List.of(new ItemChange.Publish(item(name),
+                new Publication(DocumentFormat.YAML, "a: 3", null), new Expectation.Version(1))), null);
     }
 
     @Test
