@@ -109,6 +109,18 @@ class WriteRulesApiTest extends NamespaceTest {
         assertThat(admin().masked("orders")).contains("a: 2", MASK).doesNotContain("hunter2");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"xml", "text"})
+    void aSecretInALineStaysOneWhenACallerWhoCannotReadItTriesAgain(String format) {
+        admin().publish("orders", format, "<a>\n</a>\n");
+        admin().publish("orders", format, "<a>\n<password>{secret}hunter2{/secret}</password>\n</a>\n");
+        admin().ok("POST", "/configs/orders/rollback", "{'toVersion': 1}");
+
+        user("pipeline", "editor", false).publish("orders", format, "<a>\n<password>hunter2</password>\n</a>\n");
+
+        assertThat(admin().masked("orders")).contains("<password>", MASK).doesNotContain("hunter2");
+    }
+
     @Test
     void aSecretIsNotExposedInAnotherValueOrAComment() {
         User ann = user("ann", "editor", true);

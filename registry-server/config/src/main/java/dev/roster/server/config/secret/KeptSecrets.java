@@ -47,7 +47,7 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
         }
         Set<String> plaintexts = plaintexts(storedFormat, stored);
         if (SecretVault.isMarkedUp(format)) {
-            return new KeptTextSecrets(storedFormat, stored, plaintexts).mark(format, content);
+            return new KeptTextSecrets(new Stored(storedFormat, stored), earlier, plaintexts).mark(format, content);
         }
         SecretSearch search = new SecretSearch(plaintexts, stored);
         search.requireInNoComment(place, format, content);

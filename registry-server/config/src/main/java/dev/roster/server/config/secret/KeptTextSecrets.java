@@ -3,12 +3,14 @@ package dev.roster.server.config.secret;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.config.format.TextQuotes;
+import dev.roster.server.config.secret.KeptSecrets.Stored;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** {@link KeptSecrets} for XML and plain text. They have no properties, so the rest of its line is the place of a secret. */
 final class KeptTextSecrets {
@@ -20,12 +22,13 @@ final class KeptTextSecrets {
     private static final int MIN_SEARCHED_CHARACTERS = 4;
 
     private final String stored;
-    private final List<DocumentText> secrets;
+    private final List<Stored> versions;
     private final List<String> plaintexts;
 
-    KeptTextSecrets(DocumentFormat format, String stored, Set<String> plaintexts) {
-        this.stored = stored;
-        this.secrets = SecretVault.isMarkedUp(format) ? SecretVault.texts(format, stored, false) : List.of();
+    KeptTextSecrets(Stored current, List<Stored> earlier, Set<String> plaintexts) {
+        this.stored = current.content();
+        this.versions = Stream.concat(Stream.of(current), earlier.stream())
+                .filter(version -> SecretVault.isMarkedUp(version.format())).toList();
         String visible = SecretText.mask(stored);
         this.plaintexts = plaintexts.stream()
                 .filter(secret -> secret.length() >= MIN_SEARCHED_CHARACTERS && !visible.contains(secret))
@@ -34,9 +37,11 @@ final class KeptTextSecrets {
 
     String mark(DocumentFormat format, String content) {
         String text = content;
-        for (DocumentText secret : secrets) {
-            if (!text.contains(secret.value())) {
-                text = markInPlaceOf(secret, text);
+        for (Stored version : versions) {
+            for (DocumentText secret : SecretVault.texts(version.format(), version.content(), false)) {
+                if (!text.contains(secret.value())) {
+                    text = markInPlaceOf(version.content(), secret, text);
+                }
             }
         }
         for (String secret : plaintexts) {
@@ -48,11 +53,12 @@ final class KeptTextSecrets {
         return text;
     }
 
-    private String markInPlaceOf(DocumentText secret, String text) {
-        String before = stored.substring(stored.lastIndexOf('\n', secret.start()) + 1, secret.start()).stripLeading();
-        String after = stored.substring(secret.end()).lines().findFirst().orElse("").stripTrailing();
-        if (secret.value().equals(stored.strip())) {
-            return isUnmarked(text) && !text.isBlank()
+    private String markInPlaceOf(String version, DocumentText secret, String text) {
+        String before = version.substring(version.lastIndexOf('\n', secret.start()) + 1, secret.start()).stripLeading();
+        String after = version.substring(secret.end()).lines().findFirst().orElse("").stripTrailing();
+        if (secret.value().equals(version.strip())) {
+            boolean stillSecret = stored.isBlank() || SecretText.tokens(stored).contains(stored.strip());
+            return stillSecret && isUnmarked(text) && !text.isBlank()
                     ? marked(text.stripTrailing()) + text.substring(text.stripTrailing().length())
                     : text;
         }
@@ -62,7 +68,8 @@ final class KeptTextSecrets {
         Pattern line = Pattern
                 .compile("(?m)^([ \\t]*+" + Pattern.quote(before) + ")(.+?)(" + Pattern.quote(after) + "[ \\t]*+)$");
         // If plain values stand in such lines too, the line does not tell which is meant.
-        if (line.matcher(stored).results().anyMatch(match -> isUnmarked(match.group(2)))) {
+        if (Stream.of(version, stored).flatMap(known -> line.matcher(known).results())
+                .anyMatch(match -> isUnmarked(match.group(2)))) {
             return text;
         }
         return line.matcher(text).replaceAll(match -> Matcher.quoteReplacement(
