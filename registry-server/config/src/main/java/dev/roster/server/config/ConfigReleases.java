@@ -128,7 +128,7 @@ public final class ConfigReleases {
 
     /**
      * Returns whether publishing a document is certain to be cheap: it is short, cannot expand, has no secrets, is
-     * subject to no schema or quota, and is not pushed to Git.
+     * subject to no schema or quota, follows no long version, and is not pushed to Git.
      */
     public boolean isLight(ItemKey item, String content) {
         if (content.length() > LIGHT_CHARACTERS
@@ -139,7 +139,8 @@ public final class ConfigReleases {
         ReadView view = store.view();
         return view.find(GitMark.of(item.namespace())).isEmpty()
                 && NamespaceQuota.of(view, item.namespace()).items() == NamespaceQuota.NONE
-                && !ConfigChecks.of(view).hasRulesFor(item.namespace(), item.name().value());
+                && !ConfigChecks.of(view).hasRulesFor(item.namespace(), item.name().value())
+                && ItemSecrets.areSmall(view, item, 2 * LIGHT_CHARACTERS);
     }
 
     /**

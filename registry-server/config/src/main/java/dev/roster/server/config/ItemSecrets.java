@@ -25,7 +25,7 @@ final class ItemSecrets {
 
     /** @param readsSecrets whether the caller may */
     ItemSecrets(ReadView view, SecretVault vault, ItemKey item, boolean readsSecrets) {
-        // Every new version changes a key that its successor's transaction compares.
+        // These reads need no preconditions: the transaction already fails if the item gets another version.
         ConfigView items = new ConfigView(RecordingView.covered(view));
         Optional<Release> current = items.findRelease(item);
         this.format = current.map(release -> release.entry().format()).orElse(DocumentFormat.TEXT);
@@ -40,6 +40,13 @@ final class ItemSecrets {
                             .add(new KeptSecrets.Stored(version.entry().format(), version.content())));
         }
         this.kept = new KeptSecrets(vault, item.secretPlace(), readsSecrets, earlier);
+    }
+
+    /** Returns whether none of the versions that are searched for secrets takes more than a number of bytes. */
+    static boolean areSmall(ReadView view, ItemKey item, int maxBytes) {
+        return new ConfigView(view).history(item, Long.MAX_VALUE, RECENT_VERSIONS).versions().stream()
+                .flatMap(entry -> view.find(ConfigKeys.version(item, entry.version())).stream())
+                .allMatch(stored -> stored.value().size() <= maxBytes);
     }
 
     Publication mark(Publication document) {

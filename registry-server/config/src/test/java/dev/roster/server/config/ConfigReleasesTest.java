@@ -58,6 +58,10 @@ class ConfigReleasesTest {
         }
 
         Caller admin = Callers.of(Role.ADMIN);
+        releases.publish(admin, item("long"), new Publication(DocumentFormat.TEXT, "1".repeat(5000), null),
+                new Expectation.Absent());
+        assertThat(releases.isLight(item("long"), "a: 1")).as("after a long version").isFalse();
+
         new ItemSchemas(local.store).set(admin, ITEM.namespace(), "orders", 0, "{\"type\":\"object\"}");
         new ApplicationMetadatas(local.store).set(admin, ITEM.namespace(), "billing",
                 "{\"properties\":[{\"name\":\"a.b\"}]}", false, false);
