@@ -4,7 +4,6 @@ import dev.roster.api.security.Role;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -25,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RosterProcess implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
+    /** The process runs without the optimizing compiler, where hashing a password takes seconds of CPU time. */
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
     private static final int SHOWN_LINES = 100;
 
@@ -220,7 +221,7 @@ public final class RosterProcess implements AutoCloseable {
     public RosterClient client() {
         RosterClient made = client;
         if (made == null) {
-            made = RosterClient.builder().address(address().toString())
+            made = RosterClient.builder().address(address().toString()).requestTimeout(REQUEST_TIMEOUT)
                     .credentials(Credentials.token(issueToken(Role.ADMIN))).build();
             client = made;
         }
