@@ -32,6 +32,9 @@ record GrantForm(String who, String name, Role role, @Nullable Kind kind, String
         if (role == Role.ADMIN && kind != null) {
             return Flaw.of("role", "grants.flaw.admin");
         }
+        if (kind == Kind.ON_CALL && role != Role.EDITOR) {
+            return Flaw.of("role", "grants.flaw.on-call");
+        }
         if (kind == Kind.ALL && things.isEmpty()) {
             return Flaw.of("things", "grants.flaw.all");
         }

@@ -120,6 +120,9 @@ class GrantsTest extends PageTest {
                 .startsWith("The Admin role applies only to a whole namespace");
         assertThat(browser.page().select("#name").val()).isEqualTo("eve");
 
+        browser.submit(FORM, Map.of("role", "READER", "kind", "ON_CALL"));
+        assertThat(browser.page().select("#role-error").text()).startsWith("Being on call needs the Editor role");
+
         browser.submit(FORM, Map.of("role", "READER", "kind", "", "things", "orders"));
         assertThat(browser.page().select("#things-error").text()).startsWith("Select the kind of resource");
 

@@ -2,6 +2,7 @@ package dev.roster.system.walkthrough;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
 import com.microsoft.playwright.Page;
@@ -121,11 +122,7 @@ class ConsoleIT {
         try (ConsoleBrowser console = chromium.window(roster.address(), script)) {
             console.signIn("admin", roster.adminPassword());
             console.open("/console/ns/payments/access");
-            console.page().locator("#name").fill(eve);
-            console.page().locator("#role").selectOption("EDITOR");
-            console.page().locator("#kind").selectOption("ITEMS");
-            console.page().locator("#things").fill("orders-*");
-            console.press("Grant access");
+            grantEditor(console, eve, "ITEMS", "orders-*");
             assertThat(console.page().locator("table")).containsText("orders-*");
             console.screenshot("access-" + script);
         }
@@ -145,6 +142,35 @@ class ConsoleIT {
             assertThat(console.page().locator("main")).containsText("Access revoked from “" + eve + "”.");
         }
         assertThat(roster.client().grants().grants("payments", PageRequest.first()).items()).isEmpty();
+    }
+
+    @Test
+    void makesAUserOwnerAndPutsThemOnCall() {
+        roster.client().security().putUser("olive", new UserRequest(Role.NONE, "correct horse battery"));
+        try (ConsoleBrowser console = chromium.window(roster.address(), true)) {
+            console.signIn("admin", roster.adminPassword());
+            console.open("/console/ns/shop/access");
+            grantEditor(console, "olive", "OWNER", "");
+            assertThat(console.page().locator("#things-error")).containsText("one application");
+            console.screenshot("owner-without-name");
+
+            grantEditor(console, "olive", "OWNER", "orders");
+            grantEditor(console, "olive", "ON_CALL", "");
+            assertThat(console.page().locator("table")).containsText("as an owner of orders");
+            assertThat(console.page().locator("table")).containsText("on call for the whole namespace");
+            console.screenshot("owner-on-call");
+        }
+        assertThat(roster.client().grants().grants("shop", PageRequest.first()).items()).singleElement()
+                .satisfies(held -> assertThat(held.grants()).extracting(Grant::kind, Grant::name)
+                        .containsExactlyInAnyOrder(tuple(Grant.Kind.OWNER, "orders"), tuple(Grant.Kind.ON_CALL, null)));
+    }
+
+    private static void grantEditor(ConsoleBrowser console, String user, String kind, String things) {
+        console.page().locator("#name").fill(user);
+        console.page().locator("#role").selectOption("EDITOR");
+        console.page().locator("#kind").selectOption(kind);
+        console.page().locator("#things").fill(things);
+        console.press("Grant access");
     }
 
     @Test
