@@ -43,7 +43,9 @@ final class ChangeModel {
 
         /** The last two versions that were current, the newer first. */
         private final Map<ItemKey, List<Long>> currents = new HashMap<>();
-        private final Set<String> unchosen = new HashSet<>();
+
+        /** The staged texts that a user has promoted or rolled back to. They may then travel to other items and namespaces. */
+        private final Set<String> chosen = new HashSet<>();
         private final Set<Act> authors = new HashSet<>();
         private final Set<Act> approvals = new HashSet<>();
 
@@ -51,7 +53,7 @@ final class ChangeModel {
             State copy = new State();
             copy.lastSeen.putAll(lastSeen);
             copy.currents.putAll(currents);
-            copy.unchosen.addAll(unchosen);
+            copy.chosen.addAll(chosen);
             copy.authors.addAll(authors);
             copy.approvals.addAll(approvals);
             return copy;
@@ -78,7 +80,7 @@ final class ChangeModel {
 
     /** Notes that a user has asked for a staged text by its version. */
     void choose(Release version) {
-        GRAY_TEXT.matcher(version.content()).results().forEach(text -> state.unchosen.remove(text.group()));
+        GRAY_TEXT.matcher(version.content()).results().forEach(text -> state.chosen.add(text.group()));
     }
 
     void wrote(ChangeSetKey set, Caller user) {
@@ -122,7 +124,7 @@ final class ChangeModel {
         }
         view.findRelease(item)
                 .ifPresent(current -> assertThat(GRAY_TEXT.matcher(current.content()).results().map(MatchResult::group))
-                        .as("text that no user has chosen in %s", item).noneMatch(state.unchosen::contains));
+                        .as("text that no user has chosen in %s", item).allMatch(state.chosen::contains));
     }
 
     private void take(ConfigView view, ItemKey item, ReleaseEntry entry, boolean overwrote) {
@@ -136,10 +138,6 @@ final class ChangeModel {
         }
         requireNoPlainSecret(release.content());
         if (entry.action() == ReleaseEntry.Action.STAGED) {
-            String current = view.getRelease(item).content();
-            GRAY_TEXT.matcher(release.content()).results().map(MatchResult::group)
-                    .filter(text -> !current.contains(text))
-                    .forEach(state.unchosen::add);
             return;
         }
         if (entry.action() == ReleaseEntry.Action.PROMOTED) {

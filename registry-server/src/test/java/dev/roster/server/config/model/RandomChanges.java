@@ -177,13 +177,10 @@ final class RandomChanges {
         }
     }
 
-    /** A preview calls no repository, so only the result can show that it has commits which are not fetched yet. */
     private static void previewed(Supplier<Object> preview, Supplier<Object> result) {
         Object expected = outcome(preview);
         Object actual = outcome(result);
-        if (!actual.toString().contains("is not published. Try again")) {
-            assertThat(actual).as("the result, against its preview").isEqualTo(expected);
-        }
+        assertThat(actual).as("the result, against its preview").isEqualTo(expected);
         reject(actual instanceof Rejected, actual);
     }
 
