@@ -1,5 +1,6 @@
 package dev.roster.server.config;
 
+import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.config.secret.KeptSecrets;
@@ -32,12 +33,18 @@ final class ItemSecrets {
         this.content = current.map(Release::content).orElse("");
         Set<String> tokens = new HashSet<>(SecretText.tokens(content));
         List<KeptSecrets.Stored> earlier = new ArrayList<>();
+        boolean replacedByUndo = false;
         for (ReleaseEntry entry : items.history(item, Long.MAX_VALUE, RECENT_VERSIONS).versions()) {
+            boolean staged = entry.action() == Action.STAGED;
+            boolean overridesPlain = !readsSecrets && (staged || replacedByUndo);
+            if (!staged) {
+                replacedByUndo = entry.action() == Action.ROLLED_BACK || entry.action() == Action.DELETED;
+            }
             items.findVersion(item, entry.version())
                     .filter(version -> SecretText.hasToken(version.content())
                             && tokens.addAll(SecretText.tokens(version.content())))
                     .ifPresent(version -> earlier
-                            .add(new KeptSecrets.Stored(version.entry().format(), version.content())));
+                            .add(new KeptSecrets.Stored(version.entry().format(), version.content(), overridesPlain)));
         }
         this.kept = new KeptSecrets(vault, item.secretPlace(), readsSecrets, earlier);
     }

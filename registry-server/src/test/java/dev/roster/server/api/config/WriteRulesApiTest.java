@@ -121,6 +121,34 @@ class WriteRulesApiTest extends NamespaceTest {
         assertThat(admin().masked("orders")).contains("<password>", MASK).doesNotContain("hunter2");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"yaml|password: '%s'", "xml|<password>%s</password>", "text|password=%s", "text|%s"})
+    void aRollbackToAPlainValueDoesNotDeclareThatItsPlaceHoldsNoSecret(String sample) {
+        String format = sample.substring(0, sample.indexOf('|'));
+        String text = sample.substring(format.length() + 1) + "\n";
+        User pipeline = user("pipeline", "editor", false);
+        admin().publish("orders", format, text.formatted("changeme"));
+        admin().publish("orders", format,
+                text.formatted("{secret}hunter2" + (format.equals("yaml") ? "" : "{/secret}")));
+        admin().ok("POST", "/configs/orders/rollback", "{'toVersion': 1}");
+
+        pipeline.publish("orders", format, text.formatted("changeme") + "\n");
+        assertThat(admin().masked("orders")).contains("changeme");
+
+        pipeline.publish("orders", format, text.formatted("hunter2"));
+        assertThat(admin().masked("orders")).contains(MASK).doesNotContain("hunter2");
+    }
+
+    @Test
+    void aValueThatWasDeclaredPlainStaysPlainWhenItChanges() {
+        admin().publish("orders", "yaml", "url: '{secret}http://one'\n");
+        admin().publish("orders", "yaml", "url: '{not-secret}http://one'\n");
+
+        user("pipeline", "editor", false).publish("orders", "yaml", "url: http://two\n");
+
+        assertThat(admin().masked("orders")).contains("http://two");
+    }
+
     @Test
     void aSecretIsNotExposedInAnotherValueOrAComment() {
         User ann = user("ann", "editor", true);

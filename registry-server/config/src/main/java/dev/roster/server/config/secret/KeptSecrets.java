@@ -27,8 +27,13 @@ import java.util.function.UnaryOperator;
  */
 public record KeptSecrets(SecretVault vault, SecretPlace place, boolean comparesValues, List<Stored> earlier) {
 
-    /** A text with encrypted secrets. */
-    public record Stored(DocumentFormat format, String content) {}
+    /**
+     * A text with encrypted secrets.
+     *
+     * @param overridesPlain whether its secrets keep their places where the current text has a plain value. That is for a
+     *     version that was undone, whose secrets nobody declared to be plain, and a caller whose values are not compared.
+     */
+    public record Stored(DocumentFormat format, String content, boolean overridesPlain) {}
 
     /** A property, in any spelling, under the activation conditions of its document. */
     private record Slot(String conditions, String name) {}
@@ -47,7 +52,8 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
         }
         Set<String> plaintexts = plaintexts(storedFormat, stored);
         if (SecretVault.isMarkedUp(format)) {
-            return new KeptTextSecrets(new Stored(storedFormat, stored), earlier, plaintexts).mark(format, content);
+            return new KeptTextSecrets(new Stored(storedFormat, stored, false), earlier, plaintexts).mark(format,
+                    content);
         }
         SecretSearch search = new SecretSearch(plaintexts, stored);
         search.requireInNoComment(place, format, content);
@@ -81,6 +87,9 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
         earlier.forEach(version -> slots(version.format, version.content).forEach((property, slot) -> {
             if (SecretText.hasToken(property.value)) {
                 secretNames.add(slot.name);
+                if (version.overridesPlain) {
+                    secretSlots.add(slot);
+                }
             }
         }));
         Map<Property, Slot> next = slots(format, content);

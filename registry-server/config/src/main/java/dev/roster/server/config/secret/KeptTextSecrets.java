@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** {@link KeptSecrets} for XML and plain text. They have no properties, so the rest of its line is the place of a secret. */
@@ -40,7 +41,7 @@ final class KeptTextSecrets {
         for (Stored version : versions) {
             for (DocumentText secret : SecretVault.texts(version.format(), version.content(), false)) {
                 if (!text.contains(secret.value())) {
-                    text = markInPlaceOf(version.content(), secret, text);
+                    text = markInPlaceOf(version, secret, text);
                 }
             }
         }
@@ -53,11 +54,13 @@ final class KeptTextSecrets {
         return text;
     }
 
-    private String markInPlaceOf(String version, DocumentText secret, String text) {
+    private String markInPlaceOf(Stored holder, DocumentText secret, String text) {
+        String version = holder.content();
         String before = version.substring(version.lastIndexOf('\n', secret.start()) + 1, secret.start()).stripLeading();
         String after = version.substring(secret.end()).lines().findFirst().orElse("").stripTrailing();
         if (secret.value().equals(version.strip())) {
-            boolean stillSecret = stored.isBlank() || SecretText.tokens(stored).contains(stored.strip());
+            boolean stillSecret = stored.isBlank() || SecretText.tokens(stored).contains(stored.strip())
+                    || (holder.overridesPlain() && !text.strip().equals(stored.strip()));
             return stillSecret && isUnmarked(text) && !text.isBlank()
                     ? marked(text.stripTrailing()) + text.substring(text.stripTrailing().length())
                     : text;
@@ -67,15 +70,20 @@ final class KeptTextSecrets {
         }
         Pattern line = Pattern
                 .compile("(?m)^([ \\t]*+" + Pattern.quote(before) + ")(.+?)(" + Pattern.quote(after) + "[ \\t]*+)$");
+        Set<String> plain = plainValues(line, stored);
         // If plain values stand in such lines too, the line does not tell which is meant.
-        if (Stream.of(version, stored).flatMap(known -> line.matcher(known).results())
-                .anyMatch(match -> isUnmarked(match.group(2)))) {
+        if (!plainValues(line, version).isEmpty() || (!plain.isEmpty() && !holder.overridesPlain())) {
             return text;
         }
         return line.matcher(text).replaceAll(match -> Matcher.quoteReplacement(
-                isUnmarked(match.group(2)) && SecretText.exposes(match.group(2))
+                isUnmarked(match.group(2)) && SecretText.exposes(match.group(2)) && !plain.contains(match.group(2))
                         ? match.group(1) + marked(match.group(2)) + match.group(3)
                         : match.group()));
+    }
+
+    private static Set<String> plainValues(Pattern line, String text) {
+        return line.matcher(text).results().map(match -> match.group(2)).filter(KeptTextSecrets::isUnmarked)
+                .collect(Collectors.toSet());
     }
 
     private static String outsideMarkers(String text, UnaryOperator<String> change) {
