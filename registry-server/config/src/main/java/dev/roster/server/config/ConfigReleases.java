@@ -224,9 +224,18 @@ public final class ConfigReleases {
 
     /** Returns what {@link #commit} would publish, and rejects what it would reject. Changes nothing. */
     public List<Release> preview(Caller caller, ReadView view, Function<ReadView, ChangePlan> planner) {
-        Proposal proposal = rules.previewing().decide(view, planner.apply(view), caller);
+        return preview(caller, view, planner.apply(view), true);
+    }
+
+    /** Returns what changes would publish once they are approved. Git need not be reachable to ask for a review. */
+    public List<Release> previewApproved(Caller caller, ReadView view, List<ItemChange> changes) {
+        return preview(caller, view, ChangePlan.of(caller.name(), changes).exempt(Exemption.APPROVED), false);
+    }
+
+    private List<Release> preview(Caller caller, ReadView view, ChangePlan plan, boolean now) {
+        Proposal proposal = rules.previewing().decide(view, plan, caller);
         if (pushesToGit(view, proposal)) {
-            upstream.check(view, proposal.versions());
+            upstream.check(view, proposal.versions(), now);
         }
         return proposal.versions();
     }

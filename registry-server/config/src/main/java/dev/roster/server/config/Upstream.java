@@ -31,8 +31,12 @@ public interface Upstream {
      */
     TxnResult push(ReadView view, List<Release> versions, List<Compare> compares, Function<Pushed, TxnResult> storing);
 
-    /** Rejects what {@link #push} would reject before it sends the commit. */
-    default void check(ReadView view, List<Release> versions) {}
+    /**
+     * Rejects what {@link #push} would reject before it sends the commit.
+     *
+     * @param now false for a change that is pushed later, to a branch that may have moved; the repository is not contacted
+     */
+    default void check(ReadView view, List<Release> versions, boolean now) {}
 
     /**
      * A successfully pushed commit.

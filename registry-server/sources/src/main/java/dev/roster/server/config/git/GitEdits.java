@@ -76,10 +76,13 @@ public final class GitEdits implements Upstream {
     }
 
     @Override
-    public void check(ReadView view, List<Release> versions) {
+    public void check(ReadView view, List<Release> versions, boolean now) {
         NamespaceName namespace = versions.getFirst().item().namespace();
         GitSource source = GitSource.get(view, namespace);
         requirePushable(namespace, source, versions);
+        if (!now) {
+            return;
+        }
         var _ = access.inTurn(namespace, () -> {
             try (Branch branch = access.fetch(namespace, source)) {
                 return editedFiles(Outcome.await(store.linearizableView()), source, branch, versions);

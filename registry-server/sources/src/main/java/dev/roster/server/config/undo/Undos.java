@@ -12,7 +12,6 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Release;
-import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSet.About;
 import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
@@ -147,8 +146,7 @@ public final class Undos {
                     + " items under review. Restore one application at a time, or declare an emergency");
         }
         var _ = changeSets.preview(view, caller, namespace, plan.changes);
-        List<Release> approved = releases.preview(caller, view,
-                _ -> ChangePlan.of(caller.name(), plan.changes).exempt(WriteRules.Exemption.APPROVED));
+        List<Release> approved = releases.previewApproved(caller, view, plan.changes);
         Long id = preview ? null : (Long) changeSets.create(caller, namespace, about, plan.changes, true).key().id();
         return new Undone((preview ? view : store.view()).revision().value(), true, id,
                 differences(view, approved, false), plan.conflicts, plan.kept);

@@ -272,9 +272,23 @@ class TeamRepositoriesTest extends GitFixture {
         assertThatThrownBy(() -> preview("stock")).hasMessageContaining("is not published");
     }
 
+    @Test
+    void aReviewCanBeRequestedWhileTheRepositoryIsDown() {
+        push(Map.of("stock.yml", "a: 1"));
+        host.close();
+
+        assertThatThrownBy(() -> preview("stock")).isInstanceOf(GitUnavailableException.class);
+        assertThat(member.releases.previewApproved(ADMIN, local.store.view(), raise("stock")))
+                .extracting(Release::content).containsExactly("a: 3");
+    }
+
     private List<Release> preview(String name) {
-        return member.releases.preview(ADMIN, List.of(new ItemChange.Publish(item(name),
-                new Publication(DocumentFormat.YAML, "a: 3", null), new Expectation.Version(1))), null);
+        return member.releases.preview(ADMIN, raise(name), null);
+    }
+
+    private static List<ItemChange> raise(String name) {
+        return List.of(new ItemChange.Publish(item(name), new Publication(DocumentFormat.YAML, "a: 3", null),
+                new Expectation.Version(1)));
     }
 
     @Test
