@@ -9,8 +9,8 @@ import dev.roster.server.fixture.RawConnection;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.io.IOException;
-import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -100,6 +100,11 @@ class ShortcutsTest extends ServerTest {
                         new Call("PUT", "/configs/orders", DOCUMENT, "If-None-Match", "*"))),
                 argumentSet("a document that is not valid",
                         List.of(new Call("PUT", "/configs/orders", "{\"format\":\"yaml\",\"content\":\"a: [\"}"))),
+                argumentSet("values of a key",
+                        List.of(new Call("PUT", "/keys/jobs/one", "a=1"), new Call("PUT", "/keys/jobs/one", "{}"),
+                                new Call("PUT", "/keys/jobs/one", "b", "If-Match", "nonsense"),
+                                new Call("PUT", "/keys/two", "b", "If-Match", "*"),
+                                new Call("PUT", "/keys/" + "n/".repeat(1000) + "n", "b"))),
                 argumentSet("a document with a hint",
                         List.of(new Call("PUT", "/configs/orders", "{\"format\":\"yaml\",\"content\":\"a: no\"}"))));
     }
@@ -123,10 +128,12 @@ class ShortcutsTest extends ServerTest {
         assertThat(assertAlike(new Call("PUT", INSTANCE, REGISTRATION), reader)).isEqualTo(403);
         assertThat(assertAlike(new Call("PUT", "/configs/orders", DOCUMENT), adminToken())).isEqualTo(201);
         assertThat(assertAlike(new Call("PUT", "/configs/orders", DOCUMENT), adminToken())).isEqualTo(428);
+        assertThat(assertAlike(new Call("PUT", "/keys/jobs/one", "a"), reader)).isEqualTo(403);
+        assertThat(assertAlike(new Call("PUT", "/keys/jobs/one", "a"), adminToken())).isEqualTo(201);
 
-        assertOnlyTheLongWayWasDispatched(3);
-        await().atMost(PATIENCE).until(() -> audited(shortWay).size() >= 3 && audited(longWay).size() >= 3);
-        assertThat(audited(shortWay)).hasSize(3).containsExactlyInAnyOrderElementsOf(audited(longWay));
+        assertOnlyTheLongWayWasDispatched(5);
+        await().atMost(PATIENCE).until(() -> audited(shortWay).size() >= 5 && audited(longWay).size() >= 5);
+        assertThat(audited(shortWay)).hasSize(5).containsExactlyInAnyOrderElementsOf(audited(longWay));
     }
 
     @Test
@@ -260,6 +267,9 @@ class ShortcutsTest extends ServerTest {
         response.headers().map().forEach((name, values) -> headers.put(name.toLowerCase(Locale.ROOT), values));
         headers.keySet().removeAll(OF_TRANSPORT);
         headers.computeIfPresent("roster-revision", (_, values) -> values.stream().map(_ -> "a revision").toList());
+        if (response.uri().getPath().contains("/keys/")) {
+            headers.computeIfPresent("etag", (_, values) -> values.stream().map(_ -> "a revision").toList());
+        }
         return headers;
     }
 

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
@@ -39,9 +40,10 @@ final class ApiArguments implements HandlerMethodArgumentResolver {
             return new QueryRecord(List.of(type.getRecordComponents()), BeanUtils.getResolvableConstructor(type));
         }
 
-        Object read(NativeWebRequest request) {
+        Object read(Function<String, String @Nullable []> parameters) {
             return BeanUtils.instantiateClass(constructor,
-                    components.stream().map(component -> value(component, request)).toArray());
+                    components.stream().map(component -> value(component, parameters.apply(component.getName())))
+                            .toArray());
         }
     }
 
@@ -79,11 +81,15 @@ final class ApiArguments implements HandlerMethodArgumentResolver {
         }
         return type == PageQuery.class
                 ? pageQuery(request)
-                : records.computeIfAbsent(type, QueryRecord::of).read(request);
+                : records.computeIfAbsent(type, QueryRecord::of).read(request::getParameterValues);
     }
 
-    private static @Nullable Object value(RecordComponent component, NativeWebRequest request) {
-        String[] given = request.getParameterValues(component.getName());
+    /** Returns a {@link FromQuery} record as a request without a query has it. */
+    static Object withoutValues(Class<?> type) {
+        return QueryRecord.of(type).read(_ -> null);
+    }
+
+    private static @Nullable Object value(RecordComponent component, String @Nullable [] given) {
         if (isList(component)) {
             return given == null ? List.of() : List.of(given);
         }

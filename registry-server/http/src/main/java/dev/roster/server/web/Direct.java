@@ -9,7 +9,7 @@ import java.lang.annotation.Target;
 /**
  * Marks a write handler so frequent that filters and dispatch would cost more than its work. {@link Shortcuts} calls it
  * directly for plain requests; others reach it through Spring MVC. It may take only the caller, path variables,
- * optional headers and a JSON body; otherwise the server does not start.
+ * optional headers, a {@link FromQuery} record, and a body as JSON or as a stream; otherwise the server does not start.
  */
 @Documented
 @Target(ElementType.METHOD)

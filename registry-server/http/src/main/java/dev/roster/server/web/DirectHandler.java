@@ -6,6 +6,8 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.web.Shortcut.QuickAnswer;
 import dev.roster.server.web.Shortcut.QuickAnswer.Header;
 import dev.roster.server.web.Shortcut.QuickChange;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
@@ -45,13 +47,16 @@ final class DirectHandler {
     private final JsonMapper json;
     private final List<Argument> arguments;
     private final @Nullable ObjectReader bodyReader;
+    private final boolean takesBytes;
 
-    /** A part of the path pattern: literal text, or the name of a variable. */
-    private record Segment(String text, boolean isVariable) {
+    /** A part of the path pattern: literal text, or the name of a variable, which may take the rest of the path. */
+    private record Segment(String text, boolean isVariable, boolean isRest) {
 
         static Segment of(String part) {
             boolean isVariable = part.startsWith("{");
-            return new Segment(isVariable ? part.substring(1, part.length() - 1) : part, isVariable);
+            boolean isRest = part.startsWith("{*");
+            return new Segment(isVariable ? part.substring(isRest ? 2 : 1, part.length() - 1) : part, isVariable,
+                    isRest);
         }
     }
 
@@ -59,6 +64,11 @@ final class DirectHandler {
         record OfCaller() implements Argument {}
 
         record OfBody(Class<?> type) implements Argument {}
+
+        record OfBytes() implements Argument {}
+
+        /** A request with a query takes no shortcut, so this is always the record without values. */
+        record OfQuery(Object empty) implements Argument {}
 
         record OfPath(String name) implements Argument {}
 
@@ -85,6 +95,7 @@ final class DirectHandler {
         this.arguments = Arrays.stream(method.getParameters()).map(DirectHandler::argument).toList();
         this.bodyReader = arguments.stream().filter(Argument.OfBody.class::isInstance)
                 .map(body -> json.readerFor(((Argument.OfBody) body).type())).findFirst().orElse(null);
+        this.takesBytes = arguments.contains(new Argument.OfBytes());
     }
 
     private static Argument argument(Parameter parameter) {
@@ -97,6 +108,12 @@ final class DirectHandler {
         if (type.isRecord() && parameter.isAnnotationPresent(RequestBody.class)) {
             return new Argument.OfBody(type);
         }
+        if (type == InputStream.class) {
+            return new Argument.OfBytes();
+        }
+        if (type.isAnnotationPresent(FromQuery.class)) {
+            return new Argument.OfQuery(ApiArguments.withoutValues(type));
+        }
         if (type == String.class && variable != null && variable.value().isEmpty() && variable.name().isEmpty()) {
             return new Argument.OfPath(parameter.getName());
         }
@@ -104,7 +121,7 @@ final class DirectHandler {
             return new Argument.OfHeader(header.name());
         }
         throw new IllegalStateException(parameter.getDeclaringExecutable() + " is @Direct and takes " + parameter
-                + ": expected the caller, a path variable, an optional header or a record as the body");
+                + ": expected the caller, a path variable, an optional header, a query record or the body");
     }
 
     Policy policy() {
@@ -120,20 +137,22 @@ final class DirectHandler {
     }
 
     boolean takesBody() {
-        return bodyReader != null;
+        return bodyReader != null || takesBytes;
     }
 
     /** Returns the path variables, or null unless the request matches without decoding or content negotiation. */
     @Nullable
     Map<String, String> match(QuickChange request, String[] path) {
-        if (path.length != segments.size() || !request.method().equals(httpMethod)) {
+        int last = segments.size() - 1;
+        if (path.length <= last || (path.length > segments.size() && !segments.get(last).isRest)
+                || !request.method().equals(httpMethod)) {
             return null;
         }
         Map<String, String> variables = new TreeMap<>();
         for (int i = 0; i < path.length; i++) {
-            Segment segment = segments.get(i);
+            Segment segment = segments.get(Math.min(i, last));
             if (segment.isVariable && isPlainName(path[i])) {
-                variables.put(segment.text, path[i]);
+                variables.merge(segment.text, segment.isRest ? "/" + path[i] : path[i], String::concat);
             } else if (segment.isVariable || !segment.text.equals(path[i])) {
                 return null;
             }
@@ -157,7 +176,7 @@ final class DirectHandler {
         String type = request.header(HttpHeaders.CONTENT_TYPE);
         boolean isJson = type != null && JSON_TYPES.contains(type.toLowerCase(Locale.ROOT));
         return takesBody()
-                ? isJson && request.length() > 0 && request.length() <= BodyBudget.SMALL_BYTES
+                ? (isJson || takesBytes) && request.length() > 0 && request.length() <= BodyBudget.SMALL_BYTES
                 : (isJson || type == null) && request.length() == 0;
     }
 
@@ -180,7 +199,7 @@ final class DirectHandler {
     /** Reads the body and returns the handler's arguments; null if the body does not arrive or cannot be parsed. */
     @Nullable
     Object @Nullable [] arguments(QuickChange request, Caller caller, Map<String, String> variables) {
-        Object body = bodyReader == null ? null : read(bodyReader, request.readBody());
+        Object body = takesBody() ? read(request.readBody()) : null;
         if (takesBody() && body == null) {
             return null;
         }
@@ -189,7 +208,8 @@ final class DirectHandler {
         for (int i = 0; i < values.length; i++) {
             values[i] = switch (arguments.get(i)) {
                 case Argument.OfCaller _ -> caller;
-                case Argument.OfBody _ -> body;
+                case Argument.OfBody _,Argument.OfBytes _ -> body;
+                case Argument.OfQuery(Object empty) -> empty;
                 case Argument.OfPath(String name) -> variables.get(name);
                 case Argument.OfHeader(String name) -> request.header(name);
             };
@@ -197,9 +217,12 @@ final class DirectHandler {
         return values;
     }
 
-    private static @Nullable Object read(ObjectReader reader, byte @Nullable [] body) {
+    private @Nullable Object read(byte @Nullable [] body) {
+        if (body == null) {
+            return null;
+        }
         try {
-            return body == null ? null : reader.readValue(body);
+            return bodyReader == null ? new ByteArrayInputStream(body) : bodyReader.readValue(body);
         } catch (JacksonException e) {
             // Spring MVC parses it again and reports the error.
             return null;

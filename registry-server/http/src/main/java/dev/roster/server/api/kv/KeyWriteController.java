@@ -25,23 +25,24 @@ import dev.roster.server.store.OperationResult;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.web.Audited;
+import dev.roster.server.web.Direct;
 import dev.roster.server.web.FromQuery;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
-import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpInputMessage;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.HttpMessageNotReadableException;
-import org.springframework.http.server.ServletServerHttpRequest;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -69,6 +70,8 @@ final class KeyWriteController {
     record PutQuery(@Nullable String key, @Nullable String ttl, @Nullable String lease, @Nullable String ifValue,
             @Nullable String tree) {}
 
+    private record Unread(HttpHeaders getHeaders, InputStream getBody) implements HttpInputMessage {}
+
     KeyWriteController(KeyEdits edits, Keys keys, EntryEdits entries) {
         this.edits = edits;
         this.keys = keys;
@@ -77,15 +80,16 @@ final class KeyWriteController {
 
     @PutMapping(path = "/{*path}", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
     @RequiresRole(Role.APPLICATION)
+    @Direct
     @Audited("key.put")
     ResponseEntity<KeyWritten> put(Caller caller, @PathVariable String namespace, @PathVariable String path,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
             @RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false) @Nullable String ifNoneMatch,
-            PutQuery query, HttpServletRequest request) {
+            PutQuery query, InputStream body) {
         Tree tree = writable(namespace, query.tree());
         Key key = KeyParameters.key(path, query.key());
         audit(tree, "key", key);
-        Value value = value(request);
+        Value value = value(body);
         List<Compare> conditions = compares(caller, tree, key,
                 new KeyConditions(ifMatch, ifNoneMatch, query.ifValue()));
         if (isConsul(tree)) {
@@ -108,12 +112,12 @@ final class KeyWriteController {
     @Audited("key.append")
     ResponseEntity<KeyWritten> append(Caller caller, @PathVariable String namespace, @PathVariable String path,
             @RequestParam(required = false) @Nullable String key, @RequestParam(required = false) @Nullable String ttl,
-            HttpServletRequest request) {
+            InputStream body) {
         Tree tree = KeyParameters.tree(namespace);
         Key directory = KeyParameters.key(path, key);
         Key prefix = directory.utf8().endsWith(SLASH) ? directory : directory.concat(Key.of(SLASH));
         audit(tree, "prefix", prefix);
-        return answer(KeyEdits.await(edits.append(caller, tree, prefix, value(request), ttl(ttl))));
+        return answer(KeyEdits.await(edits.append(caller, tree, prefix, value(body), ttl(ttl))));
     }
 
     @DeleteMapping("/{*path}")
@@ -214,12 +218,12 @@ final class KeyWriteController {
     }
 
     /** Bypasses Spring's converters, which read the header that {@link ValueBodyFilter} overrides. */
-    private static Value value(HttpServletRequest request) {
+    private static Value value(InputStream body) {
         try {
-            return KeyParameters.value("value", request.getInputStream().readAllBytes());
+            return KeyParameters.value("value", body.readAllBytes());
         } catch (IOException e) {
             throw new HttpMessageNotReadableException("The value did not arrive", e,
-                    new ServletServerHttpRequest(request));
+                    new Unread(HttpHeaders.EMPTY, body));
         }
     }
 
