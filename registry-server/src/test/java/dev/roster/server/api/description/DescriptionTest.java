@@ -18,6 +18,7 @@ import dev.roster.server.web.RespondsWith;
 import jakarta.servlet.ServletRequest;
 import jakarta.servlet.ServletResponse;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.net.http.HttpResponse;
@@ -231,9 +232,11 @@ class DescriptionTest extends ServerTest {
             } else if (type == ReadOptions.class) {
                 names.addAll(Set.of("query consistency", "header Roster-Min-Revision"));
             } else {
-                assertThat(type == Caller.class || ServletRequest.class.isAssignableFrom(type)
-                        || ServletResponse.class.isAssignableFrom(type)
-                        || parameter.hasParameterAnnotation(RequestBody.class)).as("%s %s", handler, type).isTrue();
+                assertThat(
+                        type == Caller.class || type == InputStream.class || ServletRequest.class.isAssignableFrom(type)
+                                || ServletResponse.class.isAssignableFrom(type)
+                                || parameter.hasParameterAnnotation(RequestBody.class))
+                        .as("%s %s", handler, type).isTrue();
             }
         }
         return names;
