@@ -4,6 +4,7 @@ import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.audit.sink.AuditAppenders;
 import dev.roster.server.audit.sink.AuditFile;
 import dev.roster.server.audit.sink.SyslogSender;
+import dev.roster.server.capacity.Reserve;
 import dev.roster.server.job.Job;
 import dev.roster.server.security.audit.AuditQueue;
 import dev.roster.server.security.audit.AuditSealer;
@@ -40,11 +41,11 @@ class AuditConfiguration {
     }
 
     @Bean
-    AuditSealer auditSealer(Store store, AuditWriter writer, RosterProperties properties,
+    AuditSealer auditSealer(Store store, AuditWriter writer, RosterProperties properties, Reserve reserve,
             InstantSource clock, MeterRegistry meters) {
         RosterProperties.Audit audit = properties.audit();
         return new AuditSealer(store, writer, new AuditPolicy(audit.maxEntries(), audit.maxAge()),
-                clock, meters);
+                reserve::isAuditLogTooLarge, clock, meters);
     }
 
     /** Closed after all beans that write audit entries. */

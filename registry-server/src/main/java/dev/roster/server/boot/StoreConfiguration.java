@@ -2,6 +2,8 @@ package dev.roster.server.boot;
 
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.RestoreSeed;
+import dev.roster.server.capacity.Reserve;
+import dev.roster.server.capacity.ReservingStore;
 import dev.roster.server.cli.ForceNewClusterCommand;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
@@ -216,8 +218,19 @@ class StoreConfiguration {
     }
 
     @Bean
-    Store store(InitialDataVersion initial, AuditWriter audit, Optional<Commits> traced) {
-        Store store = new AuditedStore(initial.guardedStore(), audit);
+    Reserve reserve(AtomixReplicator replicator) {
+        return new Reserve(replicator.stateMachine()::view, replicator::stateSize, replicator::stateLimit,
+                () -> replicator.members().size());
+    }
+
+    @Bean
+    Job reserveJob(Reserve reserve, AtomixReplicator replicator) {
+        return Job.every("store-reserve", Duration.ofSeconds(1), reserve::look).onlyIf(replicator::hasCaughtUp);
+    }
+
+    @Bean
+    Store store(InitialDataVersion initial, Reserve reserve, AuditWriter audit, Optional<Commits> traced) {
+        Store store = new AuditedStore(new ReservingStore(initial.guardedStore(), reserve), audit);
         return traced.isPresent() ? new TracedStore(store, traced.get()) : store;
     }
 

@@ -69,7 +69,7 @@ class FullStoreIT {
         assertThat(answers.values()).containsOnly(201, 503);
         assertThat(publish(next.getAndIncrement()).body()).contains("state-full");
         assertThat(server.log()).containsPattern(" : The store is full: it holds \\d+ MiB, \\d+ MiB are allowed\\. "
-                + "New data is rejected; reads and deletions continue\\R");
+                + "Data that keeps growing is rejected\\R");
         assertHoldsWhatItHasTaken();
 
         server.kill();

@@ -31,10 +31,11 @@ public final class AuditContext {
      *
      * @param act null if no entry is needed
      * @param permits what has authorized the caller so far
+     * @param enclosing the action that this thread works for, also while its writes get no entry
      */
-    private record Context(@Nullable Act act, Permits permits) {
+    private record Context(@Nullable Act act, Permits permits, @Nullable Act enclosing) {
         Context(@Nullable Act act) {
-            this(act, act == null ? new Permits() : act.permits);
+            this(act, act == null ? new Permits() : act.permits, act);
         }
     }
 
@@ -154,6 +155,11 @@ public final class AuditContext {
         return Optional.ofNullable(CURRENT.get()).map(Context::act);
     }
 
+    /** Like {@link #current}, but also during a step {@linkplain #outside outside} of the action. */
+    public static Optional<Act> enclosing() {
+        return Optional.ofNullable(CURRENT.get()).map(Context::enclosing);
+    }
+
     /** Notes the roles or grants that authorized the caller, if this thread has a context. */
     static void allowed(Role needed, Supplier<List<String>> reasons) {
         Context context = CURRENT.get();
@@ -208,7 +214,8 @@ public final class AuditContext {
     /** Runs a step outside the current action, such as preparation or housekeeping; its writes get no entry. */
     public static <T> T outside(Supplier<T> step) {
         Context context = CURRENT.get();
-        return within(context == null ? new Context(null) : new Context(null, context.permits), step);
+        return within(context == null ? new Context(null) : new Context(null, context.permits, context.enclosing),
+                step);
     }
 
     /** Runs a step as another action, and then restores the previous context. */

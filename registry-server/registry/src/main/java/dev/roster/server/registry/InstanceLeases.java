@@ -14,15 +14,16 @@ import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Lease;
 import dev.roster.server.store.LeaseId;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.UpdateKey;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.LeaseExistsException;
 import dev.roster.server.store.StoreException.LeaseNotFoundException;
+import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.Txn;
@@ -138,6 +139,11 @@ final class InstanceLeases {
             // If the grant was rejected, throw its cause.
             Outcome.await(granted);
             return Optional.empty();
+        } catch (StateFullException e) {
+            if (separate != null) {
+                abandon(store, separate.id());
+            }
+            throw e;
         } catch (LeaseExistsException e) {
             SharedLease shared = lease.shared();
             throw shared == null ? e : shared.collision();

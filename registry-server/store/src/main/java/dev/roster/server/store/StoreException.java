@@ -160,13 +160,24 @@ public abstract sealed class StoreException extends RuntimeException {
     public static final class StateFullException extends StoreException {
         private static final long serialVersionUID = 1L;
 
+        private final String reason;
         private final long limitBytes;
         private final Duration retryAfter;
 
         public StateFullException(long limitBytes, Duration retryAfter) {
-            super("the store has reached its size limit, " + limitBytes + " bytes");
+            this(limitBytes, retryAfter, "it has no room for such data");
+        }
+
+        /** @param reason why this write was rejected, in words that its caller may read */
+        public StateFullException(long limitBytes, Duration retryAfter, String reason) {
+            super("the store has reached its size limit, " + limitBytes + " bytes, and " + reason);
+            this.reason = reason;
             this.limitBytes = limitBytes;
             this.retryAfter = retryAfter;
+        }
+
+        public String reason() {
+            return reason;
         }
 
         /** Returns how many bytes keys, values and leases may take. */

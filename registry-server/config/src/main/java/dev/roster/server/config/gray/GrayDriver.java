@@ -7,6 +7,7 @@ import dev.roster.server.config.gray.GrayRelease.GrayEvent;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent.Kind;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
 import dev.roster.server.config.gray.GrayRelease.Status;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -162,16 +163,19 @@ public final class GrayDriver {
     }
 
     private void act(GrayRelease release, Kind kind, @Nullable String detail) {
-        releases.apply(release.item(), release.version(), release.number(), GrayEvent.AUTOMATIC, kind, detail);
+        var act = new AuditContext.Act(new Caller(release.startedBy(), Role.EDITOR, Caller.Means.NONE, ADDRESS, null),
+                "config.gray-release-" + kind.name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                Map.of("namespace", release.item().namespace().value(), "item", release.item().name().value(),
+                        "version", Long.toString(release.version())),
+                null);
+        // A full store must know that this is a rollback.
+        var _ = AuditContext.during(act, () -> AuditContext.outside(() -> releases.apply(release.item(),
+                release.version(), release.number(), GrayEvent.AUTOMATIC, kind, detail)));
         Counter counter = done.get(kind);
         if (counter != null) {
             counter.increment();
         }
-        String action = "config.gray-release-" + kind.name().toLowerCase(Locale.ROOT).replace('_', '-');
-        audit.record(new Caller(release.startedBy(), Role.EDITOR, Caller.Means.NONE, ADDRESS, null), action,
-                Map.of("namespace", release.item().namespace().value(), "item", release.item().name().value(),
-                        "version", Long.toString(release.version())),
-                "done");
+        audit.record(act.caller(), act.action(), act.target(), "done");
         if (kind == Kind.ROLLED_BACK) {
             log.warn("Gray release {} of {} is rolled back: {}", release.version(), release.item(), detail);
         } else {

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -47,6 +48,9 @@ final class AuditCleaner {
     /** Other writes wait while entries are deleted: about 2 ms for this many. */
     static final int DROPPED_AT_ONCE = 10_000;
 
+    /** Few, because what a full store gains this way would go to whoever fills it. */
+    private static final int DROPPED_FOR_ROOM = 100;
+
     private static final int READ_AT_ONCE = 500;
 
     /** Consecutive transactions before yielding to new entries. */
@@ -58,6 +62,7 @@ final class AuditCleaner {
     private final Store store;
     private final AuditWriter writer;
     private final AuditPolicy policy;
+    private final BooleanSupplier tooLarge;
     private final InstantSource clock;
     private Instant nextLook = Instant.MIN;
     /** Cached counts per {@link #READ_AT_ONCE} entries, keyed by the last entry's number. */
@@ -66,7 +71,8 @@ final class AuditCleaner {
     /** The number of admin entries in a stretch of the chain; valid while the chain contains {@code last}. */
     private record Counted(AuditMark last, long ofAdmins) {}
 
-    AuditCleaner(Store store, AuditWriter writer, AuditPolicy policy, InstantSource clock) {
+    AuditCleaner(Store store, AuditWriter writer, AuditPolicy policy, BooleanSupplier tooLarge, InstantSource clock) {
+        this.tooLarge = tooLarge;
         this.store = store;
         this.writer = writer;
         this.policy = policy;
@@ -203,6 +209,11 @@ final class AuditCleaner {
             long ofAdmins = countOfAdmins(view, first, last);
             return cut(view, Math.min(last, first - 1 + tooMany + policy.maxEntries() / 10),
                     ofAdmins * 2 <= policy.maxEntries() ? Kept.OF_ADMINS : Kept.NONE);
+        }
+        if (last - first > DROPPED_FOR_ROOM && tooLarge.getAsBoolean()) {
+            // Entries of admins go only if there are hardly any others.
+            long others = last - first - countOfAdmins(view, first, last);
+            return cut(view, first - 1 + DROPPED_FOR_ROOM, others > DROPPED_FOR_ROOM ? Kept.OF_ADMINS : Kept.NONE);
         }
         if (clock.instant().isBefore(nextLook)) {
             return Optional.empty();

@@ -5,9 +5,9 @@ import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -30,6 +30,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,11 +63,13 @@ public final class AuditSealer {
      * Creates the sealer; nothing happens until {@link #round} is called.
      *
      * @param store the undecorated store, because these writes are not audited
+     * @param tooLarge whether a full store needs old entries dropped, whatever the policy
      */
-    public AuditSealer(Store store, AuditWriter writer, AuditPolicy policy, InstantSource clock,
+    public AuditSealer(Store store, AuditWriter writer, AuditPolicy policy, BooleanSupplier tooLarge,
+            InstantSource clock,
             MeterRegistry meters) {
         this.store = store;
-        this.cleaner = new AuditCleaner(store, writer, policy, clock);
+        this.cleaner = new AuditCleaner(store, writer, policy, tooLarge, clock);
         this.sealed = Counter.builder("roster.audit.entries")
                 .description("Entries that this member has added to the chain of the audit log").register(meters);
     }

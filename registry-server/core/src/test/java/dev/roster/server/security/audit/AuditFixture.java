@@ -24,11 +24,13 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An audit log over a store in memory, and what people do that it keeps. */
 abstract class AuditFixture {
+    BooleanSupplier tooLarge = () -> false;
     static final Caller ADMIN = Callers.of(Role.ADMIN);
     static final AuditQuery ALL = new AuditQuery(null, null, null, null, null, null);
     static final Key THING = Key.of("thing");
@@ -53,7 +55,7 @@ abstract class AuditFixture {
     }
 
     AuditSealer sealer(AuditPolicy policy) {
-        return new AuditSealer(local.store, writer, policy, local.clock, meters);
+        return new AuditSealer(local.store, writer, policy, () -> tooLarge.getAsBoolean(), local.clock, meters);
     }
 
     /** Does something that is audited, as a handler does. */

@@ -18,6 +18,18 @@ import org.junit.jupiter.api.Test;
 class AuditRetentionTest extends AuditFixture {
 
     @Test
+    void aFullStoreDropsOldEntriesButKeepsThoseOfAdmins() {
+        admin("user.put", "ann");
+        chain(600);
+        tooLarge = () -> entries().size() > 450;
+
+        sealer.round();
+
+        assertThat(entries()).hasSizeBetween(351, 450).anyMatch(link -> link.entry().action().equals("user.put"));
+        assertThat(verify().flaw()).isNull();
+    }
+
+    @Test
     void dropsTheOldestAndStaysVerifiable() {
         AuditSealer strict = sealer(new AuditPolicy(100, Duration.ofDays(30)));
         for (int i = 1; i <= 150; i++) {

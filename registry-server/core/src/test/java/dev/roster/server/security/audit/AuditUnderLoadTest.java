@@ -30,7 +30,7 @@ class AuditUnderLoadTest extends AuditFixture {
                 longest.accumulateAndGet(view().count(AuditKeys.ENTRIES), Math::max);
                 return super.commit(txn);
             }
-        }, writer, POLICY, local.clock, meters).round();
+        }, writer, POLICY, () -> false, local.clock, meters).round();
 
         assertThat(longest.get()).isLessThanOrEqualTo(3000);
         assertThat(verify().flaw()).isNull();
@@ -52,7 +52,7 @@ class AuditUnderLoadTest extends AuditFixture {
                 }
                 return all.thenCompose(_ -> result);
             }
-        }, writer, POLICY, local.clock, meters).round();
+        }, writer, POLICY, () -> false, local.clock, meters).round();
 
         assertThat(entries()).hasSize(5 * AuditSealer.BATCH);
         assertThat(verify().flaw()).isNull();

@@ -182,7 +182,6 @@ final class MemberEngine implements AutoCloseable {
             disk.look();
             if (node.hasCaughtUp()) {
                 // Until then the local state is stale.
-                quota.look();
                 versions.tick();
             }
             if (warden.isLeading()) {

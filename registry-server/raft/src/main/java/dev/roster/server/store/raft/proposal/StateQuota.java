@@ -10,7 +10,6 @@ import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.Command.RevokeLeases;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Operation;
-import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.UpdateKey;
 import dev.roster.server.store.StoreException.InvalidCommandException;
@@ -22,25 +21,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Rejects new data before the state outgrows the heap or, before data version 6, the 2 GiB limit of a snapshot.
+ * The limit that keeps the state from outgrowing the heap or, before data version 6, the 2 GiB of a snapshot.
  * Values count even if they are read from a file, since those written after the last snapshot are in the heap.
  *
- * <p>Commands that free space are accepted: lease revocation, compaction, and transactions that delete. The latter also
- * write, such as an audit entry or a version that displaces older ones; a reserve covers that.
+ * <p>This is the last guard: it rejects new data only at the end of a reserve beyond the limit. Who may use that reserve is
+ * decided above the engine. Commands that add nothing are always accepted.
  *
- * <p>The size is that of the locally applied state, excluding queued commands. {@link #look} is called by one thread;
- * everything else is thread-safe.
+ * <p>The size is that of the locally applied state, excluding queued commands. Thread-safe.
  */
 public final class StateQuota {
-
-    private static final Logger LOG = LoggerFactory.getLogger(StateQuota.class);
 
     /**
      * Largest limit before data version 6. What is left of 2 GiB is for the reserve, for history (128 MiB), for cached
@@ -63,7 +56,7 @@ public final class StateQuota {
     /** The limit in a heap that is hardly larger than that. */
     private static final long LEAST_FITTING_BYTES = 16L << 20;
 
-    /** Transactions that delete may exceed the limit by (limit / this). */
+    /** The state may exceed the limit by (limit / this). */
     private static final long RESERVE_PART = 16;
 
     /** Long, because space must be freed first. */
@@ -73,7 +66,6 @@ public final class StateQuota {
     private final List<LongSupplier> copies = new CopyOnWriteArrayList<>();
     private final Supplier<DataVersion> dataVersion;
     private final long configured;
-    private boolean full;
 
     /**
      * Makes a quota.
@@ -118,30 +110,15 @@ public final class StateQuota {
         return DataVersion.SCALE.isAfter(dataVersion.get()) ? Math.min(configured, MAX_INLINE_BYTES) : configured;
     }
 
-    /** Logs when the state becomes full and, with hysteresis, when it has room again. */
-    public void look() {
-        long limit = limit();
-        long size = size();
-        if (!full && size >= limit) {
-            full = true;
-            LOG.error(
-                    "The store is full: it holds {} MiB, {} MiB are allowed. New data is rejected; reads and deletions continue",
-                    size >> 20, limit >> 20);
-        } else if (full && size < limit - limit / RESERVE_PART) {
-            full = false;
-            LOG.info("The store has room again: it holds {} MiB. New data is accepted", size >> 20);
-        }
-    }
-
     /** Tells whether this command would add data that there is no room for. */
     public boolean refuses(Command command) {
         long limit = limit();
         long size = size();
         return size >= limit && switch (command) {
-            case GrantLease _,Restore _,CommitParts _ -> true;
+            case Restore _,CommitParts _ -> true;
             case RevokeLeases _,ExpireLeases _,Compact _,RaiseDataVersion _ -> false;
-            case Txn txn -> has(txn, StateQuota::puts)
-                    && (size >= limit + limit / RESERVE_PART || !has(txn, DeleteKeys.class::isInstance));
+            case GrantLease _ -> size >= limit + limit / RESERVE_PART;
+            case Txn txn -> size >= limit + limit / RESERVE_PART && puts(txn);
         };
     }
 
@@ -151,11 +128,8 @@ public final class StateQuota {
     }
 
     private static boolean puts(Operation operation) {
-        return operation instanceof PutKey || (operation instanceof UpdateKey update && update.value() != null);
-    }
-
-    private static boolean has(Txn txn, Predicate<Operation> wanted) {
-        return Stream.concat(txn.then().stream(), txn.otherwise().stream())
-                .anyMatch(operation -> operation instanceof Txn inner ? has(inner, wanted) : wanted.test(operation));
+        return operation instanceof Txn txn
+                ? Stream.concat(txn.then().stream(), txn.otherwise().stream()).anyMatch(StateQuota::puts)
+                : operation instanceof PutKey || (operation instanceof UpdateKey update && update.value() != null);
     }
 }

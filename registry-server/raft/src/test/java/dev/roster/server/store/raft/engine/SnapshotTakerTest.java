@@ -163,7 +163,7 @@ class SnapshotTakerTest {
         group = new LocalGroup(directory, 1);
         group.limitState(4 << 20);
         try (AtomixReplicator member = group.start("m1")) {
-            put(member, "k", 41, 100_000);
+            put(member, "k", 44, 100_000);
             put(member, "last", 1, 100_000);
 
             assertThat(member.propose(Txn.of(new PutKey(Key.of("more"), Value.of("v")))))

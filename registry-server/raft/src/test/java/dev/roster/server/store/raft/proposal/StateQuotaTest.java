@@ -3,7 +3,6 @@ package dev.roster.server.store.raft.proposal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import dev.roster.server.ReadsOutput;
 import dev.roster.server.store.Command;
 import dev.roster.server.store.Command.CommitParts;
 import dev.roster.server.store.Command.Compact;
@@ -27,9 +26,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.boot.test.system.CapturedOutput;
 
-@ReadsOutput
 class StateQuotaTest {
 
     private static final long LIMIT = 16L << 20;
@@ -64,13 +61,13 @@ class StateQuotaTest {
     @Test
     void countsDecodedCopiesAgainstTheLimit() {
         Txn put = Txn.of(new PutKey(Key.of("a"), Value.EMPTY));
-        size = LIMIT / 4;
+        size = (LIMIT + RESERVE) / 4;
         assertThat(quota.refuses(put)).isFalse();
 
         quota.countCopy(() -> 3 * size);
 
         assertThat(quota.refuses(put)).isTrue();
-        assertThat(meters.get("roster.store.state.size").gauge().value()).isEqualTo((double) LIMIT);
+        assertThat(meters.get("roster.store.state.size").gauge().value()).isEqualTo((double) (LIMIT + RESERVE));
         size--;
         assertThat(quota.refuses(put)).isFalse();
     }
@@ -84,8 +81,8 @@ class StateQuotaTest {
     }
 
     @Test
-    void refusesNewDataAtTheLimit() {
-        size = LIMIT;
+    void refusesNewDataAtTheEndOfTheReserve() {
+        size = LIMIT + RESERVE;
 
         expectRefused(Txn.of(PUT));
         expectRefused(Txn.of(UpdateKey.keepingLease(Key.of("k"), Value.of("v"))));
@@ -106,30 +103,18 @@ class StateQuotaTest {
     }
 
     @Test
-    void takesDeletionsThatNoteWhatTheyDeleted() {
+    void leavesTheReserveToSingleCommands() {
         size = LIMIT + RESERVE - 1;
 
+        expectRefused(new CommitParts(Key.of("parts"), 1));
+        expectTaken(new GrantLease(new LeaseId(1), Duration.ofSeconds(9)));
+        expectTaken(Txn.of(PUT));
         expectTaken(Txn.of(DELETE, PUT));
         expectTaken(Txn.of(Txn.of(DELETE), PUT));
 
         size = LIMIT + RESERVE;
         expectRefused(Txn.of(DELETE, PUT));
         expectTaken(Txn.of(DELETE));
-    }
-
-    @Test
-    void saysThatItIsFullOnceUntilThereIsSomeRoom(CapturedOutput output) {
-        lookAt(LIMIT);
-        assertThat(output).contains("The store is full: it holds 16 MiB, 16 MiB are allowed. New data is rejected");
-
-        lookAt(LIMIT - RESERVE);
-        expectTaken(Txn.of(PUT));
-        lookAt(LIMIT);
-        assertThat(output).containsOnlyOnce("The store is full");
-
-        lookAt(LIMIT - RESERVE - 1);
-        lookAt(LIMIT);
-        assertThat(output.toString().split("The store is full", -1)).hasSize(3);
     }
 
     @Test
@@ -149,11 +134,6 @@ class StateQuotaTest {
         assertThatExceptionOfType(InvalidCommandException.class)
                 .isThrownBy(() -> new StateQuota(() -> 0, () -> version, StateQuota.MIN_BYTES - 1,
                         new SimpleMeterRegistry()));
-    }
-
-    private void lookAt(long bytes) {
-        size = bytes;
-        quota.look();
     }
 
     private void expectTaken(Command command) {

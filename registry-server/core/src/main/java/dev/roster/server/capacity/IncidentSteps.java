@@ -1,0 +1,28 @@
+package dev.roster.server.capacity;
+
+import dev.roster.server.security.AuditContext;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The actions that handle an incident, by their names in the audit log. */
+final class IncidentSteps {
+    private static final Set<String> ACTIONS = Set.of(
+            // Access
+            "console-session.open", "token.issue", "token.renew", "token.narrow", "token.revoke", "user.put",
+            "user.delete", "grant.put", "grant.delete",
+            // Stopping and undoing
+            "flag.switch", "config.rollback", "config.undelete", "config.undo", "config.gray-release-action",
+            "config.gray-release-rolled-back", "config.publish-emergency", "canary.roll-back",
+            // Traffic
+            "instance.drain", "instance.override", "instance.release", "instance.bulk", "host.maintain", "host.release",
+            // Making room
+            "namespace.quota", "config.set-history-policy", "config.delete");
+
+    private IncidentSteps() {}
+
+    /** Returns the name of the caller if this thread works for such a step, otherwise null. */
+    static @Nullable String caller() {
+        return AuditContext.enclosing().filter(act -> ACTIONS.contains(act.action())).map(act -> act.caller().name())
+                .orElse(null);
+    }
+}

@@ -1,0 +1,211 @@
+package dev.roster.server.capacity;
+
+import dev.roster.server.store.Key;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.StoreException.StoreOverloadedException;
+import dev.roster.server.store.Txn;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Admits writes to a store that is nearly full; see the package's description. Thread-safe. */
+public final class Reserve {
+    private static final Logger log = LoggerFactory.getLogger(Reserve.class);
+
+    /** A service or item may grow by the limit divided by this; a namespace and a caller by twice that. */
+    private static final int SHARES = 512;
+
+    /** The audit log may grow by the limit divided by this. */
+    private static final int AUDIT_SHARES = 128;
+
+    private static final int STEPS_LEFT_WHEN_FULL = 2;
+    private static final int STEPS_LEFT_WITH_ROOM = 3;
+
+    /** Long, because space must be freed first. */
+    private static final Duration RETRY = Duration.ofSeconds(30);
+    private static final Duration RETRY_WHEN_BUSY = Duration.ofSeconds(1);
+
+    private final Supplier<ReadView> views;
+    private final LongSupplier size;
+    private final LongSupplier limit;
+    private final IntSupplier members;
+    private final AtomicLong largeInFlight = new AtomicLong();
+
+    /** Writes end on the engine's threads, which must not wait for this object's lock. */
+    private final Queue<Runnable> ended = new ConcurrentLinkedQueue<>();
+    private final Map<Owner, Long> inFlight = new HashMap<>();
+    private final Map<Account, Map<Key, Long>> charged = new HashMap<>();
+    private final Map<Account, Long> chargedInFlight = new HashMap<>();
+    private long totalInFlight;
+
+    /** Null while the store has room. */
+    private volatile @Nullable Growth growth;
+
+    private record Account(String caller, Tier tier) {}
+
+    /** @param size the bytes that count against the limit */
+    public Reserve(Supplier<ReadView> views, LongSupplier size, LongSupplier limit, IntSupplier members) {
+        this.views = views;
+        this.size = size;
+        this.limit = limit;
+        this.members = members;
+    }
+
+    long size() {
+        return size.getAsLong();
+    }
+
+    long limit() {
+        return limit.getAsLong();
+    }
+
+    boolean isFull() {
+        return growth != null;
+    }
+
+    /** Notices when the store becomes full or has room again. Call it often, so that no history is missed. */
+    public synchronized void look() {
+        look(0);
+    }
+
+    private void look(long wanted) {
+        // First, so that the view has what these writes did.
+        for (Runnable end = ended.poll(); end != null; end = ended.poll()) {
+            end.run();
+        }
+        long bytes = size();
+        Growth known = growth;
+        if (bytes < mark(STEPS_LEFT_WITH_ROOM)) {
+            if (known != null) {
+                growth = null;
+                log.info("The store has room again: it holds {} MiB. New data is accepted", bytes >> 20);
+            }
+            charged.clear();
+        } else if (known != null) {
+            known.catchUp(views.get());
+        } else if (bytes + wanted >= mark(STEPS_LEFT_WHEN_FULL)) {
+            growth = new Growth(views.get().revision());
+            log.error("The store is full: it holds {} MiB, {} MiB are allowed. Data that keeps growing is rejected",
+                    bytes >> 20, limit() >> 20);
+        }
+    }
+
+    private long mark(int stepsLeft) {
+        long most = limit();
+        return most - stepsLeft * (most / Tier.STEPS_PER_LIMIT);
+    }
+
+    /** Returns whether the audit log has to drop entries to stay within its share. */
+    public boolean isAuditLogTooLarge() {
+        if (!isFull()) {
+            return false;
+        }
+        synchronized (this) {
+            look(0);
+            return grown(Owner.AUDIT_LOG) > limit() / AUDIT_SHARES;
+        }
+    }
+
+    /**
+     * Admits a transaction of this thread's action.
+     *
+     * @return what to run when it has ended
+     * @throws StateFullException if it has no room
+     * @throws StoreOverloadedException if it may have room, once the writes in flight have ended
+     */
+    Runnable admit(Txn txn) {
+        long most = Demand.atMost(txn);
+        if (most == 0) {
+            return () -> {};
+        }
+        long room = mark(STEPS_LEFT_WHEN_FULL) - size() - most;
+        if (isFull() || room <= 0) {
+            return admitToReserve(txn, most);
+        }
+        if (most <= Owner.SMALL_BYTES) {
+            return () -> {};
+        }
+        // Large writes in flight on all members together could skip the whole reserve.
+        long others = largeInFlight.getAndAdd(most);
+        if (others > 0 && others * members.getAsInt() >= room && IncidentSteps.caller() == null) {
+            largeInFlight.addAndGet(-most);
+            throw new StoreOverloadedException(RETRY_WHEN_BUSY);
+        }
+        return () -> largeInFlight.addAndGet(-most);
+    }
+
+    private synchronized Runnable admitToReserve(Txn txn, long most) {
+        look(most);
+        ReadView view = views.get();
+        Demand demand = Demand.of(txn, view);
+        long total = demand.total();
+        if (total <= 0) {
+            return () -> {};
+        }
+        String caller = IncidentSteps.caller();
+        Tier tier = Tier.of(total, caller != null);
+        requireRoom(tier, totalInFlight + total);
+        Runnable settle = caller == null ? chargeOwners(demand) : charge(new Account(caller, tier), demand, view);
+        totalInFlight += total;
+        return () -> ended.add(() -> {
+            totalInFlight -= total;
+            settle.run();
+        });
+    }
+
+    /** Rejects a write that only its tier limits. */
+    void requireRoom(Tier tier, long bytes) {
+        if (size() + bytes >= tier.end(limit())) {
+            throw refusal("its reserve for such changes is used up");
+        }
+    }
+
+    private Runnable chargeOwners(Demand demand) {
+        Map<Owner, Long> growing = new HashMap<>(demand.byOwner);
+        growing.entrySet().removeIf(one -> one.getValue() <= 0 || !one.getKey().hasShare());
+        long share = limit() / SHARES;
+        growing.forEach((owner, bytes) -> {
+            if (grown(owner) + inFlight.getOrDefault(owner, 0L) + bytes > (owner.isNamespace() ? 2 * share : share)) {
+                throw refusal(owner.describe() + " would exceed its share of the reserve");
+            }
+        });
+        growing.forEach((owner, bytes) -> inFlight.merge(owner, bytes, Growth::sum));
+        return () -> growing.forEach((owner, bytes) -> inFlight.merge(owner, -bytes, Growth::sum));
+    }
+
+    /** The step that exceeds the share still passes, so that an item of any size can be rolled back. */
+    private Runnable charge(Account account, Demand demand, ReadView view) {
+        Map<Key, Long> keys = charged.getOrDefault(account, new HashMap<>());
+        // Such as sessions that have ended, and writes that failed.
+        keys.keySet().removeIf(key -> view.find(key).isEmpty());
+        long used = chargedInFlight.getOrDefault(account, 0L) + keys.values().stream().mapToLong(Long::longValue).sum();
+        if (used > 2 * limit() / SHARES / Math.max(1, members.getAsInt())) {
+            throw refusal(account.caller + " has used up a caller's share of the reserve");
+        }
+        chargedInFlight.merge(account, demand.total(), Growth::sum);
+        return () -> {
+            chargedInFlight.merge(account, -demand.total(), Growth::sum);
+            Map<Key, Long> all = charged.computeIfAbsent(account, _ -> new HashMap<>());
+            demand.byKey.forEach((key, bytes) -> all.merge(key, bytes, Growth::sum));
+        };
+    }
+
+    private long grown(Owner owner) {
+        Growth known = growth;
+        return known == null ? 0 : known.of(owner);
+    }
+
+    private StateFullException refusal(String reason) {
+        return new StateFullException(limit(), RETRY, reason);
+    }
+}
