@@ -2449,6 +2449,66 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/history-purge:
+    get:
+      operationId: previewHistoryPurge
+      tags: [configuration]
+      summary: Preview a purge of history
+      description: Lists the versions that the history policy leaves out now, for the 100 items where they take most. Role admin.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - name: deletedItems
+          in: query
+          description: Also lists all documents of deleted items
+          schema: {type: boolean, default: false}
+          example: false
+      responses:
+        '200':
+          description: What can be purged
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/HistoryPurge'}
+              example: {deletedItems: false, items: [{item: orders, versions: [1, 2, 3], bytes: 16384}], more: false}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    post:
+      operationId: purgeHistory
+      tags: [configuration]
+      summary: Purge history
+      description: >-
+        Takes the response of the preview, and deletes those versions for good, in one transaction. It skips those that have to be kept by
+        now, and an item's versions after one that is not listed. Role admin.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/HistoryPurge'}
+            example: {deletedItems: false, items: [{item: orders, versions: [1, 2, 3], bytes: 16384}]}
+      responses:
+        '200':
+          description: What was deleted
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/HistoryPurge'}
+              example: {deletedItems: false, items: [{item: orders, versions: [1, 2, 3], bytes: 16384}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/history-policy:
     get:
       operationId: getHistoryPolicy
@@ -6623,6 +6683,31 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/cluster/space:
+    get:
+      operationId: getClusterSpace
+      tags: [cluster]
+      summary: Get what takes the space of the store
+      description: Reads all data of the member that responds. Role reader.
+      responses:
+        '200':
+          description: The largest users
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ClusterSpace'}
+              example:
+                bytes: 172464535
+                maxBytes: 178257920
+                full: true
+                namespaces: [{kind: namespace, namespace: staging, bytes: 171900000, historyBytes: 171400000}]
+                users: [{kind: item, namespace: staging, name: rules, bytes: 171900000, historyBytes: 171400000}]
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/cluster/usage:
     get:
       operationId: getClusterUsage
@@ -10076,6 +10161,18 @@ components:
         owner: {type: string}
         description: {type: string}
         number: {type: integer, format: int64, description: Incremented each time it was set; 0 if it never was}
+    HistoryPurge:
+      type: object
+      properties:
+        deletedItems: {type: boolean, description: 'Whether deleted items lose all their documents, so that they cannot be undeleted'}
+        items: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/PurgedVersions'}, description: The largest first; required in a request}
+        more: {type: boolean, description: 'In a preview, whether further items have such versions'}
+    PurgedVersions:
+      type: object
+      properties:
+        item: {type: string, description: Required in a request}
+        versions: {type: array, items: {type: integer, format: int64}, description: Oldest first; required in a request}
+        bytes: {type: integer, format: int64, description: The memory that they take; ignored in a request}
     ConfigHistoryPolicyRequest:
       type: object
       additionalProperties: false
@@ -11415,6 +11512,24 @@ components:
         taken: {type: boolean, description: Whether it has responded with success}
         failure: {type: string, description: Why not}
 
+    ClusterSpace:
+      type: object
+      required: [bytes, maxBytes, full, namespaces, users]
+      properties:
+        bytes: {type: integer, format: int64, description: All that counts against the limit; the lists leave out leases and decoded copies}
+        maxBytes: {type: integer, format: int64}
+        full: {type: boolean, description: Whether data that keeps growing is rejected}
+        namespaces: {type: array, items: {$ref: '#/components/schemas/SpaceUse'}, description: 'The 100 largest, the largest first'}
+        users: {type: array, items: {$ref: '#/components/schemas/SpaceUse'}, description: 'The 100 largest services, items and other data'}
+    SpaceUse:
+      type: object
+      required: [kind, bytes, historyBytes]
+      properties:
+        kind: {type: string, description: '`namespace`, `service`, `item`, `keys` or `other`'}
+        namespace: {type: string, description: Absent for the kind `other`}
+        name: {type: string, description: Absent for the kind `namespace`}
+        bytes: {type: integer, format: int64, description: History included}
+        historyBytes: {type: integer, format: int64, description: Of the versions of items that are not current}
     ClusterUsage:
       type: object
       required: [members]

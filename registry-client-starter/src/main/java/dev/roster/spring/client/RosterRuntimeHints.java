@@ -9,6 +9,7 @@ import dev.roster.api.canary.ServiceCalls;
 import dev.roster.api.cluster.AgentListing;
 import dev.roster.api.cluster.BackupContents;
 import dev.roster.api.cluster.BackupStatus;
+import dev.roster.api.cluster.ClusterSpace;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.LeaseStatus;
@@ -19,6 +20,7 @@ import dev.roster.api.cluster.NotificationTest;
 import dev.roster.api.cluster.NotificationTestResult;
 import dev.roster.api.cluster.ProtocolListing;
 import dev.roster.api.cluster.RestoreResult;
+import dev.roster.api.cluster.SpaceUse;
 import dev.roster.api.config.AdoptedVersion;
 import dev.roster.api.config.AdoptionOverview;
 import dev.roster.api.config.AdoptionSummary;
@@ -80,6 +82,7 @@ import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.GrayReleaseRequest;
 import dev.roster.api.config.GrayStep;
 import dev.roster.api.config.GrayWarning;
+import dev.roster.api.config.HistoryPurge;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.ItemDeliveryRequest;
@@ -117,6 +120,7 @@ import dev.roster.api.config.PublishRules;
 import dev.roster.api.config.PublishRulesRequest;
 import dev.roster.api.config.PublishedConfig;
 import dev.roster.api.config.PublishedDraft;
+import dev.roster.api.config.PurgedVersions;
 import dev.roster.api.config.ReviewRequest;
 import dev.roster.api.config.RollbackRequest;
 import dev.roster.api.config.SecretKey;
@@ -272,6 +276,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             PromotionResult.class, PropertyMark.class,
             FeatureFlag.class, FeatureFlags.class, FlagStateRequest.class, FlagUsesRequest.class,
             ConfigDifference.class, ConfigFinding.class, ConfigHint.class, ConfigHistoryPolicy.class,
+            HistoryPurge.class, PurgedVersions.class,
             ItemProperties.class, ItemProperty.class, PropertyEditRequest.class, PropertyEditsRequest.class,
             PropertyHistory.class, PropertyVersion.class,
             ConfigHistoryPolicyRequest.class,
@@ -318,7 +323,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             SearchResult.class, Overview.class, RecentChanges.class, ServiceHistory.class, ServiceDependencies.class,
             GlobalOverview.class, ProtocolListing.class, AgentListing.class, ControllerListing.class,
             ApplyRequest.class, ApplyResult.class, ManifestFiles.class, SignOfLife.class,
-            ClusterUsage.class,
+            ClusterUsage.class, ClusterSpace.class, SpaceUse.class,
             BackupContents.class, BackupStatus.class,
             InstanceLogLevels.class, LogLevelReportRequest.class, LogLevelRequest.class, TemporaryLogLevel.class,
             DataCenters.class, FollowRequest.class, FollowedChanges.class,

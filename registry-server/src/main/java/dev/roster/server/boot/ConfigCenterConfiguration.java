@@ -5,6 +5,7 @@ import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.HistoryPolicies;
+import dev.roster.server.config.HistoryPurges;
 import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.ItemSignals;
 import dev.roster.server.config.LargeChanges;
@@ -46,7 +47,7 @@ import org.springframework.context.annotation.Import;
 /** The configuration center: items, versions, checks, change sets, import and export. */
 @Configuration(proxyBeanMethods = false)
 @Import({NamespaceRules.class, Emergencies.class, ConfigSearch.class, PropertyTables.class, PropertyHistories.class,
-        HistoryPolicies.class, ItemNotes.class,
+        HistoryPolicies.class, HistoryPurges.class, ItemNotes.class,
         ConfigChecks.class, ApplicationMetadatas.class, ItemSchemas.class, ConfigExports.class, ImportRuns.class,
         ChangeSetReviews.class, ChangeSetPublisher.class, Promotions.class, SpecificProperties.class, Undos.class})
 class ConfigCenterConfiguration {

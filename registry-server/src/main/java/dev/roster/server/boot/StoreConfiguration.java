@@ -4,6 +4,7 @@ import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.capacity.Reserve;
 import dev.roster.server.capacity.ReservingStore;
+import dev.roster.server.capacity.SpaceCensus;
 import dev.roster.server.cli.ForceNewClusterCommand;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
@@ -14,6 +15,7 @@ import dev.roster.server.cluster.Peers;
 import dev.roster.server.cluster.UpgradeFinalizer;
 import dev.roster.server.cluster.bootstrap.ClusterMembers;
 import dev.roster.server.cluster.bootstrap.UrlDiscovery;
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.EngineMembers;
 import dev.roster.server.lifecycle.GracefulLeave;
@@ -221,6 +223,11 @@ class StoreConfiguration {
     Reserve reserve(AtomixReplicator replicator) {
         return new Reserve(replicator.stateMachine()::view, replicator::stateSize, replicator::stateLimit,
                 () -> replicator.members().size());
+    }
+
+    @Bean
+    SpaceCensus spaceCensus(Store store, Reserve reserve) {
+        return new SpaceCensus(store::view, reserve, (view, key) -> new ConfigView(view).isHistory(key));
     }
 
     @Bean

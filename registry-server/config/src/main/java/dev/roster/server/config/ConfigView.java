@@ -202,6 +202,17 @@ public final class ConfigView {
                 .orElse(1L);
     }
 
+    /** Returns whether a key of the store holds a version that is not current. */
+    public boolean isHistory(Key key) {
+        if (!ConfigKeys.versions().contains(key)) {
+            return false;
+        }
+        ItemKey item = ConfigKeys.readVersion(key);
+        return view.find(ConfigKeys.head(item))
+                .filter(head -> ConfigKeys.version(item, ReleaseRecord.readEntry(head).version()).equals(key))
+                .isEmpty();
+    }
+
     private long lastVersion(ItemKey item) {
         long staged = view.find(ConfigKeys.staged(item)).map(ReleaseRecord::readEntry).map(ReleaseEntry::version)
                 .orElse(0L);

@@ -7,8 +7,10 @@ import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.RestoreMark;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Applies the history policy when an item gets its next version. Whatever the policy says, it keeps the way back: the current
@@ -40,19 +42,37 @@ final class Pruning {
     }
 
     private static List<Operation> selected(ReadView view, ItemKey item, ReleaseEntry next, HistoryPolicy policy) {
-        List<ReleaseEntry> stored = view.read(ConfigKeys.versions(item), Integer.MAX_VALUE).keys().stream()
-                .map(ReleaseRecord::readEntry).toList();
-        int end = Math.max(0, stored.size() + 1 - policy.maxVersions());
+        List<ReleaseEntry> stored = stored(view, item);
+        return deletions(view, item, stored, expendable(stored, next, policy, next.publishedAt()));
+    }
+
+    /** Returns all versions of an item, oldest first. */
+    static List<ReleaseEntry> stored(ReadView view, ItemKey item) {
+        return view.read(ConfigKeys.versions(item), Integer.MAX_VALUE).keys().stream().map(ReleaseRecord::readEntry)
+                .toList();
+    }
+
+    /** Returns the versions before the newest one that a policy leaves out at a time, oldest first. */
+    static List<ReleaseEntry> expendable(List<ReleaseEntry> earlier, ReleaseEntry newest, HistoryPolicy policy,
+            Instant now) {
+        int end = Math.max(0, earlier.size() + 1 - policy.maxVersions());
         Duration maxAge = policy.maxAge();
-        while (maxAge != null && end < stored.size() - 1
-                && stored.get(end).publishedAt().isBefore(next.publishedAt().minus(maxAge))) {
+        while (maxAge != null && end < earlier.size() - 1
+                && earlier.get(end).publishedAt().isBefore(now.minus(maxAge))) {
             end++;
         }
-        long spared = oldestSpared(stored, next);
+        long spared = oldestSpared(earlier, newest);
+        return earlier.subList(0, end).stream()
+                .filter(entry -> entry.version() < spared || entry.action() == Action.STAGED).toList();
+    }
+
+    /** Returns the operations that delete some of the stored versions, with one range for each run of neighbours. */
+    static List<Operation> deletions(ReadView view, ItemKey item, List<ReleaseEntry> stored, List<ReleaseEntry> some) {
+        Set<ReleaseEntry> deleted = Set.copyOf(some);
         List<Operation> operations = new ArrayList<>();
         int first = 0;
-        for (int i = 0; i <= end; i++) {
-            if (i == end || (stored.get(i).version() >= spared && stored.get(i).action() != Action.STAGED)) {
+        for (int i = 0; i <= stored.size(); i++) {
+            if (i == stored.size() || !deleted.contains(stored.get(i))) {
                 if (first < i) {
                     operations.addAll(deletion(view, item, stored.get(first).version(), stored.get(i - 1).version()));
                 }

@@ -56,7 +56,8 @@ final class StoreProblems implements ProblemMapping<StoreException> {
                     .of(ProblemKind.DISK_FULL, "The disk of this member is nearly full; nothing was changed")
                     .withRetryAfter(e.retryAfter());
             case StateFullException e -> ProblemReport
-                    .of(ProblemKind.STATE_FULL, "The store has reached its size limit; nothing was changed")
+                    .of(ProblemKind.STATE_FULL, "The store is full, and " + e.reason()
+                            + ". Nothing was changed. An admin can see what takes the space at /api/v1/cluster/space, and delete data or purge history")
                     .withRetryAfter(e.retryAfter());
             case StoreUnavailableException e -> ProblemReport
                     .of(ProblemKind.NO_LEADER, "The members are electing a leader; nothing was changed")

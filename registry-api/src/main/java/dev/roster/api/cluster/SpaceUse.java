@@ -1,0 +1,14 @@
+package dev.roster.api.cluster;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The memory that some data takes in the store.
+ *
+ * @param kind {@code namespace}, {@code service}, {@code item}, {@code keys} or {@code other}
+ * @param namespace null for the kind {@code other}
+ * @param name null for the kind {@code namespace}
+ * @param bytes history included
+ * @param historyBytes of the versions of items that are not current
+ */
+public record SpaceUse(String kind, @Nullable String namespace, @Nullable String name, long bytes, long historyBytes) {}
