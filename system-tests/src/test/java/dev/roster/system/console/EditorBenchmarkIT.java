@@ -26,10 +26,13 @@ class EditorBenchmarkIT {
     /** A message that is posted from an animation frame arrives after that frame was painted. */
     private static final String MEASURE_NEXT_KEY = """
             selector => {
-              window.measured = new Promise(resolve => addEventListener('keydown', key => {
+              window.measured = new Promise((resolve, reject) => addEventListener('keydown', key => {
                 const length = () => document.querySelector('.cm-activeLine').textContent.length;
                 const before = length();
                 const frame = () => {
+                  if (performance.now() - key.timeStamp > 60000) {
+                    return reject(new Error(`no ${selector} in line "${document.querySelector('.cm-activeLine').textContent}"`));
+                  }
                   if (length() === before || !document.querySelector(selector)) return requestAnimationFrame(frame);
                   const channel = new MessageChannel();
                   channel.port1.onmessage = () => resolve(performance.now() - key.timeStamp);
