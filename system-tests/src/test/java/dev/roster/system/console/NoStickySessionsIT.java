@@ -63,6 +63,9 @@ class NoStickySessionsIT {
     private ConsoleBrowser console;
     private Page page;
     private int version;
+
+    /** Version numbers jump after the restore of another test. */
+    private long skipped;
     private int sentAgain;
 
     @BeforeAll
@@ -101,6 +104,7 @@ class NoStickySessionsIT {
     void publishesWhileEveryMemberIsReplacedAndThenSignsOutOfAll() throws Exception {
         String session = cookie(SESSION);
         console.publish("bank", true, text(++version), "first");
+        skipped = cluster.client().withConsistency(Consistency.LINEARIZABLE).configs().get("bank").version() - version;
         for (RosterProcess member : cluster.members()) {
             type();
             member.stop();
@@ -236,10 +240,10 @@ class NoStickySessionsIT {
             sentAgain++;
             console.press("Send it again");
         }
-        assertThat(page.locator("main > .notice.done")).containsText("ersion " + version);
+        assertThat(page.locator("main > .notice.done")).containsText("ersion " + (skipped + version));
         assertThat(console.main()).containsText(text(version).strip());
         assertThat(cluster.client().withConsistency(Consistency.LINEARIZABLE).configs().get("bank"))
-                .extracting(ConfigItem::version, ConfigItem::content).containsExactly((long) version, text(version));
+                .extracting(ConfigItem::version, ConfigItem::content).containsExactly(skipped + version, text(version));
     }
 
     private boolean isBackInTheEditor() {
