@@ -146,6 +146,9 @@ public final class Reserve {
 
     private synchronized Runnable admitToReserve(Txn txn, long most) {
         look(most);
+        if (!isFull() && size() + most < mark(STEPS_LEFT_WHEN_FULL)) {
+            return () -> {};
+        }
         ReadView view = views.get();
         Demand demand = Demand.of(txn, view);
         long total = demand.total();

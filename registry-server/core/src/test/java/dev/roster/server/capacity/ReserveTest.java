@@ -141,12 +141,11 @@ class ReserveTest {
     @Test
     void acceptsEverythingAgainOnceThereIsRoom() {
         fill();
-
         commit(new DeleteKeys(KeyRange.prefix("config/version/staging/fill/1")));
-        reserve.look();
+
+        commit(put("config/version/staging/other/1", LARGE));
 
         assertThat(reserve.isFull()).isFalse();
-        commit(put("config/version/staging/other/1", LARGE));
     }
 
     @Test
