@@ -3,7 +3,7 @@ package dev.roster.api.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory that some data takes in the store.
+ * The memory usage of one namespace, service, item or other kind of data.
  *
  * @param kind {@code namespace}, {@code service}, {@code item}, {@code keys} or {@code other}
  * @param namespace null for the kind {@code other}

@@ -48,7 +48,7 @@ final class AuditCleaner {
     /** Other writes wait while entries are deleted: about 2 ms for this many. */
     static final int DROPPED_AT_ONCE = 10_000;
 
-    /** Few, because what a full store gains this way would go to whoever fills it. */
+    /** Entries dropped at a time in a full store. Few, because the client that fills it would use the freed space. */
     private static final int DROPPED_FOR_ROOM = 100;
 
     private static final int READ_AT_ONCE = 500;
