@@ -11,6 +11,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** Limits the concurrent requests or streams of each caller: a user at an address. Thread-safe. */
 public final class CallerQuota {
+    private static final String AT = " at ";
+
     private final String what;
     private final int max;
     private final Duration retryAfter;
@@ -28,7 +30,13 @@ public final class CallerQuota {
 
     /** Returns the key under which a caller is counted. */
     public static String holder(Caller caller) {
-        return caller.name() + " at " + caller.address();
+        return caller.name() + AT + caller.address();
+    }
+
+    /** Returns the user of a {@link #holder}. */
+    public static String user(String holder) {
+        int end = holder.lastIndexOf(AT);
+        return end < 0 ? holder : holder.substring(0, end);
     }
 
     /** Takes one for a {@link #holder}, or throws a {@link ProblemException} with status 429. */

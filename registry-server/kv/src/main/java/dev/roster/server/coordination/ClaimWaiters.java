@@ -1,6 +1,7 @@
 package dev.roster.server.coordination;
 
 import dev.roster.server.coordination.CoordinationException.TooManyWaitingException;
+import dev.roster.server.platform.FairLimit;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -49,7 +49,7 @@ public final class ClaimWaiters {
     private final Store store;
     private final Reauthorization reauthorization;
     private final LongSupplier nanos;
-    private final Semaphore places = new Semaphore(MAX_WAITING);
+    private final FairLimit<String> places = new FairLimit<>(MAX_WAITING);
     private final Set<CountDownLatch> waits = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
@@ -62,7 +62,7 @@ public final class ClaimWaiters {
         this.store = store;
         this.reauthorization = reauthorization;
         this.nanos = nanos;
-        Gauge.builder("roster.coordination.waiting", places, free -> MAX_WAITING - free.availablePermits())
+        Gauge.builder("roster.coordination.waiting", places, FairLimit::total)
                 .description("Requests that wait for a lock, a place in an election, permits and the like")
                 .register(meters);
     }
@@ -123,7 +123,7 @@ public final class ClaimWaiters {
         if (awaited.isReached(seen) || wait.isZero()) {
             return seen;
         }
-        if (!places.tryAcquire()) {
+        if (!places.tryTake(caller.name(), 1)) {
             throw new TooManyWaitingException(RETRY_AFTER);
         }
         try {
@@ -138,7 +138,7 @@ public final class ClaimWaiters {
             }
             return seen;
         } finally {
-            places.release();
+            places.give(caller.name(), 1);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.roster.server.kv;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.kv.KeyException.TooManyWatchesException;
+import dev.roster.server.platform.FairLimit;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.store.ChangeCursor;
@@ -17,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
@@ -28,7 +28,7 @@ public final class KeyWatches {
     private final Reauthorization reauthorization;
     private final InstantSource clock;
     private final int most;
-    private final Semaphore places;
+    private final FairLimit<String> places;
     private final Map<String, Integer> byCaller = new ConcurrentHashMap<>();
     private final AtomicInteger candidates = new AtomicInteger();
 
@@ -39,8 +39,8 @@ public final class KeyWatches {
         this.reauthorization = reauthorization;
         this.clock = clock;
         this.most = most;
-        this.places = new Semaphore(most);
-        Gauge.builder("roster.keys.watches", places, free -> most - free.availablePermits() + candidates.get())
+        this.places = new FairLimit<>(most);
+        Gauge.builder("roster.keys.watches", places, taken -> taken.total() + candidates.get())
                 .description("Watches of keys by clients of etcd, and candidates that wait").register(meters);
     }
 
@@ -61,16 +61,16 @@ public final class KeyWatches {
             tree.require(reauthorization.present(caller), Tree.READ, range);
         }
         return open(caller, tree, List.of(range), store.view(), start, ready,
-                () -> takePlace(caller.name() + " at " + caller.address()));
+                () -> takePlace(caller.name(), caller.name() + " at " + caller.address()));
     }
 
-    private Runnable takePlace(String caller) {
-        if (!places.tryAcquire()) {
+    private Runnable takePlace(String user, String caller) {
+        if (!places.tryTake(user, 1)) {
             throw new TooManyWatchesException(most);
         }
         Runnable release = () -> {
             byCaller.computeIfPresent(caller, (_, count) -> count == 1 ? null : count - 1);
-            places.release();
+            places.give(user, 1);
         };
         if (byCaller.merge(caller, 1, Integer::sum) > KeyLimits.MAX_WATCHES_OF_CALLER) {
             release.run();

@@ -15,6 +15,9 @@ import dev.roster.server.store.StoreException.RevisionCompactedException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +43,7 @@ public final class InstanceHistory implements AutoCloseable {
     /**
      * Limit (Service discovery): Changes in all service timelines of a member.
      *
-     * <p>Total limit, about 10 MB. Beyond it, the least recently changed service is evicted.
+     * <p>Total limit, about 10 MB. Beyond it, the namespace with the most changes loses its least recently changed service.
      */
     private static final int MAX_CHANGES = 20_000;
 
@@ -50,14 +53,20 @@ public final class InstanceHistory implements AutoCloseable {
     private final InstantSource clock;
     private final int maxChanges;
 
-    /** In the order of their last change. Guarded by this, as are the other fields. */
-    private final SequencedMap<ServiceKey, Remembered> services = new LinkedHashMap<>();
+    /** Guarded by this, as are the other fields. */
+    private final Map<NamespaceName, Timelines> namespaces = new HashMap<>();
     private int size;
     private @Nullable Instant followedSince;
     private Instant forgottenUntil = Instant.EPOCH;
 
     private @Nullable CompletableFuture<ReadView> present;
     private @Nullable ChangeCursor cursor;
+
+    /** The services of a namespace, in the order of their last change. */
+    private static final class Timelines {
+        final SequencedMap<ServiceKey, Remembered> services = new LinkedHashMap<>();
+        int size;
+    }
 
     /** Creates an empty history; recording starts with {@link #follow}. */
     public InstanceHistory(Store store, InstantSource clock) {
@@ -111,16 +120,16 @@ public final class InstanceHistory implements AutoCloseable {
     public synchronized Remembered of(Caller caller, ServiceKey service) {
         caller.require(Role.READER, service.place());
         catchUp();
-        Remembered known = services.getOrDefault(service, new Remembered(forgottenUntil, List.of()));
+        Remembered known = services(service.namespace()).getOrDefault(service,
+                new Remembered(forgottenUntil, List.of()));
         return new Remembered(later(known.since(), since()), known.changes());
     }
 
     /** Returns the histories of the namespace's most recently changed services that the caller may read. */
     public synchronized List<Remembered> latest(Caller caller, NamespaceName namespace, int limit) {
         catchUp();
-        return services.reversed().entrySet().stream()
-                .filter(one -> one.getKey().namespace().equals(namespace)
-                        && caller.may(Role.READER, one.getKey().place()))
+        return services(namespace).reversed().entrySet().stream()
+                .filter(one -> caller.may(Role.READER, one.getKey().place()))
                 .limit(limit).map(Map.Entry::getValue).toList();
     }
 
@@ -133,17 +142,31 @@ public final class InstanceHistory implements AutoCloseable {
         followedSince = null;
     }
 
+    private SequencedMap<ServiceKey, Remembered> services(NamespaceName namespace) {
+        return namespaces.getOrDefault(namespace, new Timelines()).services;
+    }
+
     private void note(InstanceChange change) {
         ServiceKey service = change.key().service();
-        Remembered before = services.getOrDefault(service, new Remembered(forgottenUntil, List.of()));
+        Timelines own = namespaces.computeIfAbsent(service.namespace(), _ -> new Timelines());
+        Remembered before = own.services.getOrDefault(service, new Remembered(forgottenUntil, List.of()));
         Remembered after = before.with(change);
-        services.putLast(service, after);
-        size += after.changes().size() - before.changes().size();
+        own.services.putLast(service, after);
+        count(own, after.changes().size() - before.changes().size());
         while (size > maxChanges) {
-            List<InstanceChange> forgotten = services.pollFirstEntry().getValue().changes();
-            size -= forgotten.size();
-            forgottenUntil = later(forgottenUntil, forgotten.getFirst().at());
+            Timelines largest = Collections.max(namespaces.values(), Comparator.comparingInt(one -> one.size));
+            Map.Entry<ServiceKey, Remembered> forgotten = largest.services.pollFirstEntry();
+            count(largest, -forgotten.getValue().changes().size());
+            forgottenUntil = later(forgottenUntil, forgotten.getValue().changes().getFirst().at());
+            if (largest.services.isEmpty()) {
+                namespaces.remove(forgotten.getKey().namespace());
+            }
         }
+    }
+
+    private void count(Timelines of, int changes) {
+        of.size += changes;
+        size += changes;
     }
 
     private static Instant later(Instant one, Instant other) {

@@ -1,6 +1,7 @@
 package dev.roster.server.subscriber;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.platform.FairLimit;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.Revision;
@@ -60,7 +61,7 @@ public final class Subscribers {
     /** The stream of each name, and remembered streams in order of ending. Guarded by this, as is the count. */
     private final Map<Reader, Connection> named = new HashMap<>();
     private final Queue<Connection> ended = new ArrayDeque<>();
-    private int followed;
+    private final FairLimit<String> followed;
 
     /**
      * Creates an empty set of streams.
@@ -77,6 +78,7 @@ public final class Subscribers {
     public Subscribers(String member, int maxFollowed, InstantSource clock, RandomGenerator random,
             MeterRegistry meters) {
         this.maxFollowed = maxFollowed;
+        this.followed = new FairLimit<>(maxFollowed);
         this.member = member;
         this.clock = clock;
         this.random = random;
@@ -153,18 +155,18 @@ public final class Subscribers {
 
     /** Registers a stream that counts towards the limit of subscriptions, but is in no list of subscribers. */
     public synchronized Connection connectUnlisted(Caller caller, Collection<ServiceKey> services) {
-        requireRoom(services);
+        requireRoom(caller, services);
         Connection connection = new Connection(new WatchId(random.nextLong(), member), null, caller, clock.instant(),
                 Set.of(), 0);
         connection.unlisted = services.size();
-        followed += connection.unlisted;
+        followed.take(connection.caller, connection.unlisted);
         connections.put(connection.id, connection);
         return connection;
     }
 
-    private void requireRoom(Collection<ServiceKey> services) {
+    private void requireRoom(Caller caller, Collection<ServiceKey> services) {
         forgetOld();
-        if (followed + services.size() > maxFollowed) {
+        if (services.size() > followed.room(caller.name())) {
             throw new TooManyFollowedException(maxFollowed);
         }
     }
@@ -180,11 +182,11 @@ public final class Subscribers {
 
     private Connection connect(Caller caller, @Nullable SubscriberName name, Collection<ServiceKey> services,
             long acknowledged, boolean merged) {
-        requireRoom(services);
+        requireRoom(caller, services);
         Reader reader = name == null ? null : new Reader(caller.name(), name);
         Connection connection = new Connection(new WatchId(random.nextLong(), member), reader, caller, clock.instant(),
                 Set.copyOf(services), acknowledged);
-        followed += connection.services.size();
+        followed.take(connection.caller, connection.services.size());
         connection.services.forEach(service -> followers.compute(service, (_, present) -> {
             Set<Connection> all = present == null ? ConcurrentHashMap.newKeySet(1) : present;
             all.add(connection);
@@ -206,7 +208,7 @@ public final class Subscribers {
         if (connections.remove(connection.id) == null) {
             return;
         }
-        followed -= connection.unlisted;
+        followed.give(connection.caller, connection.unlisted);
         if (connection.overlapped && connection.reader != null) {
             named.putIfAbsent(connection.reader, connection);
         }
@@ -291,7 +293,7 @@ public final class Subscribers {
         for (ServiceKey service : connection.services) {
             followers.computeIfPresent(service, (_, present) -> {
                 if (present.remove(connection)) {
-                    followed--;
+                    followed.give(connection.caller, 1);
                 }
                 return present.isEmpty() ? null : present;
             });

@@ -127,6 +127,17 @@ class SubscribersTest {
     }
 
     @Test
+    void oneUserCannotTakeTheSubscriptionsOfAll() {
+        Subscribers small = new Subscribers("m1", 32, clock, new Random(1), new SimpleMeterRegistry());
+        small.connect(CALLER, null, IntStream.range(0, 32).mapToObj(i -> service("s" + i)).toList(), 0);
+
+        assertThatThrownBy(() -> small.connect(CALLER, null, List.of(STOCK), 0)).hasMessageContaining("32");
+        small.connect(new Caller("other", Role.READER, Caller.Means.TOKEN, "127.0.0.1", null), null, List.of(ORDERS),
+                0);
+        assertThat(small.of(ORDERS)).hasSize(1);
+    }
+
+    @Test
     void countsAnUnlistedStreamTowardsTheLimitOnly() {
         Subscribers small = new Subscribers("m1", 2, clock, new Random(1), new SimpleMeterRegistry());
         var unlisted = small.connectUnlisted(CALLER, List.of(ORDERS, STOCK));

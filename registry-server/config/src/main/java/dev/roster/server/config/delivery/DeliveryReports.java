@@ -9,6 +9,7 @@ import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.ClientReport.BindingError;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
+import dev.roster.server.platform.FairLimit;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -23,6 +24,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -33,6 +35,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,7 +59,7 @@ public final class DeliveryReports {
     /**
      * Limit (Configuration): Client reports that a member keeps; or one for each 28 KiB of heap, if that is more.
      *
-     * <p>Beyond that the oldest is evicted.
+     * <p>Beyond that, the user with the most reports loses its oldest.
      */
     public static final int MAX_REPORTS = 20_000;
 
@@ -81,7 +84,7 @@ public final class DeliveryReports {
      * @param at when it came last
      * @param since per item, since when its report has been unchanged
      */
-    private record Kept(ClientReport report, Instant at, List<Instant> since, boolean readsSecrets) {}
+    private record Kept(String user, ClientReport report, Instant at, List<Instant> since, boolean readsSecrets) {}
 
     private final Store store;
     private final String self;
@@ -91,12 +94,13 @@ public final class DeliveryReports {
     private final Counter received;
     private final Counter refused;
 
-    /** In the order of the last report, the oldest first. Guarded by itself, as are the next four. */
+    /** In the order of the last report, the oldest first. Guarded by itself, as are the next five. */
     private final Map<Reporter, Kept> reports = new LinkedHashMap<>();
+    private final Map<String, SequencedSet<Reporter>> byUser = new HashMap<>();
     private final ReportBudget budget = new ReportBudget();
     private final Map<DeliveryState, Integer> byState = new EnumMap<>(DeliveryState.class);
     private long second;
-    private int ofSecond;
+    private FairLimit<String> ofSecond = new FairLimit<>(MAX_REPORTS_PER_SECOND);
     private volatile @Nullable DeliveryObserver observer;
 
     /** Items whose reports may have changed since they were last shared. Guarded by {@link #reports}. */
@@ -152,7 +156,7 @@ public final class DeliveryReports {
         Instant now = clock.instant();
         Kept before;
         synchronized (reports) {
-            if (!isWithinRate(now)) {
+            if (!isWithinRate(caller, now)) {
                 refused.increment();
                 return false;
             }
@@ -161,15 +165,16 @@ public final class DeliveryReports {
             Reporter reporter = new Reporter(report.namespace(), report.client());
             before = reports.remove(reporter);
             forget(before);
-            ClientReport bounded = budget.take(mayClaimService(caller, report) ? report : report.withoutService());
-            Kept kept = new Kept(bounded, now, since(bounded, now, before), caller.readsSecrets(report.namespace()));
+            ClientReport bounded = budget.take(caller.name(),
+                    mayClaimService(caller, report) ? report : report.withoutService());
+            Kept kept = new Kept(caller.name(), bounded, now, since(bounded, now, before),
+                    caller.readsSecrets(report.namespace()));
             byState.merge(bounded.state(), 1, Integer::sum);
             reports.put(reporter, kept);
+            byUser.computeIfAbsent(kept.user, _ -> new LinkedHashSet<>()).add(reporter);
             change(kept);
             if (reports.size() > maxReports) {
-                Iterator<Kept> oldest = reports.values().iterator();
-                forget(oldest.next());
-                oldest.remove();
+                forget(reports.remove(Collections.max(byUser.values(), Comparator.comparingInt(Set::size)).getFirst()));
             }
         }
         DeliveryObserver told = observer;
@@ -204,13 +209,12 @@ public final class DeliveryReports {
                 || caller.may(Role.APPLICATION, AccessScope.of(AccessScope.Kind.SERVICES, report.namespace(), service));
     }
 
-    private boolean isWithinRate(Instant now) {
+    private boolean isWithinRate(Caller caller, Instant now) {
         if (now.getEpochSecond() != second) {
             second = now.getEpochSecond();
-            ofSecond = 0;
+            ofSecond = new FairLimit<>(MAX_REPORTS_PER_SECOND);
         }
-        ofSecond++;
-        return ofSecond <= MAX_REPORTS_PER_SECOND;
+        return ofSecond.tryTake(caller.name(), 1);
     }
 
     /**
@@ -382,7 +386,11 @@ public final class DeliveryReports {
 
     private void forget(@Nullable Kept kept) {
         if (kept != null) {
-            budget.release(kept.report);
+            budget.release(kept.user, kept.report);
+            byUser.computeIfPresent(kept.user, (_, all) -> {
+                all.remove(new Reporter(kept.report.namespace(), kept.report.client()));
+                return all.isEmpty() ? null : all;
+            });
             byState.merge(kept.report.state(), -1, Integer::sum);
             change(kept);
         }

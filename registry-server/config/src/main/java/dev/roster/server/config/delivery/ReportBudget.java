@@ -1,7 +1,7 @@
 package dev.roster.server.config.delivery;
 
 import dev.roster.server.config.delivery.ClientReport.BindingError;
-import dev.roster.server.config.delivery.ClientReport.ItemReport;
+import dev.roster.server.platform.FairLimit;
 import java.util.List;
 
 /** Bounds the texts of all reports that a member keeps. Counts and states survive a cut. Not thread-safe. */
@@ -31,13 +31,13 @@ final class ReportBudget {
     private static final List<BindingError> NOT_KEPT = List.of(new BindingError("",
             "there are errors, but too many applications report some for this member to keep them"));
 
-    private int errors;
-    private int properties;
+    private final FairLimit<String> errors = new FairLimit<>(MAX_ERROR_CHARACTERS);
+    private final FairLimit<String> properties = new FairLimit<>(MAX_PROPERTY_CHARACTERS);
 
     /** Returns the report, cut to what is left of the budget, and charges for it. */
-    ClientReport take(ClientReport report) {
-        boolean keepsErrors = errors + errorCharacters(report) <= MAX_ERROR_CHARACTERS;
-        int allowed = Math.min(MAX_PROPERTY_CHARACTERS_OF_A_REPORT, MAX_PROPERTY_CHARACTERS - properties);
+    ClientReport take(String user, ClientReport report) {
+        boolean keepsErrors = errorCharacters(report) <= errors.room(user);
+        int allowed = (int) Math.min(MAX_PROPERTY_CHARACTERS_OF_A_REPORT, properties.room(user));
         ClientReport kept = report;
         if (!keepsErrors || propertyCharacters(report) > allowed) {
             int lists = (int) report.items().stream().filter(item -> item.properties().total() > 0).count();
@@ -46,15 +46,15 @@ final class ReportBudget {
                             item.properties().cutTo(allowed / Math.max(lists, 1))))
                     .toList());
         }
-        errors += errorCharacters(kept);
-        properties += propertyCharacters(kept);
+        errors.take(user, errorCharacters(kept));
+        properties.take(user, propertyCharacters(kept));
         return kept;
     }
 
     /** Refunds a report that {@link #take} returned. */
-    void release(ClientReport kept) {
-        errors -= errorCharacters(kept);
-        properties -= propertyCharacters(kept);
+    void release(String user, ClientReport kept) {
+        errors.give(user, errorCharacters(kept));
+        properties.give(user, propertyCharacters(kept));
     }
 
     private static int errorCharacters(ClientReport report) {

@@ -138,6 +138,20 @@ class DeliveryReportsTest {
     }
 
     @Test
+    void oneUserCannotPushOutOrShutOutTheReportsOfOthers() {
+        DeliveryReports small = new DeliveryReports(local.store, "a", ClientHealth.UNKNOWN, 10, local.clock, meters);
+        Caller other = new Caller("other", Role.APPLICATION, Caller.Means.TOKEN, "127.0.0.1", null);
+        small.add(other, report(List.of(item(2, 1, ERRORS))));
+        for (int i = 0; i < 2 * DeliveryReports.MAX_REPORTS_PER_SECOND; i++) {
+            small.add(APPLICATION, new ClientReport(NamespaceName.DEFAULT, new ClientName("c" + i), null, true,
+                    List.of(item(2, 2, NO_ERRORS))));
+        }
+
+        assertThat(small.count(ORDERS, 2).failed()).isOne();
+        assertThat(small.add(other, report(List.of(item(2, 2, NO_ERRORS))))).isTrue();
+    }
+
+    @Test
     void boundsTheErrorsOfAllReports() {
         List<BindingError> many = Collections.nCopies(20, new BindingError("p".repeat(500), "m".repeat(500)));
         int fit = ReportBudget.MAX_ERROR_CHARACTERS / 20_000;

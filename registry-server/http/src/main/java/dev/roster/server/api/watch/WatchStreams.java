@@ -4,6 +4,7 @@ import dev.roster.server.admission.CallerQuota;
 import dev.roster.server.admission.ConcurrencyLimits;
 import dev.roster.server.cluster.ClientGate;
 import dev.roster.server.config.delivery.DeliveryObserver;
+import dev.roster.server.platform.FairLimit;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -63,6 +64,7 @@ final class WatchStreams implements SmartLifecycle {
     private final Counter coalesced;
     private final Jitter jitter;
     private final CallerQuota callerStreams;
+    private final FairLimit<String> places;
     private volatile @Nullable ScheduledFuture<?> ticks;
     private volatile @Nullable ScheduledFuture<?> ends;
     private volatile boolean stopping;
@@ -78,6 +80,7 @@ final class WatchStreams implements SmartLifecycle {
         this.ticker = ticker;
         this.jitter = new Jitter(limits.maxSpread(), random);
         this.callerStreams = concurrency.callerStreams();
+        this.places = new FairLimit<>(limits.maxStreams());
         Gauge.builder("roster.watch.streams", streams, Set::size).description("Open watch streams").register(meters);
         this.dropped = Counter.builder("roster.watch.dropped")
                 .description("Watch streams that were cut off because their reader did not keep up")
@@ -102,12 +105,14 @@ final class WatchStreams implements SmartLifecycle {
         // First, so that a reader over its quota ends nobody's stream.
         callerStreams.take(reader);
         // Racing requests may exceed the limit by their number, which the server's threads bound.
-        if (streams.size() >= limits.maxStreams() && !endOneWithOnlyLogLevels()) {
+        if (streams.size() >= limits.maxStreams() && !endOneWithOnlyLogLevels()
+                && places.room(CallerQuota.user(reader)) == 0) {
             callerStreams.give(reader);
             throw refused("This member has " + limits.maxStreams()
                     + " watches, its limit. Add members, or raise its heap, its open files or roster.watch.max-streams");
         }
         WatchStream stream = new WatchStream(reader, access, limits, encoder, clock.instant().plus(lifetime), this);
+        places.take(CallerQuota.user(reader), 1);
         streams.add(stream);
         // Looked at after the stream was added: then either this sees the stop, or the stop sees the stream.
         if (stopping) {
@@ -164,6 +169,7 @@ final class WatchStreams implements SmartLifecycle {
                 leaving.remove(stream);
             }
             callerStreams.give(stream.reader());
+            places.give(CallerQuota.user(stream.reader()), 1);
         }
     }
 

@@ -38,4 +38,19 @@ class LogLevelStreamLimitTest {
         assertThat(meters.get("roster.watch.streams").gauge().value()).as("two have made way").isEqualTo(4);
         assertThatThrownBy(() -> streams.open("eve", ACCESS, HOUR)).hasMessageContaining("its limit");
     }
+
+    @Test
+    void oneUserAtManyAddressesCannotTakeTheStreamsOfAll() {
+        SimpleMeterRegistry meters = new SimpleMeterRegistry();
+        WatchStreams streams = new WatchStreams(
+                new WatchLimits(32, 3, 10_000, 1000, Duration.ofSeconds(8), Duration.ofSeconds(2), HOUR),
+                ConcurrencyLimits.of(1, 1, null, meters), EncoderFixture.encoder(JsonMapper.builder().build()),
+                new MovableClock(), new ScheduledThreadPoolExecutor(0), new SplittableRandom(1), meters);
+        for (int i = 1; i <= 32; i++) {
+            streams.open("batch at 127.0.0." + i, ACCESS, HOUR);
+        }
+
+        assertThatThrownBy(() -> streams.open("batch at 127.0.0.99", ACCESS, HOUR)).hasMessageContaining("its limit");
+        assertThat(streams.open("orders at 127.0.0.99", ACCESS, HOUR)).isNotNull();
+    }
 }

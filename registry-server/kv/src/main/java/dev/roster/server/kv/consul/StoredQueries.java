@@ -4,6 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.kv.KeyLimits;
 import dev.roster.server.kv.Steps;
+import dev.roster.server.platform.FairLimit;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -139,7 +140,11 @@ public final class StoredQueries {
 
     private Definition checked(ReadView view, String id, Definition definition) {
         List<Query> others = live(view, query -> !query.id.equals(id)).toList();
-        KeyLimits.checkMost("query", others.size() + 1, MAX_QUERIES, " prepared queries");
+        long ofService = others.stream().filter(other -> other.definition.grantName.equals(definition.grantName))
+                .count();
+        if (FairLimit.room(MAX_QUERIES, others.size(), ofService) == 0) {
+            KeyLimits.checkMost("query", others.size() + 1, MAX_QUERIES, " prepared queries");
+        }
         if ((definition.template || !definition.name.isEmpty())
                 && others.stream().anyMatch(other -> other.isCalled(definition.name))) {
             throw new InvalidArgumentException("Name", definition.name, "a name that no other query has");
@@ -187,7 +192,7 @@ public final class StoredQueries {
         long revision = Layout.modified(view, layout.queriesChanged);
         Decoded known = decoded;
         if (known.revision != revision) {
-            known = new Decoded(revision, view.read(layout.queries.below(""), MAX_QUERIES).keys().stream()
+            known = new Decoded(revision, view.read(layout.queries.below(""), Integer.MAX_VALUE).keys().stream()
                     .map(stored -> new Query(layout.queries.nameOf(stored.key()), Definition.decode(stored.value()),
                             stored.created().value(), stored.modified().value()))
                     .toList());

@@ -9,6 +9,7 @@ import dev.roster.server.kv.etcd2.NodeChange.ExpireNode;
 import dev.roster.server.kv.etcd2.NodeChange.SetNode;
 import dev.roster.server.kv.etcd2.NodeChange.UpdateNode;
 import dev.roster.server.kv.etcd2.NodeException.Reason;
+import dev.roster.server.platform.FairLimit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +78,9 @@ final class ChangeRun {
             throw tree.refusal(Reason.EXISTS, path.text());
         }
         List<NodePath> missing = tree.missingAncestors(path);
-        if (tree.head().nodes() + missing.size() >= MAX_NODES) {
+        long nodes = tree.head().nodes();
+        if (nodes + missing.size() >= MAX_NODES
+                && missing.size() >= FairLimit.room(MAX_NODES, nodes, draft.nodesInTopDirectory(path))) {
             throw tree.refusal(Reason.TREE_FULL,
                     "the tree may have " + MAX_NODES + " keys and directories; delete some");
         }

@@ -72,6 +72,12 @@ final class Draft {
         return !base.read(keys.children(directory), 1).keys().isEmpty();
     }
 
+    /** Counts the nodes below the first name of a path; all nodes if it has no other name. */
+    long nodesInTopDirectory(NodePath path) {
+        int end = path.text().indexOf('/', 1);
+        return end < 0 ? nodes : base.count(keys.descendants(new NodePath(path.text().substring(0, end))));
+    }
+
     /** Writes the nodes of one change, parents first; writes none if they exceed the quota. */
     void put(List<Node> changed) {
         long moreKeys = 0;
@@ -135,7 +141,6 @@ final class Draft {
             int size = find(slot).orElseThrow().size();
             windowBytes -= size;
             if (size > SMALL_EVENT_BYTES) {
-                // Not deleted: a full store lets transactions that delete use its reserve.
                 write(slot, Value.EMPTY);
             }
         }

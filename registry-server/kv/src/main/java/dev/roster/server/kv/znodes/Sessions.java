@@ -4,6 +4,7 @@ import dev.roster.server.kv.KeyLeases;
 import dev.roster.server.kv.Steps;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.kv.znodes.ZnodeException.Reason;
+import dev.roster.server.platform.FairLimit;
 import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
@@ -26,7 +27,7 @@ import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -50,7 +51,8 @@ public final class Sessions {
     private final KeyLeases leases;
     private final LongSupplier random;
     private final Reaper reaper;
-    private final Set<LeaseId> begun = ConcurrentHashMap.newKeySet();
+    private final Map<LeaseId, String> begun = new ConcurrentHashMap<>();
+    private final FairLimit<String> places = new FairLimit<>(MAX_BEGUN);
 
     /** What a client presents to resume its session. */
     public record Ticket(long id, ByteBuffer password) {
@@ -79,13 +81,17 @@ public final class Sessions {
     /** Begins the session of a ticket, for a caller who may read some keys. */
     public CompletableFuture<Session> begin(Caller caller, Ticket ticket, Duration timeout) {
         layout.tree.requireSomewhere(caller, Tree.READ);
-        if (begun.size() >= MAX_BEGUN && !begun.removeIf(lease -> store.findLease(lease).isEmpty())) {
-            throw Steps.busy();
+        if (places.room(caller.name()) == 0) {
+            begun.keySet().stream().filter(lease -> store.findLease(lease).isEmpty()).forEach(this::forget);
+            if (places.room(caller.name()) == 0) {
+                throw Steps.busy();
+            }
         }
         Key key = layout.session(ticket.id);
         Value record = new ValueWriter(Layout.VERSION).bytes(ticket.hash()).duration(timeout).toValue();
         Function<LeaseId, CompletableFuture<Session>> attach = lease -> {
-            begun.add(lease);
+            places.take(caller.name(), 1);
+            begun.put(lease, caller.name());
             return commit(Txn.of(new PutKey(key, record, lease, false)))
                     .thenApply(result -> new Session(ticket.id, timeout, key, lease, result.revision()));
         };
@@ -145,12 +151,19 @@ public final class Sessions {
                 .thenCompose(result -> {
                     ZnodeException.require(result.succeeded(), Reason.SESSION_MOVED);
                     leases.discard(session.lease());
-                    begun.remove(session.lease());
+                    forget(session.lease());
                     return reaper.clearUpAfter(session.id());
                 });
     }
 
     private CompletableFuture<TxnResult> commit(Txn txn) {
         return AuditContext.outside(() -> store.commit(txn));
+    }
+
+    private void forget(LeaseId lease) {
+        String user = begun.remove(lease);
+        if (user != null) {
+            places.give(user, 1);
+        }
     }
 }

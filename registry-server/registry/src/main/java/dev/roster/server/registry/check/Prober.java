@@ -1,5 +1,7 @@
 package dev.roster.server.registry.check;
 
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.platform.FairLimit;
 import dev.roster.server.registry.Check;
 import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckState;
@@ -10,6 +12,7 @@ import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
+import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.store.StoreException;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -17,7 +20,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -43,7 +45,10 @@ final class Prober {
     private final LongSupplier nanoTime;
     private final RandomGenerator random;
     private final Executor executor;
-    private final Semaphore places = new Semaphore(MAX_CALLS);
+    private final FairLimit<ServiceKey> ofServices = new FairLimit<>(MAX_CALLS);
+
+    /** With a larger reserve, since one namespace may have enough services to use up theirs. */
+    private final FairLimit<NamespaceName> ofNamespaces = new FairLimit<>(MAX_CALLS, MAX_CALLS / 4);
     private final Counter made;
     private Map<Subject, Series> running = new HashMap<>();
 
@@ -124,13 +129,12 @@ final class Prober {
         Series known = running.get(subject);
         Series series = known == null ? new Series(now + random.nextLong(interval)) : known;
         next.put(subject, series);
-        if (!places.tryAcquire()) {
+        ServiceKey service = instance.key().service();
+        if ((ofServices.room(service) == 0 && ofNamespaces.room(service.namespace()) == 0)
+                || !series.begin(now, interval)) {
             return;
         }
-        if (!series.begin(now, interval)) {
-            places.release();
-            return;
-        }
+        count(service, 1);
         executor.execute(() -> {
             try {
                 made.increment();
@@ -138,9 +142,14 @@ final class Prober {
                         caller.call(instance.registration().endpoint(), method));
             } finally {
                 series.end();
-                places.release();
+                count(service, -1);
             }
         });
+    }
+
+    private void count(ServiceKey service, int calls) {
+        ofServices.take(service, calls);
+        ofNamespaces.take(service.namespace(), calls);
     }
 
     private void take(Subject subject, CheckState state, CheckMethod.Schedule schedule, Series series,

@@ -186,6 +186,17 @@ class ProberTest {
         calls.remove().run();
         tick();
         assertThat(calls).hasSize(Prober.MAX_CALLS);
+
+        for (ServiceKey other : List.of(new ServiceKey(NamespaceName.DEFAULT, new ServiceName("stock")),
+                new ServiceKey(new NamespaceName("prod"), SERVICE.name()))) {
+            InstanceKey key = new InstanceKey(other, new InstanceId("i0"));
+            catalog.register(CALLER, key, instance("i0").registration());
+            for (int i = 0; i < 11; i++) {
+                local.clock.advance(Duration.ofSeconds(1));
+                prober.tick(List.of(catalog.getInstance(CALLER, key)));
+            }
+        }
+        assertThat(calls).as("those of other services").hasSize(Prober.MAX_CALLS + 2);
     }
 
     @Test
