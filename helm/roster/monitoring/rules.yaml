@@ -95,7 +95,7 @@ groups:
         for: 5m
         labels: {severity: critical}
         annotations:
-          summary: "{{ $labels.instance }} rejects new keys: they may not use the last quarter of the store"
+          summary: "{{ $labels.instance }} rejects data that keeps growing: the store is full"
           runbook_url: docs/operating/monitoring.md#rosterkeysrefused
       - alert: RosterStoreFills
         expr: roster_store_state_size_bytes{job="roster"} / roster_store_state_limit_bytes{job="roster"} > 0.8

@@ -6700,6 +6700,8 @@ paths:
                 bytes: 172464535
                 maxBytes: 178257920
                 full: true
+                diskFull: false
+                applications: []
                 namespaces: [{kind: namespace, namespace: staging, bytes: 171900000, historyBytes: 171400000}]
                 users: [{kind: item, namespace: staging, name: rules, bytes: 171900000, historyBytes: 171400000}]
         '401': {$ref: '#/components/responses/Unauthenticated'}
@@ -9754,6 +9756,9 @@ components:
         counts: {$ref: '#/components/schemas/OverviewCounts'}
         findings: {type: array, items: {$ref: '#/components/schemas/Finding'}, description: 'The worst findings of all that match, the worst first'}
         namespaces: {type: array, items: {$ref: '#/components/schemas/NamespaceStatus'}, description: 'The requested page of them'}
+        space:
+          description: Only if the store is 80 % full, or the disk nearly full. Lists the three largest that the caller may read
+          $ref: '#/components/schemas/ClusterSpace'
     Finding:
       type: object
       description: Something that needs attention. It has exactly one of concern, item, changeSet and lock.
@@ -11514,18 +11519,20 @@ components:
 
     ClusterSpace:
       type: object
-      required: [bytes, maxBytes, full, namespaces, users]
+      required: [bytes, maxBytes, full, diskFull, namespaces, applications, users]
       properties:
         bytes: {type: integer, format: int64, description: All that counts against the limit; the lists leave out leases and decoded copies}
         maxBytes: {type: integer, format: int64}
         full: {type: boolean, description: Whether data that keeps growing is rejected}
+        diskFull: {type: boolean, description: Whether the disk of this member is nearly full}
         namespaces: {type: array, items: {$ref: '#/components/schemas/SpaceUse'}, description: 'The 100 largest, the largest first'}
+        applications: {type: array, items: {$ref: '#/components/schemas/SpaceUse'}, description: 'The 100 largest, each with its service and items'}
         users: {type: array, items: {$ref: '#/components/schemas/SpaceUse'}, description: 'The 100 largest services, items and other data'}
     SpaceUse:
       type: object
       required: [kind, bytes, historyBytes]
       properties:
-        kind: {type: string, description: '`namespace`, `service`, `item`, `keys` or `other`'}
+        kind: {type: string, description: '`namespace`, `application`, `service`, `item`, `keys` or `other`'}
         namespace: {type: string, description: Absent for the kind `other`}
         name: {type: string, description: Absent for the kind `namespace`}
         bytes: {type: integer, format: int64, description: History included}

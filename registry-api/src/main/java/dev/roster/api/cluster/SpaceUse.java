@@ -3,9 +3,9 @@ package dev.roster.api.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The memory usage of one namespace, service, item or other kind of data.
+ * The memory usage of one namespace, application, service, item or other kind of data.
  *
- * @param kind {@code namespace}, {@code service}, {@code item}, {@code keys} or {@code other}
+ * @param kind {@code namespace}, {@code application}, {@code service}, {@code item}, {@code keys} or {@code other}
  * @param namespace null for the kind {@code other}
  * @param name null for the kind {@code namespace}
  * @param bytes history included

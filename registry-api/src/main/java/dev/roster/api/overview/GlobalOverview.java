@@ -1,6 +1,8 @@
 package dev.roster.api.overview;
 
+import dev.roster.api.cluster.ClusterSpace;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What needs attention in all namespaces. It lists and counts only what the caller may read.
@@ -11,9 +13,16 @@ import java.util.List;
  * @param counts the sums of all that match
  * @param findings the worst findings of all that match, the worst first
  * @param namespaces the requested page of them
+ * @param space the largest users of a store that is 80 % full or whose disk is nearly full; otherwise null
  */
 public record GlobalOverview(long revision, int total, int inNeed, OverviewCounts counts, List<Finding> findings,
-        List<NamespaceStatus> namespaces) {
+        List<NamespaceStatus> namespaces, @Nullable ClusterSpace space) {
+
+    /** Creates one of a store that has room. */
+    public GlobalOverview(long revision, int total, int inNeed, OverviewCounts counts, List<Finding> findings,
+            List<NamespaceStatus> namespaces) {
+        this(revision, total, inNeed, counts, findings, namespaces, null);
+    }
 
     public GlobalOverview {
         findings = List.copyOf(findings);

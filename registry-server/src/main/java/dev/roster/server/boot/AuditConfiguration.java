@@ -4,6 +4,7 @@ import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.audit.sink.AuditAppenders;
 import dev.roster.server.audit.sink.AuditFile;
 import dev.roster.server.audit.sink.SyslogSender;
+import dev.roster.server.capacity.DiskReserve;
 import dev.roster.server.capacity.Reserve;
 import dev.roster.server.job.Job;
 import dev.roster.server.security.audit.AuditQueue;
@@ -30,7 +31,7 @@ import org.springframework.context.annotation.Import;
 
 /** The replicated audit log and its sinks. */
 @Configuration(proxyBeanMethods = false)
-@Import({AuditQueue.class, AuditTrail.class})
+@Import(AuditTrail.class)
 class AuditConfiguration {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
@@ -38,6 +39,11 @@ class AuditConfiguration {
     AuditWriter auditWriter(RosterProperties properties, InstantSource clock, SecureRandom random,
             AtomixReplicator replicator) {
         return new AuditWriter(properties.cluster().member(), clock, random, replicator.stateMachine()::dataVersion);
+    }
+
+    @Bean
+    AuditQueue auditQueue(AuditWriter writer, DiskReserve disk, InstantSource clock, MeterRegistry meters) {
+        return new AuditQueue(writer, disk::isInUse, clock, meters);
     }
 
     @Bean

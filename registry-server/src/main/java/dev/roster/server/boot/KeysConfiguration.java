@@ -1,5 +1,6 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.capacity.Reserve;
 import dev.roster.server.kv.KeyBrowser;
 import dev.roster.server.kv.KeyEdits;
 import dev.roster.server.kv.KeyElections;
@@ -11,7 +12,6 @@ import dev.roster.server.kv.Scans;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.raft.engine.AtomixReplicator;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
@@ -49,11 +49,10 @@ class KeysConfiguration {
     }
 
     @Bean
-    KeyQuota keyQuota(Store store, AtomixReplicator replicator, MeterRegistry meters) {
-        KeyQuota quota = new KeyQuota(store, replicator::stateSize, replicator::stateLimit);
-        Gauge.builder("roster.keys.full", () -> quota.isFull() ? 1 : 0)
-                .description("1 while the store has no more room for keys").register(meters);
-        return quota;
+    KeyQuota keyQuota(Store store, Reserve reserve, MeterRegistry meters) {
+        Gauge.builder("roster.keys.full", () -> reserve.isFull() ? 1 : 0)
+                .description("1 while the store is full, and rejects data that keeps growing").register(meters);
+        return new KeyQuota(store);
     }
 
     @Bean

@@ -2,6 +2,7 @@ package dev.roster.server.boot;
 
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.RestoreSeed;
+import dev.roster.server.capacity.DiskReserve;
 import dev.roster.server.capacity.Reserve;
 import dev.roster.server.capacity.ReservingStore;
 import dev.roster.server.capacity.SpaceCensus;
@@ -226,8 +227,19 @@ class StoreConfiguration {
     }
 
     @Bean
-    SpaceCensus spaceCensus(Store store, Reserve reserve) {
-        return new SpaceCensus(store::view, reserve, (view, key) -> new ConfigView(view).isHistory(key));
+    DiskReserve diskReserve(AtomixReplicator replicator) {
+        return new DiskReserve(replicator::diskReserveLeft, () -> replicator.members().size());
+    }
+
+    @Bean
+    SpaceCensus spaceCensus(AtomixReplicator replicator, Reserve reserve, DiskReserve disk, InstantSource clock) {
+        return new SpaceCensus(replicator.stateMachine()::view, reserve, disk,
+                (view, key) -> new ConfigView(view).isHistory(key), clock);
+    }
+
+    @Bean
+    Job spaceCensusJob(SpaceCensus census, AtomixReplicator replicator) {
+        return Job.every("space-census", Duration.ofSeconds(1), census::look).onlyIf(replicator::hasCaughtUp);
     }
 
     @Bean
@@ -236,8 +248,9 @@ class StoreConfiguration {
     }
 
     @Bean
-    Store store(InitialDataVersion initial, Reserve reserve, AuditWriter audit, Optional<Commits> traced) {
-        Store store = new AuditedStore(new ReservingStore(initial.guardedStore(), reserve), audit);
+    Store store(InitialDataVersion initial, Reserve reserve, DiskReserve disk, SpaceCensus census, AuditWriter audit,
+            Optional<Commits> traced) {
+        Store store = new AuditedStore(new ReservingStore(initial.guardedStore(), reserve, disk, census), audit);
         return traced.isPresent() ? new TracedStore(store, traced.get()) : store;
     }
 

@@ -282,8 +282,8 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
     /**
      * What the store holds.
      *
-     * @param maxSize Maximum memory that keys, values and leases may take, {@code 1MB} to {@code 512GB}. New data is
-     *     rejected with status 503 beyond; deletions go on. By default half of what the heap has beyond 256 MB. At most
+     * @param maxSize Maximum memory that keys, values and leases may take, {@code 1MB} to {@code 512GB}. From 97 % on,
+     *     data that keeps growing is rejected with status 503. By default half of what the heap has beyond 256 MB. At most
      *     1536 MB apply before data version 6.
      */
     public record Store(@Nullable DataSize maxSize) {

@@ -21,6 +21,10 @@ public record NamespaceName(String value) implements Comparable<NamespaceName> {
         }
     }
 
+    public static boolean isValid(String name) {
+        return FORM.accepts(name);
+    }
+
     @Override
     public int compareTo(NamespaceName other) {
         return value.compareTo(other.value);

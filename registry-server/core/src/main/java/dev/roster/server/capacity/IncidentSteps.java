@@ -13,10 +13,12 @@ final class IncidentSteps {
             // Stopping and undoing
             "flag.switch", "config.rollback", "config.undelete", "config.undo", "config.gray-release-action",
             "config.gray-release-rolled-back", "config.publish-emergency", "canary.roll-back",
+            "canary.rolled-back",
             // Traffic
             "instance.drain", "instance.override", "instance.release", "instance.bulk", "host.maintain", "host.release",
             // Making room
-            "namespace.quota", "config.set-history-policy", "config.delete");
+            "namespace.quota", "config.set-history-policy", "config.purge-history", "config.delete",
+            "instance.deregister", "key.delete", "key.delete-prefix", "queue.remove");
 
     private IncidentSteps() {}
 

@@ -1,5 +1,6 @@
 package dev.roster.server.capacity;
 
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.StoreException.StateFullException;
@@ -22,8 +23,11 @@ import org.slf4j.LoggerFactory;
 public final class Reserve {
     private static final Logger log = LoggerFactory.getLogger(Reserve.class);
 
-    /** A service or item may grow by the limit divided by this; a namespace and a caller by twice that. */
-    private static final int SHARES = 512;
+    /** Each of an owner's {@linkplain Owner#shares shares} is the limit divided by this. */
+    private static final int SHARES = 1024;
+
+    /** The small steps of a caller may take the limit divided by this, on all members together. */
+    private static final int CALLER_PART = 256;
 
     /** The audit log may grow by the limit divided by this. */
     private static final int AUDIT_SHARES = 128;
@@ -44,14 +48,25 @@ public final class Reserve {
     /** Writes end on the engine's threads, which must not wait for this object's lock. */
     private final Queue<Runnable> ended = new ConcurrentLinkedQueue<>();
     private final Map<Owner, Long> inFlight = new HashMap<>();
-    private final Map<Account, Map<Key, Long>> charged = new HashMap<>();
-    private final Map<Account, Long> chargedInFlight = new HashMap<>();
+    private final Map<Account, Charges> charged = new HashMap<>();
     private long totalInFlight;
 
     /** Null while the store has room. */
     private volatile @Nullable Growth growth;
 
-    private record Account(String caller, Tier tier) {}
+    /** What a caller has added through this member. */
+    private static final class Charges {
+        final Map<Key, Long> byKey = new HashMap<>();
+        long inFlight;
+        long ofCommittedParts;
+        AuditContext.@Nullable Act last;
+
+        long used(ReadView view) {
+            // Such as sessions that have ended, and writes that failed.
+            byKey.keySet().removeIf(key -> view.find(key).isEmpty());
+            return inFlight + ofCommittedParts + byKey.values().stream().mapToLong(Long::longValue).sum();
+        }
+    }
 
     /** @param size the bytes that count against the limit */
     public Reserve(Supplier<ReadView> views, LongSupplier size, LongSupplier limit, IntSupplier members) {
@@ -69,7 +84,7 @@ public final class Reserve {
         return limit.getAsLong();
     }
 
-    boolean isFull() {
+    public boolean isFull() {
         return growth != null;
     }
 
@@ -175,10 +190,10 @@ public final class Reserve {
 
     private Runnable chargeOwners(Demand demand) {
         Map<Owner, Long> growing = new HashMap<>(demand.byOwner);
-        growing.entrySet().removeIf(one -> one.getValue() <= 0 || !one.getKey().hasShare());
+        growing.entrySet().removeIf(one -> one.getValue() <= 0 || one.getKey().limitsItself());
         long share = limit() / SHARES;
         growing.forEach((owner, bytes) -> {
-            if (grown(owner) + inFlight.getOrDefault(owner, 0L) + bytes > (owner.isNamespace() ? 2 * share : share)) {
+            if (grown(owner) + inFlight.getOrDefault(owner, 0L) + bytes > owner.shares() * share) {
                 throw refusal(owner.describe() + " would exceed its share of the reserve");
             }
         });
@@ -186,21 +201,40 @@ public final class Reserve {
         return () -> growing.forEach((owner, bytes) -> inFlight.merge(owner, -bytes, Growth::sum));
     }
 
-    /** The step that exceeds the share still passes, so that an item of any size can be rolled back. */
     private Runnable charge(Account account, Demand demand, ReadView view) {
-        Map<Key, Long> keys = charged.getOrDefault(account, new HashMap<>());
-        // Such as sessions that have ended, and writes that failed.
-        keys.keySet().removeIf(key -> view.find(key).isEmpty());
-        long used = chargedInFlight.getOrDefault(account, 0L) + keys.values().stream().mapToLong(Long::longValue).sum();
-        if (used > 2 * limit() / SHARES / Math.max(1, members.getAsInt())) {
-            throw refusal(account.caller + " has used up a caller's share of the reserve");
+        Charges charges = charged.computeIfAbsent(account, _ -> new Charges());
+        AuditContext.Act act = AuditContext.enclosing().orElse(null);
+        if (charges.used(view) > share(account.tier(), act != null && act.equals(charges.last), demand.total())) {
+            throw refusal(account.usedUp());
         }
-        chargedInFlight.merge(account, demand.total(), Growth::sum);
+        charges.last = act;
+        charges.inFlight += demand.total();
         return () -> {
-            chargedInFlight.merge(account, -demand.total(), Growth::sum);
-            Map<Key, Long> all = charged.computeIfAbsent(account, _ -> new HashMap<>());
-            demand.byKey.forEach((key, bytes) -> all.merge(key, bytes, Growth::sum));
+            charges.inFlight -= demand.total();
+            demand.byKey.forEach((key, bytes) -> charges.byKey.merge(key, bytes, Growth::sum));
         };
+    }
+
+    /**
+     * Returns what a caller may have used before a step, so that a first rollback of any size passes. Large steps may take about
+     * as much as they leave. An action that is under way, such as an undo in parts, need not leave room for other members.
+     */
+    private long share(Tier tier, boolean underWay, long bytes) {
+        int all = Math.max(1, members.getAsInt());
+        if (tier == Tier.SMALL_IN_INCIDENT) {
+            return limit() / CALLER_PART / all;
+        }
+        long left = tier.end(limit()) - size() - totalInFlight;
+        return underWay ? left - bytes : left / all;
+    }
+
+    /** Keeps the charges for the parts of a transaction, which its commit turns into other keys. */
+    synchronized void keepCharges(Key partsPrefix) {
+        look(0);
+        for (Charges charges : charged.values()) {
+            charges.ofCommittedParts += charges.byKey.entrySet().stream()
+                    .filter(part -> part.getKey().startsWith(partsPrefix)).mapToLong(Map.Entry::getValue).sum();
+        }
     }
 
     private long grown(Owner owner) {

@@ -1,29 +1,36 @@
 package dev.roster.server.capacity;
 
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.store.Command.CommitParts;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.CommandResult.LeaseGranted;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.ForwardingStore;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
+import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.Txn;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** A store whose writes the {@link Reserve} admits. The parts of a large transaction are admitted as they are staged. */
+/** A store whose writes the reserves admit. The parts of a large transaction are admitted as they are staged. */
 public final class ReservingStore extends ForwardingStore {
     private final Reserve reserve;
+    private final DiskReserve disk;
+    private final SpaceCensus census;
 
-    public ReservingStore(Store store, Reserve reserve) {
+    public ReservingStore(Store store, Reserve reserve, DiskReserve disk, SpaceCensus census) {
         super(store);
         this.reserve = reserve;
+        this.disk = disk;
+        this.census = census;
     }
 
     @Override
     public CompletableFuture<TxnResult> commit(Txn txn) {
         Runnable end;
         try {
-            end = reserve.admit(txn);
+            end = admit(txn);
         } catch (StoreException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -34,6 +41,29 @@ public final class ReservingStore extends ForwardingStore {
         } catch (RuntimeException e) {
             end.run();
             throw e;
+        }
+    }
+
+    @Override
+    public CompletableFuture<TxnResult> commit(CommitParts command) {
+        reserve.keepCharges(command.parts());
+        return super.commit(command);
+    }
+
+    @Override
+    public void requireRoom(Txn txn) {
+        admit(txn).run();
+    }
+
+    private Runnable admit(Txn txn) {
+        disk.admit(txn);
+        try {
+            return reserve.admit(txn);
+        } catch (StateFullException e) {
+            throw census.warning()
+                    .flatMap(report -> AuditContext.enclosing().map(act -> report.causeFor(act.caller())))
+                    .map(cause -> new StateFullException(e.limitBytes(), e.retryAfter(), e.reason() + ". " + cause))
+                    .orElse(e);
         }
     }
 
@@ -49,6 +79,7 @@ public final class ReservingStore extends ForwardingStore {
 
     private CompletableFuture<LeaseGranted> ifThereIsRoom(Supplier<CompletableFuture<LeaseGranted>> grant) {
         try {
+            disk.admitLease();
             reserve.requireRoom(Tier.of(0, IncidentSteps.caller() != null), 0);
         } catch (StoreException e) {
             return CompletableFuture.failedFuture(e);

@@ -1,75 +1,114 @@
 package dev.roster.server.capacity;
 
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.capacity.SpaceReport.Kind;
+import dev.roster.server.capacity.SpaceReport.Use;
+import dev.roster.server.capacity.SpaceReport.User;
 import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.ApplicationItems;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
-/** Finds out what takes the space, by reading every key. Thread-safe. */
+/** Finds out what takes the space, by reading every key. Thread-safe, but calls of {@link #look} must not overlap. */
 public final class SpaceCensus {
     private static final int MAX_LISTED = 100;
 
+    /** Beyond this many users, the smaller half is forgotten. */
+    private static final int MAX_COUNTED = 20_000;
+
+    /** The warning ends lower than it begins, so that it does not flap. */
+    private static final int WARN_PERCENT = 80;
+    private static final int CALM_PERCENT = 75;
+
+    /** A warning is renewed after this time, or when the size has changed by the limit divided by {@link #CHANGE_PART}. */
+    private static final Duration MAX_AGE = Duration.ofMinutes(1);
+    private static final int CHANGE_PART = 64;
+
     private final Supplier<ReadView> views;
     private final Reserve reserve;
+    private final DiskReserve disk;
     private final BiPredicate<ReadView, Key> isHistory;
+    private final InstantSource clock;
+    private volatile @Nullable SpaceReport warning;
+    private Instant staleAt = Instant.MIN;
 
     /** @param isHistory whether a key holds a version that is not current */
-    public SpaceCensus(Supplier<ReadView> views, Reserve reserve, BiPredicate<ReadView, Key> isHistory) {
+    public SpaceCensus(Supplier<ReadView> views, Reserve reserve, DiskReserve disk,
+            BiPredicate<ReadView, Key> isHistory, InstantSource clock) {
         this.views = views;
         this.reserve = reserve;
+        this.disk = disk;
         this.isHistory = isHistory;
+        this.clock = clock;
     }
 
-    /** What a user of space is. */
-    public enum Kind {
-        NAMESPACE, SERVICE, ITEM, KEYS, OTHER
+    public SpaceReport take(Caller caller) {
+        caller.require(Role.READER, AccessScope.EVERYWHERE);
+        return take();
     }
 
-    /**
-     * Who takes space.
-     *
-     * @param namespace empty for {@link Kind#OTHER}
-     * @param name empty for {@link Kind#NAMESPACE}
-     */
-    public record User(Kind kind, String namespace, String name) {}
+    /** Returns a recent report of all namespaces while space is short. Does not block. */
+    public Optional<SpaceReport> warning() {
+        return Optional.ofNullable(warning);
+    }
 
-    /** The memory of a user, and the part of it that is history. */
-    public record Use(User user, long bytes, long historyBytes) {
-
-        private Use plus(Use other) {
-            return new Use(user, bytes + other.bytes, historyBytes + other.historyBytes);
+    /** Keeps the {@link #warning} current. */
+    public void look() {
+        SpaceReport last = warning;
+        long size = reserve.size();
+        long limit = reserve.limit();
+        if (size * 100 < limit * (last == null ? WARN_PERCENT : CALM_PERCENT) && !disk.isInUse()) {
+            warning = null;
+        } else if (last == null || last.full() != reserve.isFull() || last.diskFull() != disk.isInUse()
+                || Math.abs(size - last.bytes()) > limit / CHANGE_PART || clock.instant().isAfter(staleAt)) {
+            warning = take();
+            staleAt = clock.instant().plus(MAX_AGE);
         }
     }
 
-    /** The lists have the largest users first. */
-    public record Result(long bytes, long limit, boolean full, List<Use> namespaces, List<Use> users) {}
-
-    public Result take(Caller caller) {
-        caller.require(Role.READER, AccessScope.EVERYWHERE);
+    private SpaceReport take() {
         ReadView view = views.get();
+        long size = reserve.size();
         Map<User, Use> users = new HashMap<>();
+        Map<User, Use> namespaces = new HashMap<>();
         view.scan(KeyRange.ALL, stored -> {
             User user = user(Owner.of(stored));
             long bytes = stored.memoryBytes();
-            users.merge(user, new Use(user, bytes, isHistory.test(view, stored.key()) ? bytes : 0), Use::plus);
+            long history = isHistory.test(view, stored.key()) ? bytes : 0;
+            count(users, user, bytes, history);
+            if (user.kind() != Kind.OTHER) {
+                count(namespaces, new User(Kind.NAMESPACE, user.namespace(), ""), bytes, history);
+            }
             return true;
         });
-        Map<User, Use> namespaces = new HashMap<>();
-        for (Use use : users.values()) {
-            if (use.user.kind != Kind.OTHER) {
-                User whole = new User(Kind.NAMESPACE, use.user.namespace, "");
-                namespaces.merge(whole, new Use(whole, use.bytes, use.historyBytes), Use::plus);
-            }
+        Map<User, Use> applications = new HashMap<>();
+        users.forEach((user, use) -> application(view, user, users).ifPresent(name -> count(applications,
+                new User(Kind.APPLICATION, user.namespace(), name), use.bytes(), use.historyBytes())));
+        return new SpaceReport(view.revision().value(), size, reserve.limit(), reserve.isFull(), disk.isInUse(),
+                largest(namespaces, MAX_LISTED), largest(applications, MAX_LISTED), largest(users, MAX_LISTED));
+    }
+
+    private static void count(Map<User, Use> uses, User user, long bytes, long history) {
+        uses.merge(user, new Use(user, bytes, history), Use::plus);
+        if (uses.size() > MAX_COUNTED) {
+            List<Use> kept = largest(uses, MAX_COUNTED / 2);
+            uses.clear();
+            kept.forEach(use -> uses.put(use.user(), use));
         }
-        return new Result(reserve.size(), reserve.limit(), reserve.isFull(), largest(namespaces), largest(users));
     }
 
     private static User user(Owner owner) {
@@ -79,13 +118,21 @@ public final class SpaceCensus {
             case "kv", "coord" -> Kind.KEYS;
             default -> Kind.OTHER;
         };
-        return kind == Kind.OTHER || owner.isNamespace()
+        return kind == Kind.OTHER || owner.isNamespace() || !NamespaceName.isValid(owner.namespace())
                 ? new User(Kind.OTHER, "", owner.area())
                 : new User(kind, owner.namespace(), owner.name());
     }
 
-    private static List<Use> largest(Map<User, Use> uses) {
-        return uses.values().stream().sorted(Comparator.comparingLong(Use::bytes).reversed()).limit(MAX_LISTED)
-                .toList();
+    private static Optional<String> application(ReadView view, User user, Map<User, Use> users) {
+        return switch (user.kind()) {
+            case SERVICE -> Optional.of(user.name());
+            case ITEM -> ApplicationItems.applicationOf(view, new NamespaceName(user.namespace()), user.name(),
+                    name -> users.containsKey(new User(Kind.SERVICE, user.namespace(), name)));
+            case NAMESPACE, APPLICATION, KEYS, OTHER -> Optional.empty();
+        };
+    }
+
+    private static List<Use> largest(Map<User, Use> uses, int most) {
+        return uses.values().stream().sorted(Comparator.comparingLong(Use::bytes).reversed()).limit(most).toList();
     }
 }

@@ -1,5 +1,5 @@
 /**
- * Who may still write when the store is full.
+ * Who may still write when the store is full, or a disk nearly so.
  *
  * <h2>Design</h2>
  *
@@ -14,7 +14,11 @@
  * <p>Each member decides before it proposes, so nothing is stored and no message is needed. A member that restarts begins
  * with new shares; the tiers still bound the total. The engine enforces only the end of the reserve.
  *
- * <p>Rejected: refusing the largest owners, which would stop a large application that has not grown.
+ * <p>The {@link dev.roster.server.capacity.DiskReserve} has the same owners and callers, but counts all that this member writes
+ * to the log.
+ *
+ * <p>Rejected: refusing the largest owners, which would stop a large application that has not grown. Counting old versions against
+ * the disk: they are in the heap until the next snapshot, which may fail, and a restore reads them all into it.
  */
 @NullMarked
 package dev.roster.server.capacity;

@@ -1,7 +1,10 @@
 package dev.roster.server.security;
 
 import dev.roster.routing.RoutingRules;
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.store.ReadView;
+import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -32,6 +35,17 @@ public final class ApplicationItems {
             }
         }
         return true;
+    }
+
+    /** Returns the registered application or the service that an item {@link #belongs} to. */
+    public static Optional<String> applicationOf(ReadView view, NamespaceName namespace, String item,
+            Predicate<String> isService) {
+        Predicate<String> isApplication = isService.or(name -> Application.exists(view, namespace, name));
+        String own = Stream.of(FLAG_SET, RoutingRules.ITEM_PREFIX).filter(item::startsWith).findFirst()
+                .map(prefix -> item.substring(prefix.length())).orElse(item);
+        return Stream
+                .iterate(own, name -> !name.isEmpty(), name -> name.substring(0, Math.max(0, name.lastIndexOf('-'))))
+                .filter(name -> isApplication.test(name) && belongs(item, name, isApplication)).findFirst();
     }
 
     /** Returns grants that approximate {@link #belongs}, with the service and the items that all applications read. */

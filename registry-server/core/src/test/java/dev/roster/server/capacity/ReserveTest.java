@@ -3,26 +3,33 @@ package dev.roster.server.capacity;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.LargeTxn;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.StoreException.StoreFullException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,7 +42,10 @@ class ReserveTest {
 
     private final LocalStore local = new LocalStore();
     private final Reserve reserve = new Reserve(local.store::view, this::size, () -> LIMIT, () -> 3);
-    private final Store store = new ReservingStore(local.store, reserve);
+    private OptionalLong diskLeft = OptionalLong.empty();
+    private final DiskReserve disk = new DiskReserve(() -> diskLeft, () -> 3);
+    private final SpaceCensus census = new SpaceCensus(local.store::view, reserve, disk, (_, _) -> false, local.clock);
+    private final Store store = new ReservingStore(local.store, reserve, disk, census);
 
     @AfterEach
     void close() {
@@ -100,10 +110,10 @@ class ReserveTest {
     void oneCallerCannotUseUpTheRoomForIncidents() {
         fill();
 
-        int rollbacks = as("ann", "config.rollback", () -> untilRefused(n -> put("config/version/prod/a/" + n, LARGE)));
+        int rollbacks = untilRefused("ann", "config.rollback", n -> put("config/version/prod/a/" + n, LARGE));
         int signIns = as("ann", "token.issue", () -> untilRefused(n -> put("security/token/" + n, SMALL)));
 
-        assertThat(rollbacks).isOne();
+        assertThat(rollbacks).isBetween(2, 3);
         assertThat(signIns).isBetween(30, 40);
         as("bob", "flag.switch", () -> commit(put("config/version/prod/roster.flags.a/2", SMALL)));
         as("bob", "config.undo", () -> AuditContext.outside(() -> commit(put("config/version/prod/b/2", LARGE))));
@@ -160,6 +170,108 @@ class ReserveTest {
         assertThat(reserve.isAuditLogTooLarge()).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"keys/, keys!lease/", "zookeeper//, zookeeper!child//", "etcd-v2//, etcd-v2!nodes/entry/"})
+    void aFolderOfKeysLeavesRoomInItsTree(String tree, String internal) {
+        fill();
+
+        for (int n = 0; isAccepted(put("kv/prod/" + tree + "batch/" + n, 0),
+                put("kv/prod/" + internal + "batch/" + n, 100)); n++) {
+            assertThat(n).isLessThan(1000);
+        }
+
+        commit(put("kv/prod/" + tree + "orders/1", SMALL), put("kv/prod/" + internal + "orders/1", SMALL));
+    }
+
+    @Test
+    void anUndoInPartsPassesButItsRepetitionsLeaveRoomForOthers() {
+        Reserve large = new Reserve(local.store::view, () -> (248L << 20) + size(), () -> 256L << 20, () -> 3);
+        LargeTxn txns = new LargeTxn(new ReservingStore(local.store, large, disk, census), new Random(1)::nextLong,
+                "config/import/");
+        IntFunction<Boolean> undo = n -> txns.commit(List.of(), IntStream.range(0, 4)
+                .<Operation>mapToObj(i -> put("config/version/prod/i" + i + "/" + n, 1 << 20)).toList(), (_, _) -> {})
+                .succeeded();
+
+        assertThat(as("ann", "config.undo", () -> undo.apply(1))).isTrue();
+
+        assertThatThrownBy(() -> as("ann", "config.undo", () -> undo.apply(2))).hasMessageContaining("ann has used up");
+        assertThat(as("bob", "config.undo", () -> undo.apply(2))).isTrue();
+    }
+
+    @Test
+    void namesTheLargestUserOnlyToThoseWhoMayReadIt() {
+        fill();
+        census.look();
+        Supplier<Boolean> write = () -> commit(put("config/version/prod/a/1", LARGE));
+
+        assertThatThrownBy(() -> as("ann", "config.publish", write))
+                .hasMessageMatching(".*largest user is namespace staging \\(9\\d %\\), with item fill .*");
+        assertThatThrownBy(() -> AuditContext
+                .during(new AuditContext.Act(Callers.of(Role.NONE), "config.publish", Map.of(), null), write))
+                .hasMessageContaining("may not read").hasMessageNotContaining("staging");
+    }
+
+    @Test
+    void addsUpApplicationsAndWarnsFromFourFifths() {
+        commit(put("registry/prod/orders!a", SMALL), put("registry/prod/orders-api!a", SMALL));
+        Stream.of("orders", "orders-eu", "roster.flags.orders", "orders-api-eu", "application")
+                .forEach(item -> commit(put("config/version/prod/" + item + "/1", 100_000)));
+        census.look();
+        assertThat(census.warning()).isEmpty();
+
+        for (int n = 0; size() < LIMIT * 8 / 10; n++) {
+            commit(put("kv/prod/keys/cache/" + n, LARGE));
+        }
+        census.look();
+
+        SpaceReport report = census.warning().orElseThrow();
+        assertThat(report.full()).isFalse();
+        assertThat(report.users().getFirst().user().name()).isEqualTo("keys:cache/");
+        assertThat(report.applications()).map(use -> use.user().name() + " " + use.bytes() / 100_000)
+                .containsExactly("orders 3", "orders-api 1");
+    }
+
+    @Test
+    void aNearlyFullDiskStopsWhoRewritesOrRepeatsAndNobodyElse() {
+        diskLeft = OptionalLong.of(28L << 20);
+        Compare shared = Compare.absent(Key.of("security/quota/" + "x".repeat(500)));
+
+        assertThat(untilRefused(_ -> new Txn(List.of(shared), List.of(put("registry/staging/batch!i", 0)), List.of())))
+                .isPositive();
+        assertThat(untilRefused(_ -> new DeleteKeys(Key.of("kv/staging/keys/a/none")))).isPositive();
+        assertThat(as("ann", "config.rollback", () -> untilRefused(_ -> put("config/version/prod/a/1", 1 << 20))))
+                .isBetween(3, 5);
+
+        commit(new Txn(List.of(shared), List.of(put("registry/staging/orders!new", SMALL)), List.of()));
+        as("ann", "flag.switch", () -> commit(put("config/version/prod/roster.flags.a/2", SMALL)));
+        as("bob", "config.rollback", () -> commit(put("config/version/prod/a/2", 1 << 20)));
+
+        diskLeft = OptionalLong.empty();
+        commit(put("registry/staging/batch!i", LARGE));
+    }
+
+    @Test
+    void theEndOfTheDiskIsForSmallStepsOfAnIncident() {
+        diskLeft = OptionalLong.of(3L << 20);
+
+        assertThat(isAccepted(put("registry/prod/orders!new", SMALL))).isFalse();
+        assertThat(as("ann", "config.rollback", () -> isAccepted(put("config/version/prod/a/1", LARGE)))).isFalse();
+        as("ann", "flag.switch", () -> commit(put("config/version/prod/roster.flags.a/2", SMALL)));
+        commit(put("audit/pending/1", SMALL));
+    }
+
+    private int untilRefused(String user, String action, IntFunction<Operation> write) {
+        return (int) IntStream.range(0, 100).takeWhile(n -> as(user, action, () -> isAccepted(write.apply(n)))).count();
+    }
+
+    private boolean isAccepted(Operation... operations) {
+        try {
+            return commit(operations);
+        } catch (StateFullException | StoreFullException e) {
+            return false;
+        }
+    }
+
     private long size() {
         return local.replicator.stateMachine().bytes();
     }
@@ -171,9 +283,7 @@ class ReserveTest {
 
     private int untilRefused(IntFunction<Operation> write) {
         for (int n = 0; n < 10_000; n++) {
-            try {
-                commit(write.apply(n));
-            } catch (StateFullException e) {
+            if (!isAccepted(write.apply(n))) {
                 return n;
             }
         }

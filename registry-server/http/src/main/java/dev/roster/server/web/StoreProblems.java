@@ -53,11 +53,12 @@ final class StoreProblems implements ProblemMapping<StoreException> {
                     .of(ProblemKind.OVERLOADED, "Too many changes are waiting; nothing was changed")
                     .withRetryAfter(e.retryAfter());
             case StoreFullException e -> ProblemReport
-                    .of(ProblemKind.DISK_FULL, "The disk of this member is nearly full; nothing was changed")
+                    .of(ProblemKind.DISK_FULL, "The disk of this member is nearly full, and " + e.reason()
+                            + ". Nothing was changed. Use another member, or ask an admin to enlarge the disk")
                     .withRetryAfter(e.retryAfter());
             case StateFullException e -> ProblemReport
                     .of(ProblemKind.STATE_FULL, "The store is full, and " + e.reason()
-                            + ". Nothing was changed. An admin can see what takes the space at /api/v1/cluster/space, and delete data or purge history")
+                            + ". Nothing was changed. Delete data, or ask an admin to free space; 'bin/roster cluster space' shows what takes it")
                     .withRetryAfter(e.retryAfter());
             case StoreUnavailableException e -> ProblemReport
                     .of(ProblemKind.NO_LEADER, "The members are electing a leader; nothing was changed")

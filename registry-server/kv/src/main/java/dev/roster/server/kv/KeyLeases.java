@@ -55,7 +55,7 @@ public final class KeyLeases {
      */
     public CompletableFuture<Granted> grant(Caller caller, Tree tree, LeaseId id, Duration ttl) {
         tree.requireSomewhere(caller, Tree.WRITE);
-        quota.admit(tree.namespace(), 1, 0);
+        quota.admitLease(tree);
         // Separate proposals: if the id were in use, the marker would claim another owner's lease for this tree.
         return withLease(id, ttl, granted -> store.commit(Txn.of(LeaseMarker.put(tree, granted)))
                 .thenApply(marked -> new Granted(granted, ttl, marked.revision())));

@@ -15,33 +15,22 @@ import dev.roster.server.store.Operation.ReadKeys;
 import dev.roster.server.store.Operation.UpdateKey;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.LongSupplier;
 
 /**
  * Counts the contents of trees and enforces namespace quotas. A tree is scanned once; afterwards its count is updated
  * from the history on demand. Writes in flight are not counted, so together they may exceed a quota.
- *
- * <p>Regardless of quotas, keys cannot use the last quarter of the store, which instances, configuration and logins
- * need.
  */
 public final class KeyQuota {
 
     /** Maximum number of cached counts, since callers can name any namespace. Beyond it, the cache is cleared. */
     private static final int MAX_TALLIES = 10_000;
 
-    /** Long, because space has to be freed first. */
-    private static final Duration RETRY_AFTER = Duration.ofSeconds(30);
-
     private final Store store;
-    private final LongSupplier stateBytes;
-    private final LongSupplier stateLimit;
     private final ConcurrentMap<Tree, TreeCounts> tallies = new ConcurrentHashMap<>();
 
     /**
@@ -52,26 +41,8 @@ public final class KeyQuota {
      */
     public record Usage(long keys, long bytes) {}
 
-    /**
-     * Creates the quota check.
-     *
-     * @param stateBytes the current size of the whole store
-     * @param stateLimit its maximum size
-     */
-    public KeyQuota(Store store, LongSupplier stateBytes, LongSupplier stateLimit) {
+    public KeyQuota(Store store) {
         this.store = store;
-        this.stateBytes = stateBytes;
-        this.stateLimit = stateLimit;
-    }
-
-    /** Returns the size from which a store with this maximum size takes no more keys. */
-    public static long ceiling(long stateLimit) {
-        return stateLimit - stateLimit / 4;
-    }
-
-    /** Returns whether the store has no more room for keys. */
-    public boolean isFull() {
-        return stateBytes.getAsLong() >= ceiling(stateLimit.getAsLong());
     }
 
     /** Returns the usage of all trees of a namespace, after an access check. */
@@ -110,12 +81,8 @@ public final class KeyQuota {
      * Rejects a write that would exceed the namespace's quota. A write that adds nothing is always accepted.
      *
      * @throws QuotaExceededException if the quota has no room
-     * @throws StateFullException if the store has none for keys
      */
     public void admit(NamespaceName namespace, long addedKeys, long addedBytes) {
-        if ((addedKeys > 0 || addedBytes > 0) && isFull()) {
-            throw new StateFullException(ceiling(stateLimit.getAsLong()), RETRY_AFTER);
-        }
         NamespaceQuota quota = NamespaceQuota.of(store.view(), namespace);
         if (!quota.limitsKeys()) {
             return;
@@ -129,10 +96,16 @@ public final class KeyQuota {
         }
     }
 
+    /** Checks a new lease before it is granted, because a grant that must be revoked takes room in the log. */
+    public void admitLease(Tree tree) {
+        admit(tree.namespace(), 1, 0);
+        store.requireRoom(Txn.of(new PutKey(tree.own("lease/"), Value.EMPTY)));
+    }
+
     /** Checks the puts that a transaction would run at a revision. Its deletes free space only afterwards. */
     void admit(TreeTxn txn, ReadView view) {
         Tree tree = txn.tree();
-        if (!isFull() && !NamespaceQuota.of(view, tree.namespace()).limitsKeys()) {
+        if (!NamespaceQuota.of(view, tree.namespace()).limitsKeys()) {
             return;
         }
         long keys = 0;

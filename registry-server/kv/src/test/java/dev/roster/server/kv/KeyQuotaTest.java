@@ -9,9 +9,7 @@ import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.security.Quotas;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
-import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.UpdateKey;
-import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import org.junit.jupiter.api.Test;
@@ -49,18 +47,5 @@ class KeyQuotaTest extends KeysFixture {
         assertThatThrownBy(() -> commit(UpdateKey.keepingLease(Key.of("a"), Value.of("123456789"))))
                 .isInstanceOf(QuotaExceededException.class).hasMessageContaining("keyBytes of 5");
         assertThat(store.dataVersion()).isEqualTo(DataVersion.KEYS);
-    }
-
-    @Test
-    void keysLeaveTheLastQuarterOfTheStoreToOthers() {
-        stateBytes = STATE_LIMIT * 3 / 4 - 1;
-        put("a", "1");
-        stateBytes++;
-
-        assertThatThrownBy(() -> commit(putting("b", "1"), new DeleteKeys(Key.of("none"))))
-                .isInstanceOf(StateFullException.class);
-        assertThatThrownBy(() -> grant(1)).isInstanceOf(StateFullException.class);
-        delete("a");
-        assertThat(all()).isEmpty();
     }
 }

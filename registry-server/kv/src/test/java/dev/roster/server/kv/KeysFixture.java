@@ -56,7 +56,6 @@ abstract class KeysFixture {
     static final Caller ADMIN = Callers.of(Role.ADMIN);
     static final Duration TTL = Duration.ofSeconds(10);
     static final int MOST_WATCHES = 1000;
-    static final long STATE_LIMIT = 1000;
 
     private final Queue<Runnable> tasks = new ArrayDeque<>();
     private boolean holding;
@@ -75,11 +74,10 @@ abstract class KeysFixture {
         }
     };
 
-    long stateBytes;
     Executor scanning = Runnable::run;
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     final Scans scans = new Scans(task -> scanning.execute(task));
-    final KeyQuota quota = new KeyQuota(store, () -> stateBytes, () -> STATE_LIMIT);
+    final KeyQuota quota = new KeyQuota(store);
     final KeyLeases leases = new KeyLeases(store, quota, scans, new Random(1)::nextLong);
     final Keys keys = new Keys(store, leases, quota, scans);
     final KeyWatches watches = new KeyWatches(store, Reauthorization.open(), clock, MOST_WATCHES, meters);

@@ -67,7 +67,7 @@ class DiscoveryMirrorTest {
     private final Random random = new Random(1);
     private final MeterRegistry meters = new SimpleMeterRegistry();
     private final Store store = new ReplicatedStore(new LocalReplicator(Runnable::run, clock), _ -> {});
-    private final KeyQuota quota = new KeyQuota(store, () -> 0, () -> Long.MAX_VALUE);
+    private final KeyQuota quota = new KeyQuota(store);
     private final Scans scans = new Scans(Runnable::run);
     private final Znodes znodes = new Znodes(SHOP,
             new Znodes.Parts(store, quota, new KeyLeases(store, quota, scans, random::nextLong), scans,

@@ -24,6 +24,7 @@ import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.LeaseExistsException;
 import dev.roster.server.store.StoreException.LeaseNotFoundException;
 import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.StoreException.StoreFullException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.Txn;
@@ -139,7 +140,7 @@ final class InstanceLeases {
             // If the grant was rejected, throw its cause.
             Outcome.await(granted);
             return Optional.empty();
-        } catch (StateFullException e) {
+        } catch (StateFullException | StoreFullException e) {
             if (separate != null) {
                 abandon(store, separate.id());
             }

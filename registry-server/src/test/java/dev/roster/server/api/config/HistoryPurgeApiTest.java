@@ -56,6 +56,19 @@ class HistoryPurgeApiTest extends NamespaceTest {
         assertThat(admin().publish("orders", "yaml", "a: again")).isEqualTo(4);
     }
 
+    @Test
+    void needsNoReviewAndLeavesARollbackItsVersion() {
+        publish(4);
+        admin().ok("PUT", "/history-policy", "{'maxVersions': 2}");
+        admin().ok("PUT", "/publish-rules", "{'reviewRequired': true}");
+
+        admin().ok("POST", PURGE, admin().read(PURGE).toString());
+
+        assertThat(versions()).containsExactly(4L, 3L);
+        assertThat(status("POST", "/configs/orders/rollback", "{\"toVersion\": 3, \"emergency\": \"bad\"}", 4))
+                .isEqualTo(200);
+    }
+
     private int status(String method, String path, String body, int seen) {
         return send(json(withToken(get("/api/v1/namespaces/" + namespace + path), adminToken()), method, body)
                 .header("If-Match", "\"" + seen + "\"")).statusCode();

@@ -36,6 +36,9 @@ public interface Store {
     /** Proposes a transaction. Completed once it is durable on a majority and visible in {@link #view()} here. */
     CompletableFuture<TxnResult> commit(Txn txn);
 
+    /** Throws now if a transaction would be rejected for lack of space, so that its preparation can be saved. */
+    default void requireRoom(Txn txn) {}
+
     /**
      * Proposes a transaction whose parts are already staged. {@link LargeTxn} does both steps.
      *

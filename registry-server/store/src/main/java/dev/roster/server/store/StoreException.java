@@ -195,11 +195,22 @@ public abstract sealed class StoreException extends RuntimeException {
     public static final class StoreFullException extends StoreException {
         private static final long serialVersionUID = 1L;
 
+        private final String reason;
         private final Duration retryAfter;
 
         public StoreFullException(Duration retryAfter) {
-            super("the disk of this member is nearly full");
+            this(retryAfter, "it has no room for such data");
+        }
+
+        /** @param reason why this write was rejected, in words that its caller may read */
+        public StoreFullException(Duration retryAfter, String reason) {
+            super("the disk of this member is nearly full, and " + reason);
+            this.reason = reason;
             this.retryAfter = retryAfter;
+        }
+
+        public String reason() {
+            return reason;
         }
 
         /** Returns when to try again. */

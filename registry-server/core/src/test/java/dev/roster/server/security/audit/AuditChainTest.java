@@ -11,6 +11,7 @@ import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditSink.AuditChange;
 import dev.roster.server.security.AuditSink.Deed;
+import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.audit.AuditSealer.AuditMark;
 import dev.roster.server.security.audit.AuditSealer.AuditPolicy;
@@ -259,6 +260,28 @@ class AuditChainTest extends AuditFixture {
         local.clock.advance(Duration.ofMinutes(1));
         queue.add(REFUSED);
         assertThat(queueSize()).isEqualTo(1);
+    }
+
+    @Test
+    void oneCallerCannotFillTheQueueOrANearlyFullDiskForOthers() {
+        Caller flooder = new Caller("batch", Role.APPLICATION, Caller.Means.TOKEN, "127.0.0.1", null);
+        Caller other = new Caller("ann", Role.EDITOR, Caller.Means.TOKEN, "127.0.0.1", null);
+        for (int i = 0; i < AuditQueue.MAX_WAITING; i++) {
+            log.record(flooder, "thing.put", Map.of(), "forbidden");
+        }
+        double omitted = meters.counter("roster.audit.omitted").count();
+        log.record(other, "thing.put", Map.of(), "forbidden");
+        assertThat(meters.counter("roster.audit.omitted").count()).isPositive().isEqualTo(omitted);
+
+        for (int i = 0; i < 5; i++) {
+            queue.flush(local.store);
+        }
+        diskIsLow = true;
+        for (int i = 0; i < AuditQueue.MAX_FAILED_ON_LOW_DISK + 7; i++) {
+            log.record(flooder, "thing.put", Map.of(), "disk-full");
+        }
+        log.record(other, "thing.put", Map.of(), "forbidden");
+        assertThat(meters.counter("roster.audit.omitted").count()).isEqualTo(omitted + 7);
     }
 
     @Test

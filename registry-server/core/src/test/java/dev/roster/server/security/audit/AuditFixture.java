@@ -40,7 +40,8 @@ abstract class AuditFixture {
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     final AuditWriter writer = new AuditWriter("member-1", local.clock, new SecureRandom(), () -> agreed);
     final AuditedStore store = new AuditedStore(local.store, writer);
-    final AuditQueue queue = new AuditQueue(writer, local.clock, meters);
+    boolean diskIsLow;
+    final AuditQueue queue = new AuditQueue(writer, () -> diskIsLow, local.clock, meters);
     final AuditLog log = new AuditLog(queue, _ -> {});
     final AuditSealer sealer = sealer(new AuditPolicy(1000, Duration.ofDays(30)));
     final AuditTrail trail = new AuditTrail(local.store);

@@ -8,7 +8,9 @@ import dev.roster.server.api.wire.AdoptionRecords;
 import dev.roster.server.api.wire.ChangeSetRecords;
 import dev.roster.server.api.wire.CoordinationRecords;
 import dev.roster.server.api.wire.HealthRecords;
+import dev.roster.server.api.wire.SpaceRecords;
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.capacity.SpaceCensus;
 import dev.roster.server.config.NamespaceRules.ReviewRules;
 import dev.roster.server.feed.Namespaces;
 import dev.roster.server.feed.ReadFence;
@@ -41,6 +43,7 @@ final class GlobalOverviewController {
     private static final int MAX_NAMESPACES = 1000;
     private static final int MAX_FINDINGS = 200;
     private static final int MAX_NAME = 63;
+    private static final int LARGEST_USERS = 3;
 
     /** Sorting is stable, so equal ones stay in the order of their names. */
     private static final Comparator<NamespaceStatus> WORST_FIRST = Comparator
@@ -58,9 +61,11 @@ final class GlobalOverviewController {
 
     private final NamespaceSummaries summaries;
     private final Namespaces namespaces;
+    private final SpaceCensus census;
     private final ReadFence fence;
 
-    GlobalOverviewController(NamespaceSummaries summaries, Namespaces namespaces, ReadFence fence) {
+    GlobalOverviewController(NamespaceSummaries summaries, Namespaces namespaces, SpaceCensus census, ReadFence fence) {
+        this.census = census;
         this.summaries = summaries;
         this.namespaces = namespaces;
         this.fence = fence;
@@ -94,7 +99,9 @@ final class GlobalOverviewController {
                 all.stream().flatMap(one -> findings(one).stream())
                         .sorted(Comparator.comparing(Ranked::severity).thenComparingInt(Ranked::rank)).limit(findings)
                         .map(one -> one.finding().get()).toList(),
-                ordered.skip(offset).limit(limit).toList());
+                ordered.skip(offset).limit(limit).toList(),
+                census.warning().map(report -> SpaceRecords.space(report.visibleTo(caller, LARGEST_USERS)))
+                        .orElse(null));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
     }
 

@@ -77,7 +77,7 @@ public final class EntrySessions {
      */
     public String create(Caller caller, Session.Terms terms, Duration timeout) {
         layout.tree.requireSomewhere(caller, Tree.WRITE);
-        quota.admit(layout.tree.namespace(), 1, 0);
+        quota.admitLease(layout.tree);
         Outcome.await(store.agreeOn(DataVersion.ORIGINS));
         String id = new UUID(random.getAsLong(), random.getAsLong()).toString();
         AuditContext.note("session " + id, "", "created");

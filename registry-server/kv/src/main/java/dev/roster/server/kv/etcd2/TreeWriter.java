@@ -13,6 +13,7 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
 import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.StoreException.StoreFullException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.Txn;
@@ -60,6 +61,9 @@ final class TreeWriter {
 
     private long waitingChars;
     private boolean running;
+
+    /** Changes to commit one by one, because a full store has rejected their batch. Confined to the writing task. */
+    private int alone;
 
     /** A change with an {@code act} is committed alone, together with its entry of the audit log. */
     private record Pending(NodeChange change, NodeAccess access, AuditContext.@Nullable Act act,
@@ -158,9 +162,12 @@ final class TreeWriter {
             }
             take(answers.size());
             answers.forEach(Runnable::run);
-        } catch (StateFullException e) {
-            // Changes further back in the queue may be deletions that free space.
-            fail(answers.size(), e);
+        } catch (StateFullException | StoreFullException e) {
+            if (answers.size() == 1) {
+                fail(1, e);
+            } else {
+                alone = answers.size();
+            }
         } catch (OutcomeUnknownException e) {
             fail(answers.size(), e);
             throw e;
@@ -181,7 +188,7 @@ final class TreeWriter {
         try {
             NodeEvent event = new ChangeRun(draft, pending.change(), pending.access(), clock.instant()).run();
             return () -> pending.result().complete(event);
-        } catch (NodeException | KeyException | StateFullException | AccessException | InvalidArgumentException e) {
+        } catch (NodeException | KeyException | AccessException | InvalidArgumentException e) {
             return () -> pending.result().completeExceptionally(e);
         }
     }
@@ -192,7 +199,7 @@ final class TreeWriter {
     }
 
     private synchronized List<Pending> nextBatch() {
-        return waiting.getFirst().act() != null
+        return alone > 0 || waiting.getFirst().act() != null
                 ? List.of(waiting.getFirst())
                 : waiting.stream().limit(MAX_BATCH).takeWhile(pending -> pending.act() == null).toList();
     }
@@ -203,6 +210,7 @@ final class TreeWriter {
             waitingChars -= waiting.getFirst().chars();
             taken.add(waiting.removeFirst());
         }
+        alone = Math.max(0, alone - taken.size());
         return taken;
     }
 }

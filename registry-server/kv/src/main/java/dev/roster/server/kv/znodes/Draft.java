@@ -14,7 +14,6 @@ import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
-import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -155,7 +154,7 @@ final class Draft {
                 quota.admit(layout.tree.namespace(), nodes > 0 ? kept.addedNodes + open.addedNodes : 0,
                         kept.addedBytes + open.addedBytes);
             }
-        } catch (QuotaExceededException | StateFullException e) {
+        } catch (QuotaExceededException e) {
             throw new ZnodeException(Reason.QUOTA_EXCEEDED);
         }
     }

@@ -12,7 +12,9 @@ import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.StoreException.StoreFullException;
 import io.micrometer.core.instrument.Counter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -56,6 +58,9 @@ final class ZnodeWriter {
     /** Dequeued but not yet completed. Confined to the writing task. */
     private final Deque<Pending> batch = new ArrayDeque<>();
 
+    /** Writes to commit one by one, because a full store has rejected their batch. Confined to the writing task. */
+    private int alone;
+
     /** A write with an {@code act} is committed alone, together with its entry of the audit log. */
     private record Pending(@Nullable Session session, Function<Draft, List<Written.Step>> changes,
             AuditContext.@Nullable Act act,
@@ -68,7 +73,7 @@ final class ZnodeWriter {
             result.completeExceptionally(reason);
         }
 
-        void refuse(StateFullException reason) {
+        void refuse(StoreException reason) {
             result.completeExceptionally(
                     session == null ? reason : new ZnodeException(ZnodeException.Reason.QUOTA_EXCEEDED));
         }
@@ -148,12 +153,18 @@ final class ZnodeWriter {
             TxnResult result;
             try {
                 result = commit(draft, view);
-            } catch (StateFullException e) {
-                // Nothing was written, and writes further back may be deletions that free space.
-                return answers.stream().map(_ -> batch.remove()).<Runnable>map(one -> () -> one.refuse(e)).toList();
+            } catch (StateFullException | StoreFullException e) {
+                if (answers.size() > 1) {
+                    alone = answers.size();
+                    return List.of();
+                }
+                Pending refused = batch.remove();
+                alone = Math.max(0, alone - 1);
+                return List.of(() -> refused.refuse(e));
             }
             if (result.succeeded()) {
                 answers.forEach(_ -> batch.remove());
+                alone = Math.max(0, alone - 1);
                 return answers.stream().<Runnable>map(answer -> () -> answer.accept(result.revision())).toList();
             }
             conflicts.increment();
@@ -173,7 +184,8 @@ final class ZnodeWriter {
     private List<Consumer<Revision>> decide(Draft draft) {
         List<Consumer<Revision>> answers = new ArrayList<>();
         for (Pending pending : batch) {
-            if (!answers.isEmpty() && (draft.isFull() || pending.act != null || batch.getFirst().act != null)) {
+            if (!answers.isEmpty()
+                    && (alone > 0 || draft.isFull() || pending.act != null || batch.getFirst().act != null)) {
                 break;
             }
             answers.add(decide(pending, draft));

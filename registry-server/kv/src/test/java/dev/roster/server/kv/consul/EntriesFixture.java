@@ -75,7 +75,7 @@ abstract class EntriesFixture {
             return behind == null ? super.view() : behind;
         }
     };
-    final KeyQuota quota = new KeyQuota(store, () -> 0, () -> Long.MAX_VALUE);
+    final KeyQuota quota = new KeyQuota(store);
     final Entries entries = new Entries(store, SHOP, scans);
     final EntryEdits edits = new EntryEdits(store, SHOP, quota);
     final EntryTransactions transactions = new EntryTransactions(store, SHOP, quota, scans);

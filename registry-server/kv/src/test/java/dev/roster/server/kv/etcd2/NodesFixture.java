@@ -55,7 +55,7 @@ abstract class NodesFixture {
     }
 
     final NodeTree member(Store of, Executor executor) {
-        return new NodeTree(of, NAMESPACE, new KeyQuota(of, () -> 0, () -> Long.MAX_VALUE), new Scans(Runnable::run),
+        return new NodeTree(of, NAMESPACE, new KeyQuota(of), new Scans(Runnable::run),
                 ++members, clock, executor, new SimpleMeterRegistry());
     }
 

@@ -150,6 +150,19 @@ class TreeWriterTest extends NodesFixture {
     }
 
     @Test
+    void oneChangeThatAFullStoreRefusesDoesNotFailItsBatch() {
+        NodeTree member = interruptedOnce(() -> {
+            throw new StateFullException(1, Duration.ZERO);
+        }, this::later);
+
+        var first = member.change(ADMIN, set("/a", "1"));
+        var second = member.change(ADMIN, set("/b", "1"));
+        settle();
+
+        assertThat(List.of(first, second)).allMatch(result -> result.resultNow() != null);
+    }
+
+    @Test
     void boundsWhatWaitsInNumberAndSize() {
         assertThat(takenUntilOverloaded(set("/a", ""))).isEqualTo(TreeWriter.MAX_WAITING);
         assertThat(takenUntilOverloaded(set("/a", "x".repeat(NodeChange.Content.MAX_VALUE_BYTES)))).isEqualTo(32);

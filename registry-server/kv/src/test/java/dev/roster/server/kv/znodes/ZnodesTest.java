@@ -334,7 +334,7 @@ class ZnodesTest {
     }
 
     private Znodes member(Store of) {
-        KeyQuota quota = new KeyQuota(of, () -> 0, () -> Long.MAX_VALUE);
+        KeyQuota quota = new KeyQuota(of);
         Scans scans = new Scans(Runnable::run);
         return new Znodes(SHOP,
                 new Znodes.Parts(of, quota, new KeyLeases(of, quota, scans, random::nextLong), scans, random::nextLong,

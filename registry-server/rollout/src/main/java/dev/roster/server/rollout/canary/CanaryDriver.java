@@ -8,6 +8,7 @@ import dev.roster.server.config.ConfigChanges;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.rollout.routing.RoutingItems;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -151,7 +152,10 @@ public final class CanaryDriver {
 
     private void move(ReadView view, Transition transition, CanaryState next) {
         ServiceKey service = next.service();
-        if (!canaries.replace(view, service, next)) {
+        String action = "canary." + transition.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        // A full store must know a rollback.
+        if (!AuditContext.during(new AuditContext.Act(SELF, action, Map.of(), null),
+                () -> AuditContext.outside(() -> canaries.replace(view, service, next)))) {
             return;
         }
         failing.remove(service);
@@ -166,8 +170,7 @@ public final class CanaryDriver {
                 log.warn("The canary of {} is rolled back: {}", service, verdict.evidence());
             }
         }
-        audit.record(SELF, "canary." + transition.name().toLowerCase(Locale.ROOT).replace('_', '-'), target,
-                AuditLog.DONE);
+        audit.record(SELF, action, target, AuditLog.DONE);
     }
 
     /** One canary that fails must not block the others, nor fill the log. A store failure ends the round. */

@@ -11,6 +11,7 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.StoreException.StoreFullException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -91,7 +92,7 @@ public final class DefinitionFolder {
         try {
             audited("instance.register", key, () -> registrar.register(CALLER, seen, service, true));
             troubles.noteUnsupported(CALLER, service.checks());
-        } catch (RegistryException | InvalidArgumentException | StateFullException e) {
+        } catch (RegistryException | InvalidArgumentException | StateFullException | StoreFullException e) {
             // Continue the round: its removals may free the missing capacity.
             troubles.note(OperatorWarnings.Kind.REFUSED_REGISTRATION, CALLER,
                     service.id() + " is not registered as its file says: " + e.getMessage());

@@ -69,6 +69,11 @@ public final class Snapshots implements AutoCloseable {
         return CompletableFuture.completedFuture(taker).thenComposeAsync(SnapshotTaker::take, raft.getThreadContext());
     }
 
+    /** Takes a snapshot soon, and retries until that succeeds. Thread-safe. */
+    public void request() {
+        raft.getThreadContext().execute(taker::request);
+    }
+
     /** Returns false from the first offer that needs a pull until the state is as new as the last offer. Thread-safe. */
     public boolean hasCaughtUp() {
         return raft.getLastApplied() >= puller.target();

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -24,9 +25,10 @@ import org.slf4j.LoggerFactory;
  * Monitors free disk space, and rejects new data before a log write would fail.
  *
  * <p>Atomix 3.1.12 starts no new log segment when fewer than three would fit; a command then hangs until it times out,
- * with an unknown outcome. Lease revocation and compaction, which free space, are accepted until then.
+ * with an unknown outcome. Lease revocation and compaction, which free space, are accepted until then. Who may use the reserve
+ * of a nearly full disk is decided above the engine.
  *
- * <p>{@link #refuses} and {@link #hasRoom} are thread-safe; everything else is called by one thread.
+ * <p>{@link #refuses}, {@link #reserveLeft} and {@link #hasRoom} are thread-safe; everything else is called by one thread.
  */
 public final class DiskWatch {
 
@@ -34,6 +36,9 @@ public final class DiskWatch {
 
     /** The three segments that Atomix requires, and as much again for writes in flight and a small snapshot. */
     public static final long LOW_BYTES = 6L * MemberDirectory.SEGMENT_BYTES;
+
+    /** Where the reserve ends: the three segments, and a little for writes in flight. */
+    static final long FLOOR_BYTES = 3L * MemberDirectory.SEGMENT_BYTES + MemberDirectory.SEGMENT_BYTES / 4;
 
     /** Higher than the low threshold (hysteresis), so that the state does not flap. */
     public static final long ENOUGH_BYTES = 8L * MemberDirectory.SEGMENT_BYTES;
@@ -85,7 +90,7 @@ public final class DiskWatch {
         if (!low && usable < LOW_BYTES) {
             low = true;
             LOG.error(
-                    "The disk of {} is nearly full: {} MiB are left, {} MiB are needed. New data is rejected; reads continue",
+                    "The disk of {} is nearly full: {} MiB are left, {} MiB are needed. Data that keeps growing is rejected",
                     directory, usable >> 20, LOW_BYTES >> 20);
         } else if (low && usable >= ENOUGH_BYTES) {
             low = false;
@@ -96,9 +101,15 @@ public final class DiskWatch {
     /** Tells whether this command would add data that there may be no room for. */
     public boolean refuses(Command command) {
         return low && switch (command) {
-            case Txn _,GrantLease _,Restore _,CommitParts _ -> true;
+            case Restore _ -> true;
+            case Txn _,GrantLease _,CommitParts _ -> usable < FLOOR_BYTES;
             case RevokeLeases _,ExpireLeases _,Compact _,RaiseDataVersion _ -> false;
         };
+    }
+
+    /** Returns the bytes until all new data is rejected; empty while there is room. */
+    public OptionalLong reserveLeft() {
+        return low ? OptionalLong.of(usable - FLOOR_BYTES) : OptionalLong.empty();
     }
 
     /** Measures the free space now. Thread-safe. */

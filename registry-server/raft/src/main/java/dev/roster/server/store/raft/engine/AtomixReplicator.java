@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -279,6 +280,11 @@ public final class AtomixReplicator implements Replicator {
     /** Returns whether this member's disk has space for new data. */
     public boolean hasRoom() {
         return engine.disk.hasRoom();
+    }
+
+    /** Returns the bytes that a nearly full disk still accepts; empty while it has room. */
+    public OptionalLong diskReserveLeft() {
+        return engine.disk.reserveLeft();
     }
 
     /** Returns all members as far as this one knows, ordered by id. */

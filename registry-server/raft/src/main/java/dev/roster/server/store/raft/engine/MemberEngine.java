@@ -1,5 +1,6 @@
 package dev.roster.server.store.raft.engine;
 
+import dev.roster.server.store.Command.Compact;
 import dev.roster.server.store.StoreException.StoreUnavailableException;
 import dev.roster.server.store.codec.BatchMachine;
 import dev.roster.server.store.codec.BatchMachine.Batch;
@@ -11,6 +12,7 @@ import dev.roster.server.store.raft.RaftConfig;
 import dev.roster.server.store.raft.compaction.SnapshotTaker.CapturedImage;
 import dev.roster.server.store.raft.consensus.AppliedIndex;
 import dev.roster.server.store.raft.consensus.ReadIndex;
+import dev.roster.server.store.raft.disk.DiskRelief;
 import dev.roster.server.store.raft.disk.DiskWatch;
 import dev.roster.server.store.raft.disk.MemberDirectory;
 import dev.roster.server.store.raft.disk.VersionGuard;
@@ -71,6 +73,7 @@ final class MemberEngine implements AutoCloseable {
     final StateQuota quota;
     final MemberHealth health;
     private final DiskHandover diskHandover;
+    private final DiskRelief diskRelief;
     private volatile boolean closing;
     private volatile boolean proposing;
     private CompletableFuture<?> entryAfterSnapshot = CompletableFuture.completedFuture(null);
@@ -120,6 +123,9 @@ final class MemberEngine implements AutoCloseable {
                 disk::hasRoom, node.syncs(), replica::dataVersion);
         this.diskHandover = new DiskHandover(disk, node.syncs(), members, config.electionTimeout(), metrics,
                 System::nanoTime);
+        this.diskRelief = new DiskRelief(files::hasRoomFor,
+                () -> proposer.propose(new Compact(replica.view().revision())),
+                node::requestSnapshot);
         this.peerCalls = new PeerCalls(node.messages(), node.transport()::connectionsTo);
         this.versions = new VersionAgreement(peerCalls, config.version(), node.memberList()::others,
                 node.memberList()::isReplica, replica,
@@ -183,6 +189,7 @@ final class MemberEngine implements AutoCloseable {
             if (node.hasCaughtUp()) {
                 // Until then the local state is stale.
                 versions.tick();
+                diskRelief.look(replica.bytes(), disk.hasRoom());
             }
             if (warden.isLeading()) {
                 diskHandover.look();

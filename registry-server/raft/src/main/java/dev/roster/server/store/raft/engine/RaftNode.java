@@ -464,6 +464,10 @@ public final class RaftNode implements AutoCloseable {
         return snapshots.take();
     }
 
+    void requestSnapshot() {
+        snapshots.request();
+    }
+
     @Override
     public void close() {
         snapshots.close();

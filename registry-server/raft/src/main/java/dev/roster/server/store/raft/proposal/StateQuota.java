@@ -115,9 +115,9 @@ public final class StateQuota {
         long limit = limit();
         long size = size();
         return size >= limit && switch (command) {
-            case Restore _,CommitParts _ -> true;
+            case Restore _ -> true;
             case RevokeLeases _,ExpireLeases _,Compact _,RaiseDataVersion _ -> false;
-            case GrantLease _ -> size >= limit + limit / RESERVE_PART;
+            case GrantLease _,CommitParts _ -> size >= limit + limit / RESERVE_PART;
             case Txn txn -> size >= limit + limit / RESERVE_PART && puts(txn);
         };
     }

@@ -31,10 +31,13 @@ class DiskWatchTest {
         assertThat(disk.refuses(PUT)).isFalse();
 
         lookAt(DiskWatch.LOW_BYTES - 1);
+        assertThat(disk.refuses(PUT)).isFalse();
+        assertThat(disk.reserveLeft()).hasValue((44 << 20) - 1);
 
+        lookAt(DiskWatch.FLOOR_BYTES - 1);
         assertThat(disk.refuses(PUT)).isTrue();
         assertThat(disk.refuses(new GrantLease(new LeaseId(1), Duration.ofSeconds(9)))).isTrue();
-        assertThat(meters.get("roster.store.disk.usable").gauge().value()).isEqualTo(DiskWatch.LOW_BYTES - 1);
+        assertThat(meters.get("roster.store.disk.usable").gauge().value()).isEqualTo(DiskWatch.FLOOR_BYTES - 1);
     }
 
     @Test
@@ -50,10 +53,10 @@ class DiskWatchTest {
         lookAt(DiskWatch.LOW_BYTES - 1);
 
         lookAt(DiskWatch.ENOUGH_BYTES - 1);
-        assertThat(disk.refuses(PUT)).isTrue();
+        assertThat(disk.hasRoom()).isFalse();
 
         lookAt(DiskWatch.ENOUGH_BYTES);
-        assertThat(disk.refuses(PUT)).isFalse();
+        assertThat(disk.reserveLeft()).isEmpty();
     }
 
     @Test

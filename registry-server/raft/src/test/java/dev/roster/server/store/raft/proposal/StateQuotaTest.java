@@ -103,16 +103,17 @@ class StateQuotaTest {
     }
 
     @Test
-    void leavesTheReserveToSingleCommands() {
+    void acceptsWritesUntilTheReserveEnds() {
         size = LIMIT + RESERVE - 1;
 
-        expectRefused(new CommitParts(Key.of("parts"), 1));
+        expectTaken(new CommitParts(Key.of("parts"), 1));
         expectTaken(new GrantLease(new LeaseId(1), Duration.ofSeconds(9)));
         expectTaken(Txn.of(PUT));
         expectTaken(Txn.of(DELETE, PUT));
         expectTaken(Txn.of(Txn.of(DELETE), PUT));
 
         size = LIMIT + RESERVE;
+        expectRefused(new CommitParts(Key.of("parts"), 1));
         expectRefused(Txn.of(DELETE, PUT));
         expectTaken(Txn.of(DELETE));
     }

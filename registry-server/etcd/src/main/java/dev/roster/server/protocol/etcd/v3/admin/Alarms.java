@@ -29,7 +29,7 @@ public final class Alarms {
     /**
      * Creates the alarms.
      *
-     * @param storeIsFull whether the store has no room for keys, which is so on all members or on none
+     * @param storeIsFull whether the store is full, which is so on all members or on none
      */
     public Alarms(ClusterView cluster, UsageSurvey survey, BooleanSupplier storeIsFull) {
         this.cluster = cluster;

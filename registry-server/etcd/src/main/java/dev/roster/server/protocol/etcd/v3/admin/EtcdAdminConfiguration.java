@@ -1,13 +1,13 @@
 package dev.roster.server.protocol.etcd.v3.admin;
 
 import dev.roster.server.backup.Backups;
+import dev.roster.server.capacity.Reserve;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Members;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.cluster.UsageSurvey;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.job.Job;
-import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Keys;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.protocol.CallPipelines;
@@ -85,9 +85,9 @@ class EtcdAdminConfiguration {
 
     @Bean
     EtcdService etcdMaintenanceService(CallPipelines gates, ClusterView cluster, UsageSurvey survey, Keys keys,
-            KeyQuota quota,
+            Reserve reserve,
             Headers headers) {
-        return new MaintenanceService(cluster, survey, new Alarms(cluster, survey, quota::isFull), keys,
+        return new MaintenanceService(cluster, survey, new Alarms(cluster, survey, reserve::isFull), keys,
                 Tree.keys(gates.of(Protocol.ETCD).namespace()), headers);
     }
 

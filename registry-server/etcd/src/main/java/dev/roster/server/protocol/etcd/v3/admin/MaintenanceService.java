@@ -12,7 +12,6 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.UsageSurvey;
 import dev.roster.server.cluster.UsageSurvey.Usage;
-import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Keys;
 import dev.roster.server.kv.Tree;
 import dev.roster.server.protocol.Operation;
@@ -26,7 +25,6 @@ import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Revision;
-import io.grpc.Status;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
@@ -76,7 +74,7 @@ public final class MaintenanceService implements EtcdService {
         StatusResponse.Builder status = StatusResponse.newBuilder().setHeader(headers.now())
                 .setVersion(EtcdMembers.VERSION).setStorageVersion(EtcdMembers.CLUSTER_VERSION)
                 .setDowngradeInfo(DowngradeInfo.getDefaultInstance())
-                .setDbSizeQuota(KeyQuota.ceiling(usage.state().limit()))
+                .setDbSizeQuota(usage.state().limit())
                 .setDbSize(usage.state().used()).setDbSizeInUse(usage.state().used())
                 .setRaftTerm(state.term()).setRaftIndex(state.revision()).setRaftAppliedIndex(state.revision())
                 .setIsLearner(
