@@ -1,8 +1,6 @@
 package dev.roster.server;
 
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.base.DescribedPredicate.not;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
@@ -237,10 +235,11 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     @Test
     void notificationsJoinFeaturesWithTheCluster() {
         check(classes().that().resideInAPackage(in("notification")).should().onlyDependOnClassesThat()
-                .resideInAnyPackage(platformAnd(in("notification"), in("store"), in("argument"), in("security"),
-                        in("cluster"), in("registry"), in("config.."), "javax.net.ssl..", "tools.jackson..",
-                        in("rollout.canary"), "dev.roster.api.canary",
-                        "io.micrometer.core.."))
+                .resideInAnyPackage(
+                        platformAnd(in("notification"), in("capacity"), in("store"), in("argument"), in("security"),
+                                in("cluster"), in("registry"), in("config.."), "javax.net.ssl..", "tools.jackson..",
+                                in("rollout.canary"), "dev.roster.api.canary",
+                                "io.micrometer.core.."))
                 .because("events are read from the history, so that no feature has to know who listens"));
     }
 

@@ -1,5 +1,6 @@
 package dev.roster.server.boot;
 
+import dev.roster.server.capacity.SpaceCensus;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.job.Job;
@@ -26,7 +27,8 @@ class NotificationConfiguration {
 
     @Bean
     @Nullable
-    Notifier notifier(NotificationProperties properties, Store store, ClusterView cluster, Peers peers,
+    Notifier notifier(NotificationProperties properties, Store store, SpaceCensus census, ClusterView cluster,
+            Peers peers,
             SslBundles bundles, InstantSource clock, SecureRandom random, MeterRegistry meters) {
         NotificationMetrics metrics = NotificationMetrics.of(meters);
         if (properties.receivers().isEmpty()) {
@@ -36,7 +38,7 @@ class NotificationConfiguration {
         Notifier.Settings settings = new Notifier.Settings(properties.checkedReceivers(), properties.consoleUrl(),
                 properties.unhealthyFor(), properties.healthyFor(), properties.timeout(),
                 bundle == null ? null : bundles.getBundle(bundle).createSslContext());
-        return new Notifier(settings, store, cluster, peers, clock, random,
+        return new Notifier(settings, store, census::warning, cluster, peers, clock, random,
                 attempt -> Thread.ofVirtual().name("notification").start(attempt), metrics);
     }
 

@@ -12,7 +12,7 @@ import java.util.Map;
  * @param revision the store revision that brought it about
  * @param at when that was
  * @param text a one-sentence summary
- * @param page where the console shows it, below the namespace
+ * @param page where the console shows it, below the namespace unless it begins with a slash
  * @param facts texts, numbers, flags and lists of them; nothing that could quote a secret
  */
 record Event(EventType type, NamespaceName namespace, String subject, long revision, Instant at, String text,

@@ -17,7 +17,13 @@ public enum EventType {
     REVIEW_REQUESTED("review.requested"),
 
     /** A user published, stopped or undid a change without review. */
-    EMERGENCY_PUBLISHED("emergency.published");
+    EMERGENCY_PUBLISHED("emergency.published"),
+
+    /** The store is 80 % full. */
+    STORE_FILLING("store.filling"),
+
+    /** The store is full, or the disk of the leader nearly so. */
+    STORE_FULL("store.full");
 
     private final String label;
 

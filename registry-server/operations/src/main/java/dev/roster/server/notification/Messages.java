@@ -59,6 +59,7 @@ final class Messages {
             case GRAY_RELEASE_ROLLED_BACK -> "gray releases that went back: ";
             case REVIEW_REQUESTED -> "requests for review: ";
             case EMERGENCY_PUBLISHED -> "changes without review: ";
+            case STORE_FILLING, STORE_FULL -> "warnings about space: ";
         } + count.getValue()).collect(Collectors.joining(", ", events.size() + " events (", ")."));
     }
 
@@ -85,7 +86,9 @@ final class Messages {
     }
 
     private @Nullable String link(Event event) {
-        return console == null ? null : console + "/ns/" + event.namespace() + '/' + event.page();
+        return console == null
+                ? null
+                : console + (event.page().startsWith("/") ? "" : "/ns/" + event.namespace() + '/') + event.page();
     }
 
     private ChatBodies.Line line(Event event) {

@@ -1,6 +1,7 @@
 package dev.roster.server.notification;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.capacity.SpaceReport;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.Peers;
@@ -17,6 +18,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import javax.net.ssl.SSLContext;
@@ -60,6 +63,7 @@ public final class Notifier implements AutoCloseable {
     private final InstantSource clock;
     private final HttpSender sender;
     private final EventReader events;
+    private final SpaceEvents space;
     private final List<Outbox> outboxes;
     private final LeaderRpc questions;
     private final Set<String> tested = ConcurrentHashMap.newKeySet();
@@ -69,13 +73,15 @@ public final class Notifier implements AutoCloseable {
      *
      * @param executor provides a thread for each request to a receiver
      */
-    public Notifier(Settings settings, Store store, ClusterView cluster, Peers peers, InstantSource clock,
+    public Notifier(Settings settings, Store store, Supplier<Optional<SpaceReport>> spaceWarning, ClusterView cluster,
+            Peers peers, InstantSource clock,
             RandomGenerator random, Executor executor, NotificationMetrics metrics) {
         HttpSender http = new HttpSender(settings.tls(), settings.timeout(), clock, executor);
         this.cluster = cluster;
         this.console = settings.console();
         this.clock = clock;
         this.sender = http;
+        this.space = new SpaceEvents(spaceWarning);
         this.events = new EventReader(store, new Outages(settings.unhealthyFor(), settings.healthyFor()),
                 clock.instant());
         this.outboxes = settings.receivers().stream().map(one -> new Outbox(one, http, clock, random, metrics))
@@ -90,10 +96,15 @@ public final class Notifier implements AutoCloseable {
             return;
         }
         Messages messages = messages(state);
-        events.read(clock.instant(), event -> {
+        Consumer<Event> queue = event -> {
             String id = messages.id(event);
             outboxes.forEach(outbox -> outbox.add(id, event));
-        });
+        };
+        events.read(clock.instant(), queue);
+        if (state.isLedByMember()) {
+            // Members notice it at different revisions, so their events would not match.
+            space.due(clock.instant()).ifPresent(queue);
+        }
         outboxes.forEach(outbox -> outbox.round(state.isLedByMember(), messages));
         if (state.leader() != null && !state.isLedByMember()) {
             questions.compare(state.leader());

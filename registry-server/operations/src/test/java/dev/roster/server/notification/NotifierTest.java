@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.capacity.SpaceReport;
+import dev.roster.server.capacity.SpaceReport.Use;
+import dev.roster.server.capacity.SpaceReport.User;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.Emergency;
@@ -59,6 +62,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -85,6 +89,7 @@ class NotifierTest {
     private final LocalPeers peers = new LocalPeers();
     private final Map<String, Notifier> members = new TreeMap<>();
     private String leader = "a";
+    private Optional<SpaceReport> space = Optional.empty();
 
     @BeforeEach
     void start() {
@@ -98,6 +103,23 @@ class NotifierTest {
         members.values().forEach(Notifier::close);
         inbox.close();
         local.close();
+    }
+
+    @Test
+    void tellsOnceThatTheStoreFillsAndOnceThatItIsFull() {
+        List<Use> namespaces = List.of(new Use(new User(SpaceReport.Kind.NAMESPACE, "default", ""), 70, 60),
+                new Use(new User(SpaceReport.Kind.NAMESPACE, "other", ""), 10, 0));
+        List<Use> users = List.of(new Use(new User(SpaceReport.Kind.ITEM, "default", "rules"), 62, 60),
+                new Use(new User(SpaceReport.Kind.SERVICE, "other", "hidden"), 10, 0));
+        for (int percent : List.of(80, 90, 97, 98)) {
+            space = Optional
+                    .of(new SpaceReport(percent, percent, 100, percent >= 97, false, namespaces, List.of(), users));
+            pass(20);
+        }
+
+        assertThat(types()).containsExactly("store.filling", "store.full");
+        assertThat(inbox.of("json").getFirst().toString()).doesNotContain("hidden")
+                .contains("80 % full", "namespace default (70 %, mostly history), with item rules (62 %");
     }
 
     @Test
@@ -310,7 +332,7 @@ class NotifierTest {
                 List.of(inbox.receiver("json", Format.JSON), inbox.receiver("chat", Format.SLACK)),
                 "https://roster.example.org/console", Duration.ofSeconds(30), Duration.ofSeconds(30),
                 Duration.ofSeconds(30), null);
-        members.put(member, new Notifier(settings, local.store,
+        members.put(member, new Notifier(settings, local.store, () -> space,
                 () -> new ClusterState("c", member, leader, 1, local.revision(), List.of(), 1, true), peers.of(member),
                 local.clock, new Random(1), Runnable::run, NotificationMetrics.of(meters)));
     }
