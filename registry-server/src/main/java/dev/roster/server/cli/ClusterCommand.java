@@ -1,5 +1,6 @@
 package dev.roster.server.cli;
 
+import dev.roster.api.cluster.ClusterSpace;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.server.cli.OperatorCommand.Refused;
 import java.io.IOException;
@@ -116,6 +117,17 @@ final class ClusterCommand {
                     + ": the cluster writes data version "
                     + JsonMapper.shared().readValue(response, ClusterStatus.class).dataVersion() + ".";
         }
+    }
+
+    @Command(name = "space", description = "Shows what takes the space of the store.", footer = "%nExample: bin/roster cluster space --url=https://a.example.org:7400 --token-file=admin.token")
+    String space(
+            @Option(names = "--limit", paramLabel = "NUMBER", defaultValue = "10", description = "The rows of each table, up to 100. Default: 10.") int limit)
+            throws IOException, Refused {
+        if (limit < 1 || limit > SpaceText.MAX_ROWS) {
+            throw new Refused(
+                    "--limit=" + limit + " is out of range. Give a number from 1 to " + SpaceText.MAX_ROWS + ".");
+        }
+        return SpaceText.of(read("/api/v1/cluster/space", ClusterSpace.class), limit);
     }
 
     private <T> T read(String path, Class<T> type) throws IOException, Refused {

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
@@ -27,6 +28,8 @@ final class ServerConnection {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_PROBLEM_BYTES = 256 * 1024;
     private static final int SUCCESS = 2;
+    private static final String TYPE = "Content-Type";
+    private static final String JSON = "application/json";
 
     @Option(names = "--url", paramLabel = "ADDRESS", scope = ScopeType.INHERIT, description = "The server. Default: http://127.0.0.1:7400.")
     private @Nullable String url;
@@ -61,24 +64,28 @@ final class ServerConnection {
     /** Sends a request, with a JSON body unless that is empty. The caller must close the returned response body. */
     InputStream call(String method, String path, String json) throws IOException, OperatorCommand.Refused {
         return json.isEmpty()
-                ? call(method, path, BodyPublishers.noBody(), "")
-                : call(method, path, BodyPublishers.ofString(json), "application/json");
+                ? call(method, path, BodyPublishers.noBody(), Map.of())
+                : call(method, path, BodyPublishers.ofString(json), Map.of(TYPE, JSON));
+    }
+
+    /** Puts JSON in place of a version, 0 for none. The caller must close the returned response body. */
+    InputStream replace(String path, long version, String json) throws IOException, OperatorCommand.Refused {
+        return call("PUT", path, BodyPublishers.ofString(json),
+                version == 0 ? Map.of(TYPE, JSON) : Map.of(TYPE, JSON, "If-Match", "\"" + version + "\""));
     }
 
     /** Sends a request with a binary body. The caller must close the returned response body. */
     InputStream send(String method, String path, byte[] body) throws IOException, OperatorCommand.Refused {
-        return call(method, path, BodyPublishers.ofByteArray(body), "application/octet-stream");
+        return call(method, path, BodyPublishers.ofByteArray(body), Map.of(TYPE, "application/octet-stream"));
     }
 
-    private InputStream call(String method, String path, BodyPublisher publisher, String type)
+    private InputStream call(String method, String path, BodyPublisher publisher, Map<String, String> headers)
             throws IOException, OperatorCommand.Refused {
         String server = address();
         try {
             HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(server + path))
                     .header("Authorization", authorization()).method(method, publisher);
-            if (!type.isEmpty()) {
-                request.header("Content-Type", type);
-            }
+            headers.forEach(request::header);
             HttpResponse<InputStream> response = exchange(request.build(), server);
             if (response.statusCode() / 100 != SUCCESS) {
                 try (InputStream body = response.body()) {

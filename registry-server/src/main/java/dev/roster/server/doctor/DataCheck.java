@@ -167,8 +167,9 @@ final class DataCheck {
         return new Finding(full ? Level.BAD : bytes < AMPLE_BYTES ? Level.WARNING : Level.GOOD, check, found,
                 ReportText.size(AMPLE_BYTES) + " or more",
                 (full
-                        ? "New data is refused until there are " + ReportText.size(DiskWatch.ENOUGH_BYTES)
-                        : "New data will be refused below " + ReportText.size(DiskWatch.LOW_BYTES))
+                        ? "Data that keeps growing is rejected until there are "
+                                + ReportText.size(DiskWatch.ENOUGH_BYTES)
+                        : "Data that keeps growing will be rejected below " + ReportText.size(DiskWatch.LOW_BYTES))
                         + ": enlarge the disk, or remove what else is on it. Delete nothing in the data directory.");
     }
 }

@@ -1,8 +1,10 @@
 package dev.roster.server.doctor;
 
+import dev.roster.api.cluster.ClusterSpace;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.MemberUsage;
+import dev.roster.api.cluster.SpaceUse;
 import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.store.DataVersion;
 import java.io.IOException;
@@ -27,9 +29,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSession;
+import org.jspecify.annotations.Nullable;
 import org.springframework.core.NestedExceptionUtils;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
@@ -46,6 +50,7 @@ final class MemberCheck {
     private static final Duration CLOCK_PAUSE = Duration.ofMillis(170);
 
     private static final int FULL_PERCENT = 80;
+    private static final int NAMED_USERS = 3;
 
     private final MemberAccess access;
     private final InstantSource clock;
@@ -233,14 +238,47 @@ final class MemberCheck {
 
     private void usage(URI url) throws IOException {
         try {
-            for (MemberUsage member : read(get(url, STATUS + "/usage"), ClusterUsage.class).members()) {
-                findings.addAll(room(member));
+            List<MemberUsage> members = read(get(url, STATUS + "/usage"), ClusterUsage.class).members();
+            ClusterSpace space = members.stream().anyMatch(one -> one.diskFull() || isNearlyFull(one))
+                    ? space(url)
+                    : null;
+            for (MemberUsage member : members) {
+                findings.addAll(room(member, space != null && space.full()));
                 masterKeys(member).ifPresent(findings::add);
+            }
+            if (space != null) {
+                findings.add(largestUsers(space));
             }
         } catch (RefusedException e) {
             findings.add(Finding.skipped("store-room", url + " does not report it, with " + e.getMessage(),
                     "The first servers of 0.1.0 cannot."));
         }
+    }
+
+    /** Null for a member that is too old to tell. */
+    private @Nullable ClusterSpace space(URI url) throws IOException {
+        try {
+            return read(get(url, STATUS + "/space"), ClusterSpace.class);
+        } catch (RefusedException e) {
+            return null;
+        }
+    }
+
+    private static Finding largestUsers(ClusterSpace space) {
+        String users = Stream.concat(space.namespaces().stream().limit(1), space.users().stream().limit(NAMED_USERS))
+                .map(MemberCheck::describe).collect(Collectors.joining(", "));
+        return Finding.warning("store-users", "the largest users are " + users, "room for all",
+                "'bin/roster cluster space' lists more. Delete data or purge history (docs/operating/recovery.md).");
+    }
+
+    private static String describe(SpaceUse use) {
+        return use.kind() + " "
+                + Stream.of(use.namespace(), use.name()).filter(Objects::nonNull).collect(Collectors.joining("/"))
+                + " with " + ReportText.size(use.bytes());
+    }
+
+    private static boolean isNearlyFull(MemberUsage member) {
+        return member.stateBytes() * 100 >= member.maxStateBytes() * FULL_PERCENT;
     }
 
     private static Optional<Finding> masterKeys(MemberUsage member) {
@@ -250,9 +288,10 @@ final class MemberCheck {
                         "Add it to that member's keys (docs/operating/encryption-keys.md)."));
     }
 
-    static List<Finding> room(MemberUsage member) {
-        boolean full = member.stateBytes() >= member.maxStateBytes();
-        boolean nearly = member.stateBytes() * 100 > member.maxStateBytes() * FULL_PERCENT;
+    /** @param rejects whether the cluster reports a full store, which begins below the limit */
+    static List<Finding> room(MemberUsage member, boolean rejects) {
+        boolean nearly = isNearlyFull(member);
+        boolean full = (rejects && nearly) || member.stateBytes() >= member.maxStateBytes();
         return List.of(
                 DataCheck.room("disk-room",
                         member.member() + " has " + ReportText.size(member.diskFreeBytes()) + " free",
@@ -260,8 +299,8 @@ final class MemberCheck {
                 new Finding(full ? Level.BAD : nearly ? Level.WARNING : Level.GOOD, "store-room",
                         "%s holds %s of %s".formatted(member.member(), ReportText.size(member.stateBytes()),
                                 ReportText.size(member.maxStateBytes())),
-                        FULL_PERCENT + " % at most",
-                        "A full store refuses new data: delete some, or give all members a larger heap"
+                        "less than " + FULL_PERCENT + " %",
+                        "A full store rejects data that keeps growing: free space, or give all members a larger heap"
                                 + " (docs/operating/recovery.md)."));
     }
 

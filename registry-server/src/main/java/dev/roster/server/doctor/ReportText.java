@@ -6,11 +6,14 @@ import java.util.Locale;
 import org.springframework.core.NestedExceptionUtils;
 
 /** Formats measurements and failures for display. */
-final class ReportText {
+public final class ReportText {
 
     private ReportText() {}
 
-    static String size(long bytes) {
+    public static String size(long bytes) {
+        if (bytes < 1L << 20) {
+            return (bytes >> 10) + " KiB";
+        }
         return bytes < 1L << 30
                 ? (bytes >> 20) + " MiB"
                 : String.format(Locale.ROOT, "%.1f GiB", bytes / (double) (1L << 30)).replace(".0 ", " ");

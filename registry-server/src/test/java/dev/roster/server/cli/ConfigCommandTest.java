@@ -190,4 +190,29 @@ class ConfigCommandTest extends ServerTest {
         assertThat(run("command-6", "import", tree.toString(), "--preview=true", "--keep-folder=false")).isZero();
         assertThat(said()).contains("application: yaml", "the top-level folder orders is left out");
     }
+
+    @Test
+    void purgesOnlyWhatASavedPreviewOfTheSameNamespaceLists() throws IOException {
+        Path orders = folder.resolve("orders.yml");
+        String file = folder.resolve("purge.json").toString();
+        for (int version = 1; version <= 6; version++) {
+            Files.writeString(orders, "a: " + version);
+            assertThat(run("command-purge", "import", orders.toString(), "--conflict=overwrite")).as(said()).isZero();
+        }
+        assertThat(run("command-purge", "purge")).isZero();
+        assertThat(said()).contains("nothing to purge");
+        assertThat(run("command-purge", "retention", "--versions=4")).as(said()).isZero();
+        assertThat(run("command-purge", "purge", "--save=" + file)).isZero();
+        assertThat(said()).contains("orders: versions 1-2", "Nothing was changed");
+        assertThat(run("command-purge", "retention", "--versions=2", "--days=30")).as(said()).isZero();
+        assertThat(said()).contains("last 2 versions, for 30 days");
+
+        assertThat(run("command-other", "purge", "--apply=" + file)).isOne();
+        assertThat(run("command-purge", "purge", "--apply=" + orders)).isOne();
+        assertThat(run("command-purge", "purge", "--apply=" + file)).isZero();
+
+        assertThat(said()).contains("Deleted 2 versions");
+        assertThat(run("command-purge", "purge")).isZero();
+        assertThat(said()).contains("orders: versions 3-4");
+    }
 }

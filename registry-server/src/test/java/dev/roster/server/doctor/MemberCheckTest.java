@@ -147,9 +147,9 @@ class MemberCheckTest {
                 .startsWith("warning").contains("c runs one of the first servers", "Finish the upgrade");
         assertThat(MemberCheck.versions(status("a", 99, A)).level()).isEqualTo(Level.BAD);
 
-        assertThat(MemberCheck.room(new MemberUsage("a", 0L, 1, 1, 1 << 20, true, 90, 100, 0, 1)))
+        assertThat(MemberCheck.room(new MemberUsage("a", 0L, 1, 1, 1 << 20, true, 90, 100, 0, 1), false))
                 .extracting(Finding::level).containsExactly(Level.BAD, Level.WARNING);
-        assertThat(MemberCheck.room(new MemberUsage("a", 0L, 1, 1, 1L << 40, false, 100, 100, 0, 1)))
+        assertThat(MemberCheck.room(new MemberUsage("a", 0L, 1, 1, 1L << 40, false, 97, 100, 0, 1), true))
                 .extracting(Finding::level).containsExactly(Level.GOOD, Level.BAD);
     }
 
