@@ -82,4 +82,28 @@ class RulesPagesTest extends ChangesTest {
         assertThat(shown("h2")).isEqualTo("Review History");
         assertThat(offered()).isEmpty();
     }
+
+    @Test
+    void purgesFromTheSpacePageOnlyWhatThePreviewShowed() {
+        publish("orders", "a: 1\n");
+        for (int version = 1; version < 6; version++) {
+            replace("/configs/orders", version, "{\"format\":\"yaml\",\"content\":\"a: x" + version + "\"}");
+        }
+        call("PUT", "/history-policy", "{\"maxVersions\":4}");
+        signInAsAdmin().open("/console/cluster/space");
+        assertThat(shown(".verdict")).startsWith("The store holds");
+        open("/rules/purge");
+        assertThat(shown("tbody")).startsWith("orders 1-2");
+        replace("/history-policy", 1, "{\"maxVersions\":2}");
+
+        push("Delete 2 versions");
+
+        assertThat(browser.page().text()).contains("2 versions were deleted.");
+        assertThat(shown("tbody")).startsWith("orders 3-4");
+    }
+
+    private void replace(String path, int seen, String body) {
+        assertThat(send(json(here(path).header("If-Match", "\"" + seen + "\""), "PUT", body)).statusCode())
+                .isEqualTo(200);
+    }
 }

@@ -113,7 +113,7 @@ class EveryPageIT {
                 List.of("", "/search?q=redis", "/search?q=settlement", "/search?q=nowhere", "/namespaces",
                         "/namespaces?q=nowhere", "/cluster",
                         "/cluster/members?do=add", "/cluster/restore", "/cluster/leases", "/cluster/finalize",
-                        "/cluster/notifications",
+                        "/cluster/notifications", "/cluster/space",
                         "/protocols", "/agents", "/datacenters", "/audit",
                         "/users",
                         "/users/cart-team", "/groups",

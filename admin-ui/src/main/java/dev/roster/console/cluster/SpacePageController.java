@@ -1,0 +1,43 @@
+package dev.roster.console.cluster;
+
+import dev.roster.api.cluster.ClusterSpace;
+import dev.roster.api.cluster.SpaceUse;
+import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.session.Rights;
+import java.util.List;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+
+/** Shows what takes the space of the store. */
+@Controller
+class SpacePageController {
+
+    private static final int ROWS = 15;
+
+    record Table(String key, List<Row> rows) {}
+
+    record Row(SpaceUse use, String size, String history, boolean purgeable) {}
+
+    @GetMapping("/console/cluster/space")
+    String show(Rights rights, Api api, Model model) {
+        rights.requireEverywhere(Role.READER);
+        ClusterSpace space = api.ask(ApiCall.get("/cluster/space"), ClusterSpace.class);
+        model.addAttribute("space", space).addAttribute("level",
+                Level.of(space.bytes(), space.maxBytes(), Level::bytes));
+        model.addAttribute("tables", List.of(table("namespaces", space.namespaces(), rights),
+                table("applications", space.applications(), rights), table("users", space.users(), rights)));
+        return "console/cluster/space";
+    }
+
+    private static Table table(String key, List<SpaceUse> uses, Rights rights) {
+        return new Table(key, uses.stream().limit(ROWS).map(use -> {
+            String namespace = use.namespace();
+            boolean hasHistory = use.historyBytes() > 0;
+            return new Row(use, Level.bytes(use.bytes()), hasHistory ? Level.bytes(use.historyBytes()) : "–",
+                    hasHistory && namespace != null && rights.may(Role.ADMIN, namespace));
+        }).toList());
+    }
+}
