@@ -33,9 +33,9 @@ class FullDiskIT {
     private static final int CLIENTS = 6;
     private static final Duration PROGRESS_LIMIT = Duration.ofSeconds(60);
 
-    /** A member refuses new data below 96 MiB and takes it again from 128 MiB on. */
+    /** The engine refuses new data below 52 MiB, and has room again from 128 MiB on. */
     private static final String SIZE = "256m";
-    private static final int NEARLY_FULL_BYTES = 60 << 20;
+    private static final int NEARLY_FULL_BYTES = 50 << 20;
     private static final int STAYS_MILLIS = 2_500;
     private static final int CHUNK_BYTES = 1 << 16;
 

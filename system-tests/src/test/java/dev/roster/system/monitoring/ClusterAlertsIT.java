@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -307,13 +308,20 @@ class ClusterAlertsIT {
             documents++;
         }
 
+        AtomicInteger more = new AtomicInteger();
         Prometheus.Cause insist = () -> {
             for (int i = 0; i < 200; i++) {
-                admin.publish(first.address(), "one-more", "x");
+                admin.publish(first.address(), "more-" + more.incrementAndGet(), "x".repeat(20_000));
             }
         };
         prometheus.awaitFiring("RosterRequestsFail", first, insist);
-        prometheus.awaitFiring("RosterAuditIncomplete", first, insist);
+        try (Calls stranger = new Calls("unknown")) {
+            prometheus.awaitFiring("RosterAuditIncomplete", first, () -> {
+                for (int i = 0; i < 200; i++) {
+                    stranger.publish(first.address(), "one-more", "x");
+                }
+            });
+        }
         prometheus.awaitFiring("RosterKeysRefused", first);
         prometheus.awaitFiring("RosterStoreFills", first);
         prometheus.awaitFiring("RosterSnapshotFails", second);

@@ -89,7 +89,7 @@ public final class ConstantLoad implements AutoCloseable {
     }
 
     /** Waits until an instance has served a hundred more. */
-    void awaitAnswersBy(int instance, Duration patience) {
+    public void awaitAnswersBy(int instance, Duration patience) {
         AtomicLong count = count(instance);
         long before = count.get();
         await("the instance at port " + instance + " serves").atMost(patience).pollInterval(Duration.ofMillis(50))

@@ -89,7 +89,7 @@ public final class SampleProcess implements AutoCloseable {
      *
      * @throws IllegalStateException if that takes longer than is patience for; the message has its output
      */
-    void stop() {
+    public void stop() {
         process.destroy();
         try {
             if (!process.waitFor(STOP_TIMEOUT)) {
