@@ -101,6 +101,7 @@ nav:
       - operating/troubleshooting.md
       - operating/disaster-recovery.md
       - operating/recovery.md
+      - operating/shared-limits.md
       - operating/mass-failure.md
       - operating/doctor.md
   - Migrating:
