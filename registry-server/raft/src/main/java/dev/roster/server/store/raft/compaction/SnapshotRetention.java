@@ -32,7 +32,7 @@ public final class SnapshotRetention {
     /** Long enough for the holder to restart. */
     public static final Duration HOLD_TIME = Duration.ofMinutes(5);
 
-    /** Segments retained before the snapshot, for members that were briefly unreachable. */
+    /** Segments retained before the snapshot, for members that were briefly unreachable, if the disk has room. */
     private static final int KEPT_SEGMENTS = 2;
 
     private static final int MIN_HELD_SEGMENTS = 16;
@@ -72,10 +72,11 @@ public final class SnapshotRetention {
         List<Long> starts = raft.memberLog().segments().stream().map(JournalSegment::index)
                 .filter(first -> first <= snapshot).toList();
         deferred = 0;
-        if (starts.size() <= KEPT_SEGMENTS) {
+        int spare = files.hasRoomFor(DiskWatch.ENOUGH_BYTES / 2) ? KEPT_SEGMENTS : 0;
+        if (starts.size() <= spare) {
             return;
         }
-        long usual = starts.get(starts.size() - 1 - KEPT_SEGMENTS);
+        long usual = starts.get(starts.size() - 1 - spare);
         long limit = Math.max(MIN_HELD_SEGMENTS,
                 2 * raft.snapshots().totalSize() / raft.getStorage().maxLogSegmentSize());
         long earliest = starts.get((int) Math.max(0, starts.size() - 1 - limit));

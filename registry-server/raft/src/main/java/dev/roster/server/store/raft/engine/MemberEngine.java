@@ -123,7 +123,7 @@ final class MemberEngine implements AutoCloseable {
                 disk::hasRoom, node.syncs(), replica::dataVersion);
         this.diskHandover = new DiskHandover(disk, node.syncs(), members, config.electionTimeout(), metrics,
                 System::nanoTime);
-        this.diskRelief = new DiskRelief(files::hasRoomFor,
+        this.diskRelief = new DiskRelief(() -> DiskRelief.sizeOf(directory.raft()), files::hasRoomFor,
                 () -> proposer.propose(new Compact(replica.view().revision())),
                 node::requestSnapshot);
         this.peerCalls = new PeerCalls(node.messages(), node.transport()::connectionsTo);
@@ -189,7 +189,9 @@ final class MemberEngine implements AutoCloseable {
             if (node.hasCaughtUp()) {
                 // Until then the local state is stale.
                 versions.tick();
-                diskRelief.look(replica.bytes(), disk.hasRoom());
+                if (!disk.hasRoom()) {
+                    diskRelief.look(replica.bytes(), System.nanoTime());
+                }
             }
             if (warden.isLeading()) {
                 diskHandover.look();

@@ -9,31 +9,42 @@ class DiskReliefTest {
     private static final long MIB = 1 << 20;
 
     private CompletableFuture<?> compaction = CompletableFuture.completedFuture(null);
+    private long files = 200 * MIB;
     private int snapshots;
-    private final DiskRelief relief = new DiskRelief(bytes -> bytes < 30 * MIB, () -> compaction, () -> snapshots++);
+    private final DiskRelief relief = new DiskRelief(() -> files, bytes -> bytes < 30 * MIB, () -> compaction,
+            () -> snapshots++);
 
     @Test
-    void asksForOneSnapshotOnceAShrunkenStateFitsANearlyFullDisk() {
-        relief.look(20 * MIB, false);
-        relief.look(150 * MIB, false);
-        relief.look(60 * MIB, false);
-        relief.look(10 * MIB, true);
+    void asksForASnapshotIfItFitsAndFreesASegment() {
+        relief.look(60 * MIB, 0);
+        files = 40 * MIB;
+        relief.look(20 * MIB, 0);
         assertThat(snapshots).isZero();
 
-        relief.look(10 * MIB, false);
-        relief.look(10 * MIB, false);
+        files = 79 * MIB;
+        relief.look(20 * MIB, 0);
         assertThat(snapshots).isOne();
+    }
+
+    @Test
+    void pausesUnlessTheStateShrinks() {
+        relief.look(20 * MIB, 0);
+        relief.look(20 * MIB, DiskRelief.PAUSE.toNanos() - 1);
+        assertThat(snapshots).isOne();
+
+        relief.look(3 * MIB, 0);
+        relief.look(3 * MIB, DiskRelief.PAUSE.toNanos());
+        assertThat(snapshots).isEqualTo(3);
     }
 
     @Test
     void triesAgainIfTheHistoryWasNotDropped() {
         compaction = CompletableFuture.failedFuture(new IllegalStateException("no leader"));
-        relief.look(150 * MIB, false);
-        relief.look(10 * MIB, false);
+        relief.look(10 * MIB, 0);
         assertThat(snapshots).isZero();
 
         compaction = CompletableFuture.completedFuture(null);
-        relief.look(10 * MIB, false);
+        relief.look(10 * MIB, 0);
         assertThat(snapshots).isOne();
     }
 }
