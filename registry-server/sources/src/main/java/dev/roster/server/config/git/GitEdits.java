@@ -123,7 +123,8 @@ public final class GitEdits implements Upstream {
                 || !applied.commit().id().equals(branch.head().id())) {
             requestFetch(namespace);
             throw new FollowsGitException(namespace, "its commit " + branch.head().id()
-                    + " is not published. Try again in a moment; if that commit is rejected, fix it in the repository first");
+                    + " is not published. Try again in a moment; if that commit is rejected, fix it in the repository first."
+                    + " The namespace's Git status says why");
         }
         EditedFiles files = new EditedFiles(view, namespace, branch, versions);
         files.requireSameWhenFetched(source.location());

@@ -33,6 +33,8 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.InvalidCommandException;
+import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.StoreException.StoreFullException;
 import dev.roster.server.store.Txn;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -194,6 +196,11 @@ public final class GitFetcher {
                 }
             } catch (ConfigException | SecretException | InvalidArgumentException | InvalidCommandException e) {
                 throw FailedException.refused(head, "The commit cannot be stored: " + e.getMessage(), List.of());
+            } catch (StateFullException | StoreFullException e) {
+                // Without the cause's text, which may name data that readers of this namespace cannot see.
+                throw FailedException.refused(head, "The commit cannot be stored, because the "
+                        + (e instanceof StateFullException ? "store is" : "disk is nearly")
+                        + " full. Revert what it adds, or ask an admin to free space", List.of());
             }
             audit.record(act, AuditLog.DONE);
         }

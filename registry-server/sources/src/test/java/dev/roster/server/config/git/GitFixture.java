@@ -30,6 +30,7 @@ import dev.roster.server.security.Role;
 import dev.roster.server.security.SecretsRight;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Store;
 import dev.roster.server.store.Value;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.net.InetAddress;
@@ -74,12 +75,17 @@ abstract class GitFixture {
         final GitFetcher fetcher;
 
         Member(RemoteRules rules) {
+            this(rules, local.store);
+        }
+
+        /** @param fetching the store through which commits are published */
+        Member(RemoteRules rules, Store fetching) {
             Clones clones = new Clones(() -> directory, rules, Thread.ofVirtual().factory());
             access = new GitAccess(clones, vault, PATIENCE);
             sources = new GitSources(local.store, vault, clones);
             releases = new ConfigReleases(local.store, local.clock, meters, vault,
                     new GitEdits(local.store, access, metrics), null);
-            fetcher = new GitFetcher(local.store, access, releases, new AuditLog(),
+            fetcher = new GitFetcher(fetching, access, releases, new AuditLog(),
                     _ -> new PutKey(Key.of("audit"), Value.EMPTY), () -> 7, local.clock, metrics);
         }
 
