@@ -24,7 +24,7 @@ class BackupConfiguration {
 
     @Bean
     Restoration restoration(Store store, DataDirectory data, AtomixReplicator replicator, InstantSource clock) {
-        return new Restoration(store, data.scratch("received"), replicator::stateLimit, clock);
+        return new Restoration(store, data.scratch("received"), replicator::largestState, clock);
     }
 
     @Bean

@@ -189,6 +189,11 @@ public final class AtomixReplicator implements Replicator {
         return engine.quota.limit();
     }
 
+    /** Returns the size that a full store can reach with its reserve. */
+    public long largestState() {
+        return engine.quota.end();
+    }
+
     /** Returns the leader's expiry state; {@link dev.roster.server.store.StoreException} if there is no leader. */
     public CompletableFuture<ExpiryState> expiryState() {
         return engine.expiry.state();

@@ -110,6 +110,11 @@ public final class StateQuota {
         return DataVersion.SCALE.isAfter(dataVersion.get()) ? Math.min(configured, MAX_INLINE_BYTES) : configured;
     }
 
+    /** Returns where the reserve beyond the limit ends. */
+    public long end() {
+        return limit() + limit() / RESERVE_PART;
+    }
+
     /** Tells whether this command would add data that there is no room for. */
     public boolean refuses(Command command) {
         long limit = limit();
@@ -117,8 +122,8 @@ public final class StateQuota {
         return size >= limit && switch (command) {
             case Restore _ -> true;
             case RevokeLeases _,ExpireLeases _,Compact _,RaiseDataVersion _ -> false;
-            case GrantLease _,CommitParts _ -> size >= limit + limit / RESERVE_PART;
-            case Txn txn -> size >= limit + limit / RESERVE_PART && puts(txn);
+            case GrantLease _,CommitParts _ -> size >= end();
+            case Txn txn -> size >= end() && puts(txn);
         };
     }
 
