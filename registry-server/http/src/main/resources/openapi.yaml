@@ -11533,7 +11533,7 @@ components:
       required: [kind, bytes, historyBytes]
       properties:
         kind: {type: string, description: '`namespace`, `application`, `service`, `item`, `keys` or `other`'}
-        namespace: {type: string, description: Absent for the kind `other`}
+        namespace: {type: string, description: Absent for data of the whole cluster}
         name: {type: string, description: Absent for the kind `namespace`}
         bytes: {type: integer, format: int64, description: History included}
         historyBytes: {type: integer, format: int64, description: Of the versions of items that are not current}

@@ -24,7 +24,8 @@ final class SpaceText {
                 + table("NAMESPACE", space.namespaces(), rows, use -> Objects.toString(use.namespace()))
                 + table("APPLICATION", space.applications(), rows, use -> use.namespace() + "/" + use.name())
                 + table("DATA", space.users(), rows,
-                        use -> use.kind() + " " + (use.namespace() == null ? "" : use.namespace() + "/") + use.name());
+                        use -> (use.kind().equals("other") ? "" : use.kind() + " ")
+                                + (use.namespace() == null ? "" : use.namespace() + "/") + use.name());
     }
 
     private static String table(String title, List<SpaceUse> uses, int rows, Function<SpaceUse, String> name) {

@@ -272,7 +272,7 @@ final class MemberCheck {
     }
 
     private static String describe(SpaceUse use) {
-        return use.kind() + " "
+        return (use.kind().equals("other") ? "" : use.kind() + " ")
                 + Stream.of(use.namespace(), use.name()).filter(Objects::nonNull).collect(Collectors.joining("/"))
                 + " with " + ReportText.size(use.bytes());
     }

@@ -12,7 +12,7 @@ public final class ReportText {
 
     public static String size(long bytes) {
         if (bytes < 1L << 20) {
-            return (bytes >> 10) + " KiB";
+            return Math.ceilDiv(bytes, 1024) + " KiB";
         }
         return bytes < 1L << 30
                 ? (bytes >> 20) + " MiB"

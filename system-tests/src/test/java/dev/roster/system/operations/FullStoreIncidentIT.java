@@ -53,9 +53,20 @@ class FullStoreIncidentIT {
         assertThat(full.at("/users/0/bytes").asLong() - full.at("/users/0/historyBytes").asLong()).isBetween(200_000L,
                 210_000L);
 
+        // One token takes what keys may add in prod, under ever new names.
+        ApiUser batch = ApiUser.withToken(server.address(), server.issueToken(Role.APPLICATION));
+        for (int n = 0; putKey(batch, "run" + n + "/state") < 300; n++) {
+            assertThat(n).isLessThan(1000);
+        }
+        assertThat(putKey(ann, "locks/orders")).isLessThan(300);
+
         admin.purge("staging");
 
         assertThat(admin.ok("GET", "cluster/space", "", 0).path("bytes").asLong()).isLessThan(2L << 20);
         assertThat(admin.publish("staging/configs/other", "text", large, 0).statusCode()).isEqualTo(201);
+    }
+
+    private static int putKey(ApiUser user, String key) {
+        return user.send("PUT", "namespaces/prod/keys/" + key, "x".repeat(500), 0).statusCode();
     }
 }

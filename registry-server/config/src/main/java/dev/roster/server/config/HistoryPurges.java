@@ -96,8 +96,8 @@ public final class HistoryPurges {
                 unchanged.addAll(ItemState.read(view, item).unchanged());
                 operations.addAll(Pruning.deletions(view, item, stored, chosen));
                 purged.add(purged(view, item, chosen));
-                AuditContext.note("history of " + item, stored.size() + " versions",
-                        (stored.size() - chosen.size()) + " versions");
+                AuditContext.note("history of " + item, "versions: " + stored.size(),
+                        "versions: " + (stored.size() - chosen.size()));
             }
         });
         return purged.isEmpty() || Outcome.await(store.commit(new Txn(unchanged, operations, List.of()))).succeeded()

@@ -85,7 +85,7 @@ public final class AdmissionPipeline {
             String action = call.policy().action();
             Caller caller = call.caller();
             if (action != null && action.isEmpty()) {
-                AuditContext.beginWithoutEntry();
+                AuditContext.beginWithoutEntry(caller);
             } else if (action != null && caller != null) {
                 AuditContext.begin(caller, action, target, requestId);
             }
@@ -106,7 +106,9 @@ public final class AdmissionPipeline {
             if (entry != null) {
                 return AuditContext.during(entry, authorized);
             }
-            return call.policy().action() == null ? authorized.get() : AuditContext.outside(authorized);
+            return call.policy().action() == null
+                    ? authorized.get()
+                    : AuditContext.onBehalfOf(call.caller(), authorized);
         }
 
         /**

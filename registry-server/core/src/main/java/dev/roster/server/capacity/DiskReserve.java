@@ -13,6 +13,7 @@ import dev.roster.server.store.Value;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
@@ -98,7 +99,7 @@ public final class DiskReserve {
         }
         long ofMember = room / Math.max(1, members.getAsInt());
         if (caller == null) {
-            chargeOwners(writes.isEmpty() ? reads : writes, total, ofMember / SHARES);
+            chargeOwners(writes.isEmpty() ? reads : writes, total, tier, ofMember / SHARES);
             return;
         }
         Account account = new Account(caller, tier);
@@ -110,17 +111,21 @@ public final class DiskReserve {
     }
 
     /** The owners also pay for the rest of the total, since compares may name keys that many share. */
-    private void chargeOwners(Map<Owner, Long> costs, long total, long share) {
+    private void chargeOwners(Map<Owner, Long> costs, long total, Tier tier, long share) {
         long rest = total - sum(costs);
         Map<Owner, Long> wanted = new HashMap<>();
         costs.forEach((owner, bytes) -> owner.withNamespace()
                 .forEach(one -> wanted.merge(one, bytes + rest / costs.size(), Long::sum)));
+        Optional<Account> account = Account.current(tier);
+        boolean modest = account.filter(one -> ofCallers.getOrDefault(one, 0L) + total <= 2 * share).isPresent();
         wanted.forEach((owner, bytes) -> {
-            if (ofOwners.getOrDefault(owner, 0L) + bytes > owner.shares() * share) {
+            if (ofOwners.getOrDefault(owner, 0L) + bytes > (modest ? owner.sharesForOthers() : owner.shares())
+                    * share) {
                 throw new StoreFullException(RETRY, owner.describe() + " would exceed its share of the reserve");
             }
         });
         wanted.forEach((owner, bytes) -> ofOwners.merge(owner, bytes, Long::sum));
+        account.ifPresent(one -> ofCallers.merge(one, total, Long::sum));
     }
 
     private static long sum(Map<Owner, Long> costs) {

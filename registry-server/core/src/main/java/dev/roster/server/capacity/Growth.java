@@ -1,5 +1,6 @@
 package dev.roster.server.capacity;
 
+import dev.roster.server.security.audit.AuditEntry;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -7,12 +8,18 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The bytes by which each owner has grown since a revision, less what it has deleted. Not thread-safe. */
+/**
+ * The bytes by which each owner has grown since a revision, less what it has deleted, and those that each caller has added in large
+ * steps of an incident. Both count the writes of all members. Not thread-safe.
+ */
 final class Growth {
     private final Map<Owner, Long> bytes = new HashMap<>();
+    private final Map<String, Long> byCaller = new HashMap<>();
     private Revision counted;
 
     Growth(Revision since) {
@@ -23,30 +30,55 @@ final class Growth {
         return bytes.getOrDefault(owner, 0L);
     }
 
+    long ofCaller(String caller) {
+        return byCaller.getOrDefault(caller, 0L);
+    }
+
     void catchUp(ReadView view) {
         if (!view.revision().isAfter(counted)) {
             return;
         }
         try {
             view.changes(KeyRange.ALL, counted, (_, events) -> {
-                for (KeyEvent event : events) {
-                    add(event.previous(), -1);
-                    add(event.current(), 1);
-                }
+                count(events);
                 return true;
             });
         } catch (RevisionCompactedException e) {
             // A snapshot or a restore has replaced the state, so the counts are of data that may be gone.
             bytes.clear();
+            byCaller.clear();
         }
         counted = view.revision();
     }
 
-    private void add(@Nullable KeyValue stored, int sign) {
-        if (stored != null) {
-            Owner.of(stored).withNamespace()
-                    .forEach(owner -> bytes.merge(owner, sign * stored.memoryBytes(), Growth::sum));
+    private void count(List<KeyEvent> events) {
+        long added = 0;
+        for (KeyEvent event : events) {
+            // Staged parts are deleted by the commit that they were for.
+            long removed = add(event.previous(), -1);
+            added += add(event.current(), 1) - (event.current() == null && isLeased(event.previous()) ? 0 : removed);
         }
+        if (added > Owner.SMALL_BYTES) {
+            long total = added;
+            events.stream().map(KeyEvent::current).filter(Objects::nonNull)
+                    .flatMap(stored -> AuditEntry.storedAs(stored).stream())
+                    .filter(entry -> IncidentSteps.includes(entry.action())).findFirst()
+                    .ifPresent(entry -> byCaller.merge(entry.caller(), total, Long::sum));
+        }
+    }
+
+    private static boolean isLeased(@Nullable KeyValue stored) {
+        return stored != null && !stored.lease().isNone();
+    }
+
+    /** Returns the bytes that count for a caller. */
+    private long add(@Nullable KeyValue stored, int sign) {
+        if (stored == null) {
+            return 0;
+        }
+        Owner owner = Owner.of(stored);
+        owner.withNamespace().forEach(one -> bytes.merge(one, sign * stored.memoryBytes(), Growth::sum));
+        return owner.equals(Owner.AUDIT_LOG) ? 0 : stored.memoryBytes();
     }
 
     /** Returns null for zero, so that a map drops the entry. */

@@ -22,9 +22,13 @@ final class IncidentSteps {
 
     private IncidentSteps() {}
 
+    static boolean includes(String action) {
+        return ACTIONS.contains(action);
+    }
+
     /** Returns the name of the caller if this thread works for such a step, otherwise null. */
     static @Nullable String caller() {
-        return AuditContext.enclosing().filter(act -> ACTIONS.contains(act.action())).map(act -> act.caller().name())
+        return AuditContext.enclosing().filter(act -> includes(act.action())).map(act -> act.caller().name())
                 .orElse(null);
     }
 }

@@ -20,6 +20,7 @@ record Owner(String area, String namespace, String name, boolean large) {
     /** The most that a value or a write may take to count as small. */
     static final int SMALL_BYTES = 16 * 1024;
 
+    private static final int NAMESPACE_SHARES = 4;
     private static final String KEYS = "kv";
     private static final String INTERNAL = " (internal)";
     private static final Pattern SEPARATOR = Pattern.compile("[/!]");
@@ -67,9 +68,14 @@ record Owner(String area, String namespace, String name, boolean large) {
     /** Returns its part of a reserve. A folder of keys has less, because its internal records count for the namespace alone. */
     int shares() {
         if (isNamespace() || name.endsWith(INTERNAL)) {
-            return 4;
+            return NAMESPACE_SHARES;
         }
         return area.equals(KEYS) ? 1 : 2;
+    }
+
+    /** Returns its part for a caller who has added little. So one with many names cannot use up a namespace for its other users. */
+    int sharesForOthers() {
+        return shares() == NAMESPACE_SHARES ? 2 * NAMESPACE_SHARES : shares();
     }
 
     /** The parts of a restore and console sessions have limits of their own in memory. */

@@ -1,7 +1,5 @@
 package dev.roster.server.capacity;
 
-import dev.roster.server.security.AuditContext;
-import dev.roster.server.store.Key;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
@@ -53,20 +51,6 @@ public final class Reserve {
 
     /** Null while the store has room. */
     private volatile @Nullable Growth growth;
-
-    /** What a caller has added through this member. */
-    private static final class Charges {
-        final Map<Key, Long> byKey = new HashMap<>();
-        long inFlight;
-        long ofCommittedParts;
-        AuditContext.@Nullable Act last;
-
-        long used(ReadView view) {
-            // Such as sessions that have ended, and writes that failed.
-            byKey.keySet().removeIf(key -> view.find(key).isEmpty());
-            return inFlight + ofCommittedParts + byKey.values().stream().mapToLong(Long::longValue).sum();
-        }
-    }
 
     /** @param size the bytes that count against the limit */
     public Reserve(Supplier<ReadView> views, LongSupplier size, LongSupplier limit, IntSupplier members) {
@@ -173,7 +157,9 @@ public final class Reserve {
         String caller = IncidentSteps.caller();
         Tier tier = Tier.of(total, caller != null);
         requireRoom(tier, totalInFlight + total);
-        Runnable settle = caller == null ? chargeOwners(demand) : charge(new Account(caller, tier), demand, view);
+        Runnable settle = caller == null
+                ? chargeOwners(demand, tier, view)
+                : charge(new Account(caller, tier), demand, view);
         totalInFlight += total;
         return () -> ended.add(() -> {
             totalInFlight -= total;
@@ -188,53 +174,43 @@ public final class Reserve {
         }
     }
 
-    private Runnable chargeOwners(Demand demand) {
+    private Runnable chargeOwners(Demand demand, Tier tier, ReadView view) {
         Map<Owner, Long> growing = new HashMap<>(demand.byOwner);
         growing.entrySet().removeIf(one -> one.getValue() <= 0 || one.getKey().limitsItself());
         long share = limit() / SHARES;
+        Charges charges = Account.current(tier).map(account -> charged.computeIfAbsent(account, _ -> new Charges()))
+                .orElse(null);
         growing.forEach((owner, bytes) -> {
-            if (grown(owner) + inFlight.getOrDefault(owner, 0L) + bytes > owner.shares() * share) {
+            long after = grown(owner) + inFlight.getOrDefault(owner, 0L) + bytes;
+            if (after > owner.shares() * share && (after > owner.sharesForOthers() * share || charges == null
+                    || charges.used(view) + bytes > 2 * share / Math.max(1, members.getAsInt()))) {
                 throw refusal(owner.describe() + " would exceed its share of the reserve");
             }
         });
         growing.forEach((owner, bytes) -> inFlight.merge(owner, bytes, Growth::sum));
-        return () -> growing.forEach((owner, bytes) -> inFlight.merge(owner, -bytes, Growth::sum));
-    }
-
-    private Runnable charge(Account account, Demand demand, ReadView view) {
-        Charges charges = charged.computeIfAbsent(account, _ -> new Charges());
-        AuditContext.Act act = AuditContext.enclosing().orElse(null);
-        if (charges.used(view) > share(account.tier(), act != null && act.equals(charges.last), demand.total())) {
-            throw refusal(account.usedUp());
-        }
-        charges.last = act;
-        charges.inFlight += demand.total();
+        Runnable settle = charges == null ? () -> {} : charges.add(demand, view);
         return () -> {
-            charges.inFlight -= demand.total();
-            demand.byKey.forEach((key, bytes) -> charges.byKey.merge(key, bytes, Growth::sum));
+            growing.forEach((owner, bytes) -> inFlight.merge(owner, -bytes, Growth::sum));
+            settle.run();
         };
     }
 
-    /**
-     * Returns what a caller may have used before a step, so that a first rollback of any size passes. Large steps may take about
-     * as much as they leave. An action that is under way, such as an undo in parts, need not leave room for other members.
-     */
-    private long share(Tier tier, boolean underWay, long bytes) {
-        int all = Math.max(1, members.getAsInt());
-        if (tier == Tier.SMALL_IN_INCIDENT) {
-            return limit() / CALLER_PART / all;
+    /** A caller's first large step always passes. Further ones pass while they leave as much as the caller has taken. */
+    private Runnable charge(Account account, Demand demand, ReadView view) {
+        Charges charges = charged.computeIfAbsent(account, _ -> new Charges());
+        long used = charges.used(view);
+        boolean usedUp;
+        if (account.tier() == Tier.SMALL_IN_INCIDENT) {
+            usedUp = used > limit() / CALLER_PART / Math.max(1, members.getAsInt());
+        } else {
+            Growth known = growth;
+            used = Math.max(used, known == null ? 0 : known.ofCaller(account.caller()));
+            usedUp = used > 0 && used + 2 * demand.total() > account.tier().end(limit()) - size() - totalInFlight;
         }
-        long left = tier.end(limit()) - size() - totalInFlight;
-        return underWay ? left - bytes : left / all;
-    }
-
-    /** Keeps the charges for the parts of a transaction, which its commit turns into other keys. */
-    synchronized void keepCharges(Key partsPrefix) {
-        look(0);
-        for (Charges charges : charged.values()) {
-            charges.ofCommittedParts += charges.byKey.entrySet().stream()
-                    .filter(part -> part.getKey().startsWith(partsPrefix)).mapToLong(Map.Entry::getValue).sum();
+        if (usedUp) {
+            throw refusal(account.usedUp());
         }
+        return charges.add(demand, view);
     }
 
     private long grown(Owner owner) {

@@ -1,7 +1,6 @@
 package dev.roster.server.capacity;
 
 import dev.roster.server.security.AuditContext;
-import dev.roster.server.store.Command.CommitParts;
 import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.CommandResult.LeaseGranted;
 import dev.roster.server.store.CommandResult.TxnResult;
@@ -45,12 +44,6 @@ public final class ReservingStore extends ForwardingStore {
     }
 
     @Override
-    public CompletableFuture<TxnResult> commit(CommitParts command) {
-        reserve.keepCharges(command.parts());
-        return super.commit(command);
-    }
-
-    @Override
     public void requireRoom(Txn txn) {
         admit(txn).run();
     }
@@ -61,7 +54,7 @@ public final class ReservingStore extends ForwardingStore {
             return reserve.admit(txn);
         } catch (StateFullException e) {
             throw census.warning()
-                    .flatMap(report -> AuditContext.enclosing().map(act -> report.causeFor(act.caller())))
+                    .flatMap(report -> AuditContext.caller().map(report::causeFor))
                     .map(cause -> new StateFullException(e.limitBytes(), e.retryAfter(), e.reason() + ". " + cause))
                     .orElse(e);
         }

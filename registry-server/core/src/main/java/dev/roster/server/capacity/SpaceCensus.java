@@ -10,6 +10,7 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,6 +38,11 @@ public final class SpaceCensus {
     /** A warning is renewed after this time, or when the size has changed by the limit divided by {@link #CHANGE_PART}. */
     private static final Duration MAX_AGE = Duration.ofMinutes(1);
     private static final int CHANGE_PART = 64;
+
+    /** Configuration records that are not named after an item. */
+    private static final Map<Key, String> GROUPS = Map.of(Key.of("config/draft/"), "change sets",
+            Key.of("config/changeset"), "change sets", Key.of("config/metadata"), "metadata", Key.of("config/supplied"),
+            "metadata", Key.of("config/secret-"), "data keys", Key.of("config/git/"), "Git state");
 
     private final Supplier<ReadView> views;
     private final Reserve reserve;
@@ -86,11 +92,11 @@ public final class SpaceCensus {
         Map<User, Use> users = new HashMap<>();
         Map<User, Use> namespaces = new HashMap<>();
         view.scan(KeyRange.ALL, stored -> {
-            User user = user(Owner.of(stored));
+            User user = user(stored);
             long bytes = stored.memoryBytes();
             long history = isHistory.test(view, stored.key()) ? bytes : 0;
             count(users, user, bytes, history);
-            if (user.kind() != Kind.OTHER) {
+            if (!user.namespace().isEmpty()) {
                 count(namespaces, new User(Kind.NAMESPACE, user.namespace(), ""), bytes, history);
             }
             return true;
@@ -111,16 +117,20 @@ public final class SpaceCensus {
         }
     }
 
-    private static User user(Owner owner) {
+    private static User user(KeyValue stored) {
+        Owner owner = Owner.of(stored);
         Kind kind = switch (owner.area()) {
             case "registry" -> Kind.SERVICE;
             case "config" -> Kind.ITEM;
             case "kv", "coord" -> Kind.KEYS;
             default -> Kind.OTHER;
         };
-        return kind == Kind.OTHER || owner.isNamespace() || !NamespaceName.isValid(owner.namespace())
-                ? new User(Kind.OTHER, "", owner.area())
-                : new User(kind, owner.namespace(), owner.name());
+        if (kind == Kind.OTHER || owner.isNamespace() || !NamespaceName.isValid(owner.namespace())) {
+            return new User(Kind.OTHER, "", owner.area());
+        }
+        return GROUPS.entrySet().stream().filter(group -> stored.key().startsWith(group.getKey())).findFirst()
+                .map(group -> new User(Kind.OTHER, owner.namespace(), group.getValue()))
+                .orElseGet(() -> new User(kind, owner.namespace(), owner.name()));
     }
 
     private static Optional<String> application(ReadView view, User user, Map<User, Use> users) {

@@ -29,13 +29,13 @@ public record SpaceReport(long revision, long bytes, long limit, boolean full, b
     /**
      * Who takes space.
      *
-     * @param namespace empty for {@link Kind#OTHER}
+     * @param namespace empty for data of the cluster
      * @param name empty for {@link Kind#NAMESPACE}
      */
     public record User(Kind kind, String namespace, String name) {
 
         private boolean isVisibleTo(Caller caller) {
-            if (kind == Kind.OTHER) {
+            if (namespace.isEmpty()) {
                 return caller.may(Role.READER, AccessScope.EVERYWHERE);
             }
             NamespaceName where = new NamespaceName(namespace);
@@ -73,7 +73,7 @@ public record SpaceReport(long revision, long bytes, long limit, boolean full, b
         User user = use.user;
         String who = switch (user.kind) {
             case NAMESPACE -> "namespace " + user.namespace;
-            case OTHER -> user.name + " data";
+            case OTHER -> user.namespace.isEmpty() ? user.name + " data" : user.name;
             case APPLICATION, SERVICE, ITEM, KEYS -> user.kind.label() + " " + user.name;
         };
         return who + " (" + percent(use.bytes) + " %" + (use.historyBytes * 2 > use.bytes ? ", mostly history)" : ")");
@@ -87,13 +87,13 @@ public record SpaceReport(long revision, long bytes, long limit, boolean full, b
 
     /** Returns a sentence on whose data fills the store, as far as a caller may know. */
     String causeFor(Caller caller) {
-        List<Use> largest = !users.isEmpty() && users.getFirst().user.kind == Kind.OTHER
+        List<Use> largest = !users.isEmpty() && users.getFirst().user.namespace.isEmpty()
                 && (namespaces.isEmpty() || users.getFirst().bytes > namespaces.getFirst().bytes)
                         ? List.of(users.getFirst())
                         : Stream.concat(namespaces.stream().limit(1), usersOfLargestNamespace().limit(1)).toList();
         List<String> known = largest.stream().filter(use -> use.user.isVisibleTo(caller)).map(this::describe).toList();
         return known.isEmpty()
-                ? "The largest user is data that you may not read"
+                ? "Most space is taken by data that you may not read"
                 : "The largest user is " + String.join(", with ", known);
     }
 }

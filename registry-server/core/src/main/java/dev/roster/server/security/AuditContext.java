@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -32,10 +33,11 @@ public final class AuditContext {
      * @param act null if no entry is needed
      * @param permits what has authorized the caller so far
      * @param enclosing the action that this thread works for, also while its writes get no entry
+     * @param caller whom it works for, also without an action
      */
-    private record Context(@Nullable Act act, Permits permits, @Nullable Act enclosing) {
+    private record Context(@Nullable Act act, Permits permits, @Nullable Act enclosing, @Nullable Caller caller) {
         Context(@Nullable Act act) {
-            this(act, act == null ? new Permits() : act.permits, act);
+            this(act, act == null ? new Permits() : act.permits, act, act == null ? null : act.caller);
         }
     }
 
@@ -150,6 +152,16 @@ public final class AuditContext {
         CURRENT.set(new Context(null));
     }
 
+    /** Declares that the writes of a caller's request need no entry. */
+    public static void beginWithoutEntry(@Nullable Caller caller) {
+        CURRENT.set(new Context(null, new Permits(), null, caller));
+    }
+
+    /** Returns whom this thread works for, empty for the member's own work. */
+    public static Optional<Caller> caller() {
+        return Optional.ofNullable(CURRENT.get()).map(Context::caller);
+    }
+
     /** Returns this thread's action, empty if there is none. */
     public static Optional<Act> current() {
         return Optional.ofNullable(CURRENT.get()).map(Context::act);
@@ -214,8 +226,15 @@ public final class AuditContext {
     /** Runs a step outside the current action, such as preparation or housekeeping; its writes get no entry. */
     public static <T> T outside(Supplier<T> step) {
         Context context = CURRENT.get();
-        return within(context == null ? new Context(null) : new Context(null, context.permits, context.enclosing),
-                step);
+        return within(context == null
+                ? new Context(null)
+                : new Context(null, context.permits, context.enclosing, context.caller), step);
+    }
+
+    /** Runs a step for a caller whose writes get no entry. */
+    public static <T> T onBehalfOf(@Nullable Caller caller, Supplier<T> step) {
+        Context context = Objects.requireNonNullElseGet(CURRENT.get(), () -> new Context(null));
+        return within(new Context(null, context.permits, context.enclosing, caller), step);
     }
 
     /** Runs a step as another action, and then restores the previous context. */

@@ -8,6 +8,7 @@ import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.audit.AuditWriter;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -22,6 +23,8 @@ import dev.roster.server.store.StoreException.StoreFullException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
+import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -34,6 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReserveTest {
     private static final long LIMIT = 32L << 20;
@@ -113,7 +117,7 @@ class ReserveTest {
         int rollbacks = untilRefused("ann", "config.rollback", n -> put("config/version/prod/a/" + n, LARGE));
         int signIns = as("ann", "token.issue", () -> untilRefused(n -> put("security/token/" + n, SMALL)));
 
-        assertThat(rollbacks).isBetween(2, 3);
+        assertThat(rollbacks).isBetween(3, 4);
         assertThat(signIns).isBetween(30, 40);
         as("bob", "flag.switch", () -> commit(put("config/version/prod/roster.flags.a/2", SMALL)));
         as("bob", "config.undo", () -> AuditContext.outside(() -> commit(put("config/version/prod/b/2", LARGE))));
@@ -183,18 +187,45 @@ class ReserveTest {
         commit(put("kv/prod/" + tree + "orders/1", SMALL), put("kv/prod/" + internal + "orders/1", SMALL));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void oneCallerWithManyNamesLeavesRoomInItsNamespace(boolean onDisk) {
+        if (onDisk) {
+            diskLeft = OptionalLong.of(8L << 20);
+        } else {
+            fill();
+        }
+
+        for (int bytes : List.of(6000, 0)) {
+            as("batch", "key.put",
+                    () -> untilRefused(n -> put("kv/prod/consul/run" + bytes + "-" + n + "/state", bytes)));
+        }
+
+        assertThat(isAccepted(put("kv/prod/keys!lease/1", 100))).as("for nobody in particular").isFalse();
+        Caller other = new Caller("orders", Role.APPLICATION, Caller.Means.TOKEN, "127.0.0.1", null);
+        AuditContext.onBehalfOf(other,
+                () -> commit(put("kv/prod/keys!lease/1", 100), put("kv/prod/keys/locks/1", 100)));
+    }
+
     @Test
-    void anUndoInPartsPassesButItsRepetitionsLeaveRoomForOthers() {
-        Reserve large = new Reserve(local.store::view, () -> (248L << 20) + size(), () -> 256L << 20, () -> 3);
-        LargeTxn txns = new LargeTxn(new ReservingStore(local.store, large, disk, census), new Random(1)::nextLong,
-                "config/import/");
-        IntFunction<Boolean> undo = n -> txns.commit(List.of(), IntStream.range(0, 4)
-                .<Operation>mapToObj(i -> put("config/version/prod/i" + i + "/" + n, 1 << 20)).toList(), (_, _) -> {})
-                .succeeded();
+    void aCallerGetsHalfOfTheRoomForLargeStepsOnAllMembersTogether() {
+        AuditWriter audit = new AuditWriter("m", local.clock, new SecureRandom(), local.store::dataVersion);
+        Random leases = new Random(2);
+        List<LargeTxn> members = IntStream.range(0, 3).mapToObj(_ -> {
+            Reserve own = new Reserve(local.store::view, () -> (248L << 20) + size(), () -> 256L << 20, () -> 3);
+            own.look();
+            return new LargeTxn(new ReservingStore(local.store, own, disk, census), leases::nextLong, "config/import/");
+        }).toList();
+        IntFunction<Boolean> undo = n -> {
+            List<Operation> operations = new ArrayList<>(List.of(audit.of(AuditContext.current().orElseThrow())));
+            IntStream.range(0, n < 2 ? 4 : 3)
+                    .forEach(i -> operations.add(put("config/version/prod/i" + i + "/" + n, 1 << 20)));
+            return members.get(n).commit(List.of(), operations, (_, _) -> {}).succeeded();
+        };
 
-        assertThat(as("ann", "config.undo", () -> undo.apply(1))).isTrue();
+        assertThat(as("ann", "config.undo", () -> undo.apply(0))).isTrue();
 
-        assertThatThrownBy(() -> as("ann", "config.undo", () -> undo.apply(2))).hasMessageContaining("ann has used up");
+        assertThatThrownBy(() -> as("ann", "config.undo", () -> undo.apply(1))).hasMessageContaining("ann has used up");
         assertThat(as("bob", "config.undo", () -> undo.apply(2))).isTrue();
     }
 
@@ -208,12 +239,13 @@ class ReserveTest {
                 .hasMessageMatching(".*largest user is namespace staging \\(9\\d %\\), with item fill .*");
         assertThatThrownBy(() -> AuditContext
                 .during(new AuditContext.Act(Callers.of(Role.NONE), "config.publish", Map.of(), null), write))
-                .hasMessageContaining("may not read").hasMessageNotContaining("staging");
+                .hasMessageContaining("you may not read").hasMessageNotContaining("staging");
     }
 
     @Test
     void addsUpApplicationsAndWarnsFromFourFifths() {
         commit(put("registry/prod/orders!a", SMALL), put("registry/prod/orders-api!a", SMALL));
+        commit(put("config/draft/prod/1/orders", LARGE), put("config/draft/prod/2/orders", LARGE));
         Stream.of("orders", "orders-eu", "roster.flags.orders", "orders-api-eu", "application")
                 .forEach(item -> commit(put("config/version/prod/" + item + "/1", 100_000)));
         census.look();
@@ -227,6 +259,7 @@ class ReserveTest {
         SpaceReport report = census.warning().orElseThrow();
         assertThat(report.full()).isFalse();
         assertThat(report.users().getFirst().user().name()).isEqualTo("keys:cache/");
+        assertThat(report.describe(report.users().get(1))).isEqualTo("change sets (1 %)");
         assertThat(report.applications()).map(use -> use.user().name() + " " + use.bytes() / 100_000)
                 .containsExactly("orders 3", "orders-api 1");
     }

@@ -54,11 +54,11 @@ final class StoreProblems implements ProblemMapping<StoreException> {
                     .withRetryAfter(e.retryAfter());
             case StoreFullException e -> ProblemReport
                     .of(ProblemKind.DISK_FULL, "The disk of this member is nearly full, and " + e.reason()
-                            + ". Nothing was changed. Use another member, or ask an admin to enlarge the disk")
+                            + ". Nothing was changed. Ask an admin to enlarge the disk; other members may have room")
                     .withRetryAfter(e.retryAfter());
             case StateFullException e -> ProblemReport
                     .of(ProblemKind.STATE_FULL, "The store is full, and " + e.reason()
-                            + ". Nothing was changed. Delete data, or ask an admin to free space; 'bin/roster cluster space' shows what takes it")
+                            + ". Nothing was changed. Delete data, or ask an admin to purge history or add memory; see docs/operating/recovery.md")
                     .withRetryAfter(e.retryAfter());
             case StoreUnavailableException e -> ProblemReport
                     .of(ProblemKind.NO_LEADER, "The members are electing a leader; nothing was changed")

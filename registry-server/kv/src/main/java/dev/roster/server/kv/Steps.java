@@ -1,6 +1,7 @@
 package dev.roster.server.kv;
 
 import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import java.time.Duration;
 import java.util.concurrent.CompletionException;
@@ -16,8 +17,9 @@ public final class Steps {
     /** Wraps a step so that it runs with this thread's audit context on any thread. */
     static <T, R> Function<T, R> carried(Function<T, R> step) {
         AuditContext.Act act = AuditContext.ofChange().orElse(null);
+        Caller caller = AuditContext.caller().orElse(null);
         return input -> act == null
-                ? AuditContext.outside(() -> step.apply(input))
+                ? AuditContext.onBehalfOf(caller, () -> step.apply(input))
                 : AuditContext.during(act, () -> step.apply(input));
     }
 

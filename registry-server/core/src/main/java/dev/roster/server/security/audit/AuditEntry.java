@@ -2,6 +2,7 @@ package dev.roster.server.security.audit;
 
 import dev.roster.server.security.AuditSink.AuditChange;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -165,5 +167,12 @@ public record AuditEntry(Instant at, String member, String caller, boolean known
         reader.end();
         return new AuditEntry(at, member, caller, known, role, token, address, requestId, action, target, outcome,
                 changes, allowedBy);
+    }
+
+    /** Returns the entry that was stored with a change; empty for any other key. */
+    public static Optional<AuditEntry> storedAs(KeyValue stored) {
+        return AuditKeys.PENDING.contains(stored.key())
+                ? Optional.of(read(stored.value().toBytes()))
+                : Optional.empty();
     }
 }

@@ -6,6 +6,7 @@ import dev.roster.server.kv.KeyException;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
@@ -67,7 +68,7 @@ final class TreeWriter {
 
     /** A change with an {@code act} is committed alone, together with its entry of the audit log. */
     private record Pending(NodeChange change, NodeAccess access, AuditContext.@Nullable Act act,
-            CompletableFuture<NodeEvent> result) {
+            @Nullable Caller caller, CompletableFuture<NodeEvent> result) {
 
         int chars() {
             return change.path().text().length() + switch (change) {
@@ -96,7 +97,8 @@ final class TreeWriter {
     }
 
     CompletableFuture<NodeEvent> submit(NodeChange change, NodeAccess access) {
-        Pending pending = new Pending(change, access, AuditContext.ofChange().orElse(null), new CompletableFuture<>());
+        Pending pending = new Pending(change, access, AuditContext.ofChange().orElse(null),
+                AuditContext.caller().orElse(null), new CompletableFuture<>());
         synchronized (this) {
             if (waiting.size() >= MAX_WAITING || waitingChars >= MAX_WAITING_CHARS) {
                 return CompletableFuture.failedFuture(new StoreOverloadedException(RETRY));
@@ -157,7 +159,8 @@ final class TreeWriter {
         line.leave(view).ifPresent(operations::add);
         try {
             if (!commit(new Txn(List.of(draft.unchanged()), operations, List.of()),
-                    draft.isEmpty() ? null : batch.getFirst().act())) {
+                    draft.isEmpty() ? null : batch.getFirst().act(),
+                    answers.size() == 1 ? batch.getFirst().caller() : null)) {
                 return false;
             }
             take(answers.size());
@@ -179,8 +182,11 @@ final class TreeWriter {
         take(most).forEach(pending -> pending.result().completeExceptionally(reason));
     }
 
-    private boolean commit(Txn txn, AuditContext.@Nullable Act act) {
-        return Outcome.await(act == null ? store.commit(txn) : AuditContext.during(act, () -> store.commit(txn)))
+    private boolean commit(Txn txn, AuditContext.@Nullable Act act, @Nullable Caller caller) {
+        return Outcome
+                .await(act == null
+                        ? AuditContext.onBehalfOf(caller, () -> store.commit(txn))
+                        : AuditContext.during(act, () -> store.commit(txn)))
                 .succeeded();
     }
 

@@ -97,7 +97,8 @@ public final class Sessions {
         };
         return store.agreeOn(DataVersion.ORIGINS)
                 .thenCompose(_ -> AuditContext
-                        .outside(() -> leases.withLease(LeaseId.NONE, timeout.plus(Session.slack(timeout)), attach)));
+                        .onBehalfOf(caller,
+                                () -> leases.withLease(LeaseId.NONE, timeout.plus(Session.slack(timeout)), attach)));
     }
 
     /**

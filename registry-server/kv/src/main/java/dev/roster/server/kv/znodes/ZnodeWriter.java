@@ -4,6 +4,7 @@ import dev.roster.server.kv.FairWriteLock;
 import dev.roster.server.kv.KeyQuota;
 import dev.roster.server.kv.Steps;
 import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.Caller;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.LargeTxn;
@@ -63,8 +64,7 @@ final class ZnodeWriter {
 
     /** A write with an {@code act} is committed alone, together with its entry of the audit log. */
     private record Pending(@Nullable Session session, Function<Draft, List<Written.Step>> changes,
-            AuditContext.@Nullable Act act,
-            CompletableFuture<Written> result) {
+            AuditContext.@Nullable Act act, @Nullable Caller caller, CompletableFuture<Written> result) {
 
         void fail(RuntimeException reason) {
             if (session != null) {
@@ -94,7 +94,7 @@ final class ZnodeWriter {
     /** @param session null for the member's own writes */
     CompletableFuture<Written> submit(@Nullable Session session, Function<Draft, List<Written.Step>> changes) {
         Pending pending = new Pending(session, changes, session == null ? null : AuditContext.ofChange().orElse(null),
-                new CompletableFuture<>());
+                AuditContext.caller().orElse(null), new CompletableFuture<>());
         synchronized (this) {
             if (session != null && waiting.size() >= MAX_WAITING) {
                 pending.fail(Steps.busy());
@@ -152,7 +152,8 @@ final class ZnodeWriter {
             List<Consumer<Revision>> answers = decide(draft);
             TxnResult result;
             try {
-                result = commit(draft, view);
+                result = AuditContext.onBehalfOf(answers.size() == 1 ? batch.getFirst().caller : null,
+                        () -> commit(draft, view));
             } catch (StateFullException | StoreFullException e) {
                 if (answers.size() > 1) {
                     alone = answers.size();
