@@ -1,5 +1,6 @@
 package dev.roster.console.overview;
 
+import dev.roster.api.cluster.ClusterSpace;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
 import dev.roster.api.overview.GlobalOverview;
@@ -43,6 +44,9 @@ class OverviewController {
         }
         model.addAttribute("all", all.get()).addAttribute("cluster", cluster(rights, roster));
         model.addAttribute("findings", all.get().findings().stream().map(FindingRow::new).toList());
+        ClusterSpace space = all.get().space();
+        model.addAttribute("purges", space != null && space.namespaces().stream().limit(1).anyMatch(
+                top -> top.historyBytes() > 0 && rights.may(Role.ADMIN, String.valueOf(top.namespace()))));
         return "console/overview/dashboard";
     }
 
