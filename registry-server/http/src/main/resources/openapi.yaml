@@ -11532,7 +11532,7 @@ components:
       type: object
       required: [kind, bytes, historyBytes]
       properties:
-        kind: {type: string, description: '`namespace`, `application`, `service`, `item`, `keys` or `other`'}
+        kind: {type: string, description: '`namespace`, `application`, `service`, `item`, `keys`, `coordination` (such as a queue) or `other`'}
         namespace: {type: string, description: Absent for data of the whole cluster}
         name: {type: string, description: Absent for the kind `namespace`}
         bytes: {type: integer, format: int64, description: History included}

@@ -15,7 +15,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 @Controller
 class SpacePageController {
 
-    private static final int ROWS = 15;
+    private static final int ROWS = 10;
 
     record Table(String key, List<Row> rows) {}
 
@@ -28,7 +28,7 @@ class SpacePageController {
         model.addAttribute("space", space).addAttribute("level",
                 Level.of(space.bytes(), space.maxBytes(), Level::bytes));
         model.addAttribute("tables", List.of(table("namespaces", space.namespaces(), rights),
-                table("applications", space.applications(), rights), table("users", space.users(), rights)));
+                table("users", space.users(), rights), table("applications", space.applications(), rights)));
         return "console/cluster/space";
     }
 

@@ -117,10 +117,10 @@ public final class DiskReserve {
         costs.forEach((owner, bytes) -> owner.withNamespace()
                 .forEach(one -> wanted.merge(one, bytes + rest / costs.size(), Long::sum)));
         Optional<Account> account = Account.current(tier);
-        boolean modest = account.filter(one -> ofCallers.getOrDefault(one, 0L) + total <= 2 * share).isPresent();
+        boolean modest = account.filter(one -> ofCallers.getOrDefault(one, 0L) + total <= Owner.MODEST_SHARES * share)
+                .isPresent();
         wanted.forEach((owner, bytes) -> {
-            if (ofOwners.getOrDefault(owner, 0L) + bytes > (modest ? owner.sharesForOthers() : owner.shares())
-                    * share) {
+            if (!modest && ofOwners.getOrDefault(owner, 0L) + bytes > owner.shares() * share) {
                 throw new StoreFullException(RETRY, owner.describe() + " would exceed its share of the reserve");
             }
         });

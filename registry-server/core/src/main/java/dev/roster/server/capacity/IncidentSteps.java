@@ -4,7 +4,7 @@ import dev.roster.server.security.AuditContext;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The actions that handle an incident, by their names in the audit log. */
+/** The actions that handle an incident, by their names in the audit log or for {@link AuditContext#asStep}. */
 final class IncidentSteps {
     private static final Set<String> ACTIONS = Set.of(
             // Access
@@ -18,7 +18,8 @@ final class IncidentSteps {
             "instance.drain", "instance.override", "instance.release", "instance.bulk", "host.maintain", "host.release",
             // Making room
             "namespace.quota", "config.set-history-policy", "config.purge-history", "config.delete",
-            "instance.deregister", "key.delete", "key.delete-prefix", "queue.remove");
+            "instance.deregister", "key.delete", "key.delete-prefix", "queue.remove", "queue.take",
+            "zookeeper.connect");
 
     private IncidentSteps() {}
 

@@ -20,7 +20,9 @@ record Owner(String area, String namespace, String name, boolean large) {
     /** The most that a value or a write may take to count as small. */
     static final int SMALL_BYTES = 16 * 1024;
 
-    private static final int NAMESPACE_SHARES = 4;
+    /** A caller who has added less than this many shares, on all members together, may write beyond an owner's part. */
+    static final int MODEST_SHARES = 2;
+
     private static final String KEYS = "kv";
     private static final String INTERNAL = " (internal)";
     private static final Pattern SEPARATOR = Pattern.compile("[/!]");
@@ -68,14 +70,9 @@ record Owner(String area, String namespace, String name, boolean large) {
     /** Returns its part of a reserve. A folder of keys has less, because its internal records count for the namespace alone. */
     int shares() {
         if (isNamespace() || name.endsWith(INTERNAL)) {
-            return NAMESPACE_SHARES;
+            return 4;
         }
         return area.equals(KEYS) ? 1 : 2;
-    }
-
-    /** Returns its part for a caller who has added little. So one with many names cannot use up a namespace for its other users. */
-    int sharesForOthers() {
-        return shares() == NAMESPACE_SHARES ? 2 * NAMESPACE_SHARES : shares();
     }
 
     /** The parts of a restore and console sessions have limits of their own in memory. */

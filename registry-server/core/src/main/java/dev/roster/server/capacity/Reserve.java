@@ -24,6 +24,9 @@ public final class Reserve {
     /** Each of an owner's {@linkplain Owner#shares shares} is the limit divided by this. */
     private static final int SHARES = 1024;
 
+    /** Where even modest callers stop: twice the part of a namespace. */
+    private static final int MAX_SHARES = 8;
+
     /** The small steps of a caller may take the limit divided by this, on all members together. */
     private static final int CALLER_PART = 256;
 
@@ -182,8 +185,8 @@ public final class Reserve {
                 .orElse(null);
         growing.forEach((owner, bytes) -> {
             long after = grown(owner) + inFlight.getOrDefault(owner, 0L) + bytes;
-            if (after > owner.shares() * share && (after > owner.sharesForOthers() * share || charges == null
-                    || charges.used(view) + bytes > 2 * share / Math.max(1, members.getAsInt()))) {
+            if (after > owner.shares() * share && (after > MAX_SHARES * share || charges == null
+                    || charges.used(view) + bytes > Owner.MODEST_SHARES * share / Math.max(1, members.getAsInt()))) {
                 throw refusal(owner.describe() + " would exceed its share of the reserve");
             }
         });

@@ -122,7 +122,8 @@ public final class SpaceCensus {
         Kind kind = switch (owner.area()) {
             case "registry" -> Kind.SERVICE;
             case "config" -> Kind.ITEM;
-            case "kv", "coord" -> Kind.KEYS;
+            case "kv" -> Kind.KEYS;
+            case "coord" -> Kind.COORDINATION;
             default -> Kind.OTHER;
         };
         if (kind == Kind.OTHER || owner.isNamespace() || !NamespaceName.isValid(owner.namespace())) {
@@ -138,7 +139,7 @@ public final class SpaceCensus {
             case SERVICE -> Optional.of(user.name());
             case ITEM -> ApplicationItems.applicationOf(view, new NamespaceName(user.namespace()), user.name(),
                     name -> users.containsKey(new User(Kind.SERVICE, user.namespace(), name)));
-            case NAMESPACE, APPLICATION, KEYS, OTHER -> Optional.empty();
+            case NAMESPACE, APPLICATION, KEYS, COORDINATION, OTHER -> Optional.empty();
         };
     }
 

@@ -19,7 +19,7 @@ public record SpaceReport(long revision, long bytes, long limit, boolean full, b
 
     /** What a user of space is. */
     public enum Kind {
-        NAMESPACE, APPLICATION, SERVICE, ITEM, KEYS, OTHER;
+        NAMESPACE, APPLICATION, SERVICE, ITEM, KEYS, COORDINATION, OTHER;
 
         public String label() {
             return name().toLowerCase(Locale.ROOT);
@@ -42,7 +42,7 @@ public record SpaceReport(long revision, long bytes, long limit, boolean full, b
             return caller.may(Role.READER, switch (kind) {
                 case SERVICE -> AccessScope.of(AccessScope.Kind.SERVICES, where, name);
                 case ITEM -> AccessScope.of(AccessScope.Kind.ITEMS, where, name);
-                case NAMESPACE, APPLICATION, KEYS, OTHER -> AccessScope.of(where);
+                case NAMESPACE, APPLICATION, KEYS, COORDINATION, OTHER -> AccessScope.of(where);
             });
         }
     }
@@ -74,7 +74,7 @@ public record SpaceReport(long revision, long bytes, long limit, boolean full, b
         String who = switch (user.kind) {
             case NAMESPACE -> "namespace " + user.namespace;
             case OTHER -> user.namespace.isEmpty() ? user.name + " data" : user.name;
-            case APPLICATION, SERVICE, ITEM, KEYS -> user.kind.label() + " " + user.name;
+            case APPLICATION, SERVICE, ITEM, KEYS, COORDINATION -> user.kind.label() + " " + user.name;
         };
         return who + " (" + percent(use.bytes) + " %" + (use.historyBytes * 2 > use.bytes ? ", mostly history)" : ")");
     }

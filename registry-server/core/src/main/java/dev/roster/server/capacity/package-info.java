@@ -6,7 +6,8 @@
  * <p>The store counts as full shortly before its limit. The rest, and a sixteenth beyond the limit, is the
  * {@link dev.roster.server.capacity.Reserve}. From then on every {@code Owner} may grow by a small share of it, so the one who
  * keeps pushing stops at once, and the others go on. {@code Growth} is net, and is read from the history: an instance that leaves
- * makes room for its replacement, whichever member it used.
+ * makes room for its replacement, whichever member it used. Callers who have added little may go beyond a share, because several
+ * may write to one owner.
  *
  * <p>A step that handles an incident is charged to its caller instead, because the owner may be the cause. Each {@code Tier} ends
  * at another size, so that large values leave room for small ones, and everything leaves room for small steps of an incident.

@@ -237,6 +237,11 @@ public final class AuditContext {
         return within(new Context(null, context.permits, context.enclosing, caller), step);
     }
 
+    /** Runs a step whose writes get no entry, but which has a name, so that a full store can let it use its reserve. */
+    public static <T> T asStep(Caller caller, String name, Supplier<T> step) {
+        return during(new Act(caller, name, Map.of(), null), () -> outside(step));
+    }
+
     /** Runs a step as another action, and then restores the previous context. */
     public static <T> T during(Act act, Supplier<T> step) {
         return within(new Context(act), step);

@@ -189,7 +189,7 @@ class ReserveTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void oneCallerWithManyNamesLeavesRoomInItsNamespace(boolean onDisk) {
+    void oneCallerLeavesRoomInItsFolderAndItsNamespace(boolean onDisk) {
         if (onDisk) {
             diskLeft = OptionalLong.of(8L << 20);
         } else {
@@ -198,13 +198,18 @@ class ReserveTest {
 
         for (int bytes : List.of(6000, 0)) {
             as("batch", "key.put",
+                    () -> untilRefused(n -> put("kv/prod/consul/config/batch/" + bytes + "-" + n, bytes)));
+            as("batch", "key.put",
                     () -> untilRefused(n -> put("kv/prod/consul/run" + bytes + "-" + n + "/state", bytes)));
         }
+        diskLeft = onDisk ? OptionalLong.of(5L << 20) : diskLeft;
 
         assertThat(isAccepted(put("kv/prod/keys!lease/1", 100))).as("for nobody in particular").isFalse();
         Caller other = new Caller("orders", Role.APPLICATION, Caller.Means.TOKEN, "127.0.0.1", null);
         AuditContext.onBehalfOf(other,
-                () -> commit(put("kv/prod/keys!lease/1", 100), put("kv/prod/keys/locks/1", 100)));
+                () -> commit(put("kv/prod/keys!lease/1", 100), put("kv/prod/consul/config/orders/a", 100)));
+        Caller batch = new Caller("batch", Role.APPLICATION, Caller.Means.TOKEN, "127.0.0.1", null);
+        AuditContext.asStep(batch, "zookeeper.connect", () -> commit(put("kv/prod/zookeeper!lease/1", 100)));
     }
 
     @Test

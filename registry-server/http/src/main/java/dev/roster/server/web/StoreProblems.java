@@ -54,7 +54,7 @@ final class StoreProblems implements ProblemMapping<StoreException> {
                     .withRetryAfter(e.retryAfter());
             case StoreFullException e -> ProblemReport
                     .of(ProblemKind.DISK_FULL, "The disk of this member is nearly full, and " + e.reason()
-                            + ". Nothing was changed. Ask an admin to enlarge the disk; other members may have room")
+                            + ". Nothing was changed. Ask an admin to enlarge the disk or to purge history; see docs/operating/recovery.md")
                     .withRetryAfter(e.retryAfter());
             case StateFullException e -> ProblemReport
                     .of(ProblemKind.STATE_FULL, "The store is full, and " + e.reason()

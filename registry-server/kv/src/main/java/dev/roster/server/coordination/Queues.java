@@ -6,6 +6,7 @@ import dev.roster.server.coordination.CoordinationException.CoordinationContende
 import dev.roster.server.coordination.CoordinationException.ItemNotTakenException;
 import dev.roster.server.coordination.CoordinationException.QueueFullException;
 import dev.roster.server.coordination.CoordinationException.SessionNotFoundException;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
@@ -130,7 +131,8 @@ public final class Queues {
         }
         // Catch up first, so that every acknowledged offer is visible even on a lagging member.
         Outcome.await(store.linearizableView());
-        return room.await(caller, Role.APPLICATION, queue.place(), new FirstItem(queue, session), wait).item();
+        return AuditContext.asStep(caller, "queue.take",
+                () -> room.await(caller, Role.APPLICATION, queue.place(), new FirstItem(queue, session), wait).item());
     }
 
     /** The item that was taken, or the revision at which there was none. */

@@ -168,9 +168,8 @@ public final class GrayDriver {
                 Map.of("namespace", release.item().namespace().value(), "item", release.item().name().value(),
                         "version", Long.toString(release.version())),
                 null);
-        // A full store must know that this is a rollback.
-        var _ = AuditContext.during(act, () -> AuditContext.outside(() -> releases.apply(release.item(),
-                release.version(), release.number(), GrayEvent.AUTOMATIC, kind, detail)));
+        var _ = AuditContext.asStep(act.caller(), act.action(), () -> releases.apply(release.item(),
+                release.version(), release.number(), GrayEvent.AUTOMATIC, kind, detail));
         Counter counter = done.get(kind);
         if (counter != null) {
             counter.increment();

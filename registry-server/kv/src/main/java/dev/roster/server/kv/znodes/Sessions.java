@@ -19,6 +19,8 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Operation.UpdateKey;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.StoreException.StoreFullException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
@@ -29,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -92,7 +95,11 @@ public final class Sessions {
         Function<LeaseId, CompletableFuture<Session>> attach = lease -> {
             places.take(caller.name(), 1);
             begun.put(lease, caller.name());
-            return commit(Txn.of(new PutKey(key, record, lease, false)))
+            Txn txn = Txn.of(new PutKey(key, record, lease, false));
+            // Who has used up its share still needs a session to read and delete.
+            return commit(txn).exceptionallyCompose(failure -> lacksSpace(failure)
+                    ? AuditContext.asStep(caller, "zookeeper.connect", () -> store.commit(txn))
+                    : CompletableFuture.failedFuture(failure))
                     .thenApply(result -> new Session(ticket.id, timeout, key, lease, result.revision()));
         };
         return store.agreeOn(DataVersion.ORIGINS)
@@ -166,5 +173,10 @@ public final class Sessions {
         if (user != null) {
             places.give(user, 1);
         }
+    }
+
+    private static boolean lacksSpace(Throwable failure) {
+        Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+        return cause instanceof StateFullException || cause instanceof StoreFullException;
     }
 }

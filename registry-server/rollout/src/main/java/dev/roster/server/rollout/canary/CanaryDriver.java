@@ -153,9 +153,7 @@ public final class CanaryDriver {
     private void move(ReadView view, Transition transition, CanaryState next) {
         ServiceKey service = next.service();
         String action = "canary." + transition.name().toLowerCase(Locale.ROOT).replace('_', '-');
-        // A full store must know a rollback.
-        if (!AuditContext.during(new AuditContext.Act(SELF, action, Map.of(), null),
-                () -> AuditContext.outside(() -> canaries.replace(view, service, next)))) {
+        if (!AuditContext.asStep(SELF, action, () -> canaries.replace(view, service, next))) {
             return;
         }
         failing.remove(service);

@@ -27,9 +27,8 @@ public final class DiskRelief {
     private final Supplier<CompletableFuture<?>> dropHistory;
     private final Runnable requestSnapshot;
     private CompletableFuture<?> attempt = CompletableFuture.completedFuture(null);
-    private volatile @Nullable Last last;
-
-    private record Last(long nanos, long stateBytes) {}
+    private volatile @Nullable Long lastNanos;
+    private volatile long peak;
 
     /** @param fileBytes the size of the log and the snapshots */
     public DiskRelief(LongSupplier fileBytes, LongPredicate snapshotFits, Supplier<CompletableFuture<?>> dropHistory,
@@ -48,13 +47,19 @@ public final class DiskRelief {
 
     /** Call regularly while the disk is nearly full. */
     public void look(long stateBytes, long nanos) {
-        Last before = last;
-        boolean due = before == null || nanos - before.nanos >= PAUSE.toNanos()
-                || before.stateBytes - stateBytes >= MemberDirectory.SEGMENT_BYTES / 2;
-        if (due && attempt.isDone() && snapshotFits.test(stateBytes)
+        if (!attempt.isDone()) {
+            return;
+        }
+        Long last = lastNanos;
+        long largest = Math.max(peak, stateBytes);
+        peak = largest;
+        boolean due = last == null || nanos - last >= PAUSE.toNanos()
+                || largest - stateBytes >= MemberDirectory.SEGMENT_BYTES / 4;
+        if (due && snapshotFits.test(stateBytes)
                 && fileBytes.getAsLong() - stateBytes >= WORTHWHILE_BYTES) {
             attempt = dropHistory.get().thenRun(() -> {
-                last = new Last(nanos, stateBytes);
+                lastNanos = nanos;
+                peak = stateBytes;
                 requestSnapshot.run();
             });
         }

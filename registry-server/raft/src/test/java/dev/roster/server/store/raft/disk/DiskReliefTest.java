@@ -32,7 +32,8 @@ class DiskReliefTest {
         relief.look(20 * MIB, DiskRelief.PAUSE.toNanos() - 1);
         assertThat(snapshots).isOne();
 
-        relief.look(3 * MIB, 0);
+        relief.look(29 * MIB, 0);
+        relief.look(20 * MIB, 0);
         relief.look(3 * MIB, DiskRelief.PAUSE.toNanos());
         assertThat(snapshots).isEqualTo(3);
     }
