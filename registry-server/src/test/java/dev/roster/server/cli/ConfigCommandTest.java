@@ -197,7 +197,7 @@ class ConfigCommandTest extends ServerTest {
         String file = folder.resolve("purge.json").toString();
         for (int version = 1; version <= 6; version++) {
             Files.writeString(orders, "a: " + version);
-            assertThat(run("command-purge", "import", orders.toString())).as(said()).isZero();
+            assertThat(run("command-purge", "import", orders.toString(), "--conflict=new_version")).as(said()).isZero();
         }
         assertThat(run("command-purge", "purge")).isZero();
         assertThat(said()).contains("nothing to purge");
