@@ -74,8 +74,8 @@ class DoctorIT {
             ServerCommand said = doctor("a full disk", List.of(), "--roster.data-dir=" + disk.resolve("data"),
                     freePort());
 
-            assertThat(said.output()).contains("bad      disk-room    0 MiB of 128 MiB are free; expected 1 GiB or"
-                    + " more. New data is refused until there are 128 MiB: enlarge the disk");
+            assertThat(said.output()).contains("bad      disk-room    0 KiB of 128 MiB are free; expected 1 GiB or"
+                    + " more. Data that keeps growing is rejected until there are 128 MiB: enlarge the disk");
             assertThat(said.exitCode()).isEqualTo(4);
         } finally {
             run(List.of("umount", "-l", disk.toString()));

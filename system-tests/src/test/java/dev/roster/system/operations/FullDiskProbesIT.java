@@ -28,7 +28,7 @@ class FullDiskProbesIT {
 
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
-    /** A member refuses new data below 96 MiB and takes it again from 128 MiB on. */
+    /** A disk is nearly full below 96 MiB, and has room again from 128 MiB on. */
     private static final String SIZE = "256m";
     private static final long LEFT_BYTES = 60L << 20;
     private static final int CHUNK_BYTES = 1 << 20;
@@ -79,7 +79,7 @@ class FullDiskProbesIT {
             String disk = " : The disk of " + full.dataDirectory().resolve("raft");
             assertThat(full.log())
                     .containsPattern(disk + " is nearly full: \\d+ MiB are left, 96 MiB are needed\\. "
-                            + "New data is rejected; reads continue\\R")
+                            + "Data that keeps growing is rejected\\R")
                     .containsPattern(" : This member is not ready while its disk is nearly full: "
                             + "a quorum accepts writes without it\\R")
                     .containsPattern(" : This member no longer reports not ready because of its disk\\R")
