@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * A shared limit that one holder cannot use up for the others. Anyone may fill it, because a whole fleet may use one token.
- * Beyond it lies a reserve for those who hold little. Thread-safe.
+ * Holders with low usage may exceed it by a small reserve. Thread-safe.
  *
  * @param <H> the holder, such as the name of a caller
  */
