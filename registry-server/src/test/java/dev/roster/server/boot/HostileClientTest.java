@@ -7,6 +7,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Queue;
+import java.util.Scanner;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.eclipse.jetty.server.ServerConnector;
 import org.junit.jupiter.api.AfterAll;
@@ -83,6 +85,22 @@ class HostileClientTest {
         assertThat(first(ann, "POST", "/api/v1/watch", INTEREST)).as("the others are not affected").contains(" 200 ");
         assertThat(register(ann, "default", "ann")).contains(" 200 ");
         assertThat(first(ann, "GET", "/api/v1/namespaces/default/services/orders", "")).contains(" 200 ");
+    }
+
+    @Test
+    void keepsAConnectionWhoseBodyArrivesAfterTheRejection() throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.setSoTimeout(30_000);
+            Scanner responses = new Scanner(socket.getInputStream(), StandardCharsets.UTF_8);
+            for (int i = 0; i < 20; i++) {
+                socket.getOutputStream()
+                        .write("PUT /api/v1/users/x HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer x\r\nContent-Length: 2\r\n\r\n"
+                                .getBytes(StandardCharsets.UTF_8));
+                assertThat(responses.findWithinHorizon("HTTP/1.1 401", 0)).isNotNull();
+                assertThat(register(ann, "default", "ann")).contains(" 200 ");
+                socket.getOutputStream().write("{}".getBytes(StandardCharsets.UTF_8));
+            }
+        }
     }
 
     @Test

@@ -102,6 +102,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
             discard(request);
             return;
         }
+        boolean unread = true;
         try (BodyBudget.Portion portion = budget.portion()) {
             MeteredBody body = new MeteredBody(request, portion, (int) limit, weight);
             if (is(request, "application/x-www-form-urlencoded")) {
@@ -109,10 +110,12 @@ final class BodyLimitFilter extends OncePerRequestFilter {
                 body.take(request.getContentLengthLong() < 0 ? limit : request.getContentLengthLong());
             }
             chain.doFilter(body, response);
+            unread = body.stream == null;
         } catch (ProblemException e) {
             problems.write(request, response, e.report());
         }
-        if (ProblemKind.OVERLOADED.code().equals(ProblemWriter.codeOf(request))) {
+        if ((unread && response.isCommitted() && !request.isAsyncStarted())
+                || ProblemKind.OVERLOADED.code().equals(ProblemWriter.codeOf(request))) {
             response.flushBuffer();
             discard(request);
         }
@@ -125,7 +128,7 @@ final class BodyLimitFilter extends OncePerRequestFilter {
 
     /**
      * Drains the body after the response. Closing while the client sends resets the connection, and many clients then
-     * lose the response. A client that sent {@code Expect} sends no body.
+     * lose the response, or their next request. A client that sent {@code Expect} sends no body.
      */
     private static void discard(HttpServletRequest request) {
         if (request.getHeader("Expect") != null) {
