@@ -297,8 +297,7 @@ class ClusterAlertsIT {
     @Test
     @Order(5)
     @EnabledIfSystemProperty(named = Provokes.LONG, matches = "true")
-    @Provokes({"RosterKeysRefused", "RosterStoreFills", "RosterSnapshotFails", "RosterRequestsFail",
-            "RosterAuditIncomplete"})
+    @Provokes({"RosterKeysRefused", "RosterStoreFills", "RosterSnapshotFails", "RosterRequestsFail"})
     void theStoreIsFilled() throws Exception {
         third.kill();
         assertThat(WatchedCluster.run(Tools.require("prlimit").toString(), "--pid=" + second.pid(),
@@ -315,13 +314,6 @@ class ClusterAlertsIT {
             }
         };
         prometheus.awaitFiring("RosterRequestsFail", first, insist);
-        try (Calls stranger = new Calls("unknown")) {
-            prometheus.awaitFiring("RosterAuditIncomplete", first, () -> {
-                for (int i = 0; i < 200; i++) {
-                    stranger.publish(first.address(), "one-more", "x");
-                }
-            });
-        }
         prometheus.awaitFiring("RosterKeysRefused", first);
         prometheus.awaitFiring("RosterStoreFills", first);
         prometheus.awaitFiring("RosterSnapshotFails", second);
@@ -339,12 +331,18 @@ class ClusterAlertsIT {
     @Test
     @Order(7)
     @EnabledIfSystemProperty(named = Provokes.LONG, matches = "true")
-    @Provokes("RosterNoLeader")
+    @Provokes({"RosterNoLeader", "RosterAuditIncomplete"})
     void theMajorityIsLost() {
         third.kill();
         first.kill();
 
         prometheus.awaitFiring("RosterNoLeader", second);
+        // The entries of these denials cannot be stored, and overflow their queue.
+        prometheus.awaitFiring("RosterAuditIncomplete", second, () -> {
+            for (int i = 0; i < 500; i++) {
+                program.expect(403, second.address(), "PUT", "/api/v1/users/intruder", "{\"role\": \"admin\"}");
+            }
+        });
     }
 
     /** After all that, no panel may have been empty, and no legend may name a label that its series lack. */
