@@ -310,12 +310,15 @@ public final class ConfigReleases {
                 proposal.note();
                 return proposer.apply(proposal.compares(), proposal.operations());
             };
-            return outcome(proposal, pushesToGit(view, proposal)
-                    ? upstream.push(view, proposal.versions(), proposal.compares(), pushed -> {
-                        proposal.add(pushed);
-                        return propose.get();
-                    })
-                    : propose.get());
+            if (!pushesToGit(view, proposal)) {
+                return outcome(proposal, propose.get());
+            }
+            // A push cannot be taken back.
+            store.previewRoom(proposal.operations());
+            return outcome(proposal, upstream.push(view, proposal.versions(), proposal.compares(), pushed -> {
+                proposal.add(pushed);
+                return propose.get();
+            }));
         }).orElseThrow(() -> new ItemContendedException(last.get().changes().getFirst().item()));
     }
 

@@ -38,6 +38,12 @@ final class Demand {
         return demand;
     }
 
+    static Demand of(List<Operation> operations, ReadView view) {
+        Demand demand = new Demand(view);
+        operations.forEach(operation -> demand.add(operation, true));
+        return demand;
+    }
+
     /** Returns an upper bound that needs no reads. */
     static long atMost(Operation operation) {
         return switch (operation) {
@@ -48,7 +54,7 @@ final class Demand {
         };
     }
 
-    private static long atMost(List<Operation> branch) {
+    static long atMost(List<Operation> branch) {
         long bytes = 0;
         for (Operation operation : branch) {
             bytes += atMost(operation);

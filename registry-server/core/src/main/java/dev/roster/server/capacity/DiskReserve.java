@@ -12,6 +12,7 @@ import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -61,10 +62,15 @@ public final class DiskReserve {
     void admit(Txn txn) {
         OptionalLong known = left.get();
         if (known.isPresent()) {
-            charge(txn, known.getAsLong());
+            charge(List.of(txn), known.getAsLong(), true);
         } else if (counting) {
             forget();
         }
+    }
+
+    /** Throws if a transaction of these operations would have no room now. */
+    void preview(List<Operation> operations) {
+        left.get().ifPresent(bytes -> charge(operations, bytes, false));
     }
 
     /** Admits the grant of a lease, which has no owner yet. */
@@ -80,11 +86,11 @@ public final class DiskReserve {
         ofCallers.clear();
     }
 
-    private synchronized void charge(Txn txn, long bytesLeft) {
+    private synchronized void charge(List<Operation> operations, long bytesLeft, boolean counted) {
         counting = true;
         Map<Owner, Long> writes = new HashMap<>();
         Map<Owner, Long> reads = new HashMap<>();
-        weigh(txn, writes, reads);
+        operations.forEach(operation -> weigh(operation, writes, reads));
         Long entries = writes.remove(Owner.AUDIT_LOG);
         if (entries != null && writes.isEmpty()) {
             return;
@@ -99,7 +105,7 @@ public final class DiskReserve {
         }
         long ofMember = room / Math.max(1, members.getAsInt());
         if (caller == null) {
-            chargeOwners(writes.isEmpty() ? reads : writes, total, tier, ofMember / SHARES);
+            chargeOwners(writes.isEmpty() ? reads : writes, total, tier, ofMember / SHARES, counted);
             return;
         }
         Account account = new Account(caller, tier);
@@ -107,11 +113,13 @@ public final class DiskReserve {
         if (ofCallers.getOrDefault(account, 0L) > ofMember / part) {
             throw new StoreFullException(RETRY, account.usedUp());
         }
-        ofCallers.merge(account, total, Long::sum);
+        if (counted) {
+            ofCallers.merge(account, total, Long::sum);
+        }
     }
 
     /** The owners also pay for the rest of the total, since compares may name keys that many share. */
-    private void chargeOwners(Map<Owner, Long> costs, long total, Tier tier, long share) {
+    private void chargeOwners(Map<Owner, Long> costs, long total, Tier tier, long share, boolean counted) {
         long rest = total - sum(costs);
         Map<Owner, Long> wanted = new HashMap<>();
         costs.forEach((owner, bytes) -> owner.withNamespace()
@@ -124,8 +132,10 @@ public final class DiskReserve {
                 throw new StoreFullException(RETRY, owner.describe() + " would exceed its share of the reserve");
             }
         });
-        wanted.forEach((owner, bytes) -> ofOwners.merge(owner, bytes, Long::sum));
-        account.ifPresent(one -> ofCallers.merge(one, total, Long::sum));
+        if (counted) {
+            wanted.forEach((owner, bytes) -> ofOwners.merge(owner, bytes, Long::sum));
+            account.ifPresent(one -> ofCallers.merge(one, total, Long::sum));
+        }
     }
 
     private static long sum(Map<Owner, Long> costs) {

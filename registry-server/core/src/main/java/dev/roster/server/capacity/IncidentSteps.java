@@ -13,7 +13,7 @@ final class IncidentSteps {
             // Stopping and undoing
             "flag.switch", "config.rollback", "config.undelete", "config.undo", "config.gray-release-action",
             "config.gray-release-rolled-back", "config.publish-emergency", "canary.roll-back",
-            "canary.rolled-back",
+            "canary.rolled-back", "config.publish-revert",
             // Traffic
             "instance.drain", "instance.override", "instance.release", "instance.bulk", "host.maintain", "host.release",
             // Making room

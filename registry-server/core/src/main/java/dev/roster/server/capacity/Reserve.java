@@ -1,11 +1,13 @@
 package dev.roster.server.capacity;
 
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.StoreException.StoreOverloadedException;
 import dev.roster.server.store.Txn;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -146,9 +148,24 @@ public final class Reserve {
         return () -> largeInFlight.addAndGet(-most);
     }
 
-    private synchronized Runnable admitToReserve(Txn txn, long most) {
+    /** Throws if a transaction of these operations would have no room now. */
+    synchronized void preview(List<Operation> operations) {
+        if (needsReserve(Demand.atMost(operations))) {
+            ReadView view = views.get();
+            Demand demand = Demand.of(operations, view);
+            if (demand.total() > 0) {
+                var _ = decide(demand, view);
+            }
+        }
+    }
+
+    private boolean needsReserve(long most) {
         look(most);
-        if (!isFull() && size() + most < mark(STEPS_LEFT_WHEN_FULL)) {
+        return isFull() || size() + most >= mark(STEPS_LEFT_WHEN_FULL);
+    }
+
+    private synchronized Runnable admitToReserve(Txn txn, long most) {
+        if (!needsReserve(most)) {
             return () -> {};
         }
         ReadView view = views.get();
@@ -157,17 +174,27 @@ public final class Reserve {
         if (total <= 0) {
             return () -> {};
         }
-        String caller = IncidentSteps.caller();
-        Tier tier = Tier.of(total, caller != null);
-        requireRoom(tier, totalInFlight + total);
-        Runnable settle = caller == null
-                ? chargeOwners(demand, tier, view)
-                : charge(new Account(caller, tier), demand, view);
+        Payers payers = decide(demand, view);
+        payers.owners.forEach((owner, bytes) -> inFlight.merge(owner, bytes, Growth::sum));
+        Runnable settle = payers.caller == null ? () -> {} : payers.caller.add(demand, view);
         totalInFlight += total;
         return () -> ended.add(() -> {
             totalInFlight -= total;
+            payers.owners.forEach((owner, bytes) -> inFlight.merge(owner, -bytes, Growth::sum));
             settle.run();
         });
+    }
+
+    /** Whose shares a write counts against. */
+    private record Payers(Map<Owner, Long> owners, @Nullable Charges caller) {}
+
+    private Payers decide(Demand demand, ReadView view) {
+        String caller = IncidentSteps.caller();
+        Tier tier = Tier.of(demand.total(), caller != null);
+        requireRoom(tier, totalInFlight + demand.total());
+        return caller == null
+                ? decideByOwners(demand, tier, view)
+                : decideByCaller(new Account(caller, tier), demand, view);
     }
 
     /** Rejects a write that only its tier limits. */
@@ -177,7 +204,7 @@ public final class Reserve {
         }
     }
 
-    private Runnable chargeOwners(Demand demand, Tier tier, ReadView view) {
+    private Payers decideByOwners(Demand demand, Tier tier, ReadView view) {
         Map<Owner, Long> growing = new HashMap<>(demand.byOwner);
         growing.entrySet().removeIf(one -> one.getValue() <= 0 || one.getKey().limitsItself());
         long share = limit() / SHARES;
@@ -190,16 +217,11 @@ public final class Reserve {
                 throw refusal(owner.describe() + " would exceed its share of the reserve");
             }
         });
-        growing.forEach((owner, bytes) -> inFlight.merge(owner, bytes, Growth::sum));
-        Runnable settle = charges == null ? () -> {} : charges.add(demand, view);
-        return () -> {
-            growing.forEach((owner, bytes) -> inFlight.merge(owner, -bytes, Growth::sum));
-            settle.run();
-        };
+        return new Payers(growing, charges);
     }
 
     /** A caller's first large step always passes. Further ones pass while they leave as much as the caller has taken. */
-    private Runnable charge(Account account, Demand demand, ReadView view) {
+    private Payers decideByCaller(Account account, Demand demand, ReadView view) {
         Charges charges = charged.computeIfAbsent(account, _ -> new Charges());
         long used = charges.used(view);
         boolean usedUp;
@@ -213,7 +235,7 @@ public final class Reserve {
         if (usedUp) {
             throw refusal(account.usedUp());
         }
-        return charges.add(demand, view);
+        return new Payers(Map.of(), charges);
     }
 
     private long grown(Owner owner) {

@@ -5,10 +5,12 @@ import dev.roster.server.store.Command.GrantLease;
 import dev.roster.server.store.CommandResult.LeaseGranted;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.ForwardingStore;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.Txn;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -48,16 +50,30 @@ public final class ReservingStore extends ForwardingStore {
         admit(txn).run();
     }
 
+    @Override
+    public void previewRoom(List<Operation> operations) {
+        disk.preview(operations);
+        try {
+            reserve.preview(operations);
+        } catch (StateFullException e) {
+            throw withCause(e);
+        }
+    }
+
     private Runnable admit(Txn txn) {
         disk.admit(txn);
         try {
             return reserve.admit(txn);
         } catch (StateFullException e) {
-            throw census.warning()
-                    .flatMap(report -> AuditContext.caller().map(report::causeFor))
-                    .map(cause -> new StateFullException(e.limitBytes(), e.retryAfter(), e.reason() + ". " + cause))
-                    .orElse(e);
+            throw withCause(e);
         }
+    }
+
+    private StateFullException withCause(StateFullException full) {
+        return census.warning().flatMap(report -> AuditContext.caller().map(report::causeFor))
+                .map(cause -> new StateFullException(full.limitBytes(), full.retryAfter(),
+                        full.reason() + ". " + cause))
+                .orElse(full);
     }
 
     @Override

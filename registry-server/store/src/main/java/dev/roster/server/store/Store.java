@@ -39,6 +39,9 @@ public interface Store {
     /** Throws now if a transaction would be rejected for lack of space, so that its preparation can be saved. */
     default void requireRoom(Txn txn) {}
 
+    /** Like {@link #requireRoom}, but for any number of operations, and without counting them against any share. */
+    default void previewRoom(List<Operation> operations) {}
+
     /**
      * Proposes a transaction whose parts are already staged. {@link LargeTxn} does both steps.
      *

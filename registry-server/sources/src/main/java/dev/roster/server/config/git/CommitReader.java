@@ -84,7 +84,15 @@ final class CommitReader {
      * @param failure names the broken files, null if there are none
      */
     record Difference(List<ItemChange> changes, List<Operation> tracking, List<FileWarning> notes,
-            List<FileWarning> losses, List<String> unavailable, @Nullable Failure failure) {}
+            List<FileWarning> losses, List<String> unavailable, @Nullable Failure failure) {
+
+        Difference withReason(String reason) {
+            return failure == null
+                    ? this
+                    : new Difference(changes, tracking, notes, losses, unavailable,
+                            new Failure(failure.cause(), failure.commit(), reason, failure.faults()));
+        }
+    }
 
     CommitReader(ReadView view, NamespaceName namespace, Settings settings, Branch branch, SecretVault vault) {
         this.view = view;
@@ -106,11 +114,18 @@ final class CommitReader {
      *
      * @throws FailedException if nothing of the commit can be published
      */
-    Difference read() {
+    Difference read(Portion portion) {
         List<Entry> files = contents.list();
         slots.putAll(layout.of(files.stream().map(Entry::path).toList()));
         files.forEach(this::take);
         changed.forEach(this::judge);
+        changed.forEach((path, content) -> {
+            if (content instanceof Usable usable && after.containsKey(path)
+                    && !portion.includes(items, new ItemKey(namespace, slot(path).item()),
+                            usable.publication().content())) {
+                reject(path, FileWarning.of(path, "is held back for lack of space"));
+            }
+        });
         if (!faults.isEmpty()) {
             holdBack();
         }

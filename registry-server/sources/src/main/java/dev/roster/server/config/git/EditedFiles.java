@@ -69,7 +69,7 @@ final class EditedFiles {
         TrackedFile published = tracked.get(path);
         if (published != null && (file == null || !file.blob().equals(published.blob()))) {
             throw new FollowsGitException(namespace, "the file " + path
-                    + " has changes that are held back. Fix the broken file in the repository first");
+                    + " has changes that are held back. Fix or revert them in the repository first");
         }
         if (file != null && file.isLinked()) {
             throw new FollowsGitException(namespace,

@@ -31,9 +31,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects changes in a Git-backed namespace, or pushes them as one commit on top of the applied one. The push comes
+ * Rejects changes in a Git-backed namespace, or pushes them as one commit on top of the branch. The push comes
  * first: if the member crashes before storing, the next fetch publishes the commit. Thread-safe; runs on any member.
  */
 public final class GitEdits implements Upstream {
@@ -120,15 +121,24 @@ public final class GitEdits implements Upstream {
         NamespaceName namespace = versions.getFirst().item().namespace();
         AppliedCommit applied = AppliedCommit.find(view, namespace).orElse(null);
         if (applied == null || !applied.location().equals(source.location())
-                || !applied.commit().id().equals(branch.head().id())) {
+                || !(isHead(applied.commit(), branch) || isHeadRejected(view, namespace, branch))) {
             requestFetch(namespace);
             throw new FollowsGitException(namespace, "its commit " + branch.head().id()
-                    + " is not published. Try again in a moment; if that commit is rejected, fix it in the repository first."
-                    + " The namespace's Git status says why");
+                    + " is not published. Try again in a moment, or see the namespace's Git status");
         }
         EditedFiles files = new EditedFiles(view, namespace, branch, versions);
         files.requireSameWhenFetched(source.location());
         return files;
+    }
+
+    private static boolean isHead(@Nullable Commit commit, Branch branch) {
+        return commit != null && commit.id().equals(branch.head().id());
+    }
+
+    /** Waiting does not help then, and the files that it has not changed must stay open to a rollback. */
+    private static boolean isHeadRejected(ReadView view, NamespaceName namespace, Branch branch) {
+        return Fetch.find(view, namespace).map(Fetch::failure)
+                .filter(failure -> failure.cause() == Cause.REFUSED && isHead(failure.commit(), branch)).isPresent();
     }
 
     private Pushed pushCommit(ReadView view, GitSource source, Branch branch, List<Release> versions) {
@@ -137,10 +147,12 @@ public final class GitEdits implements Upstream {
         AppliedCommit applied = AppliedCommit.find(view, namespace).orElseThrow();
         List<Compare> unchanged = GitKeys.unchanged(view, GitKeys.applied(namespace), GitOverrides.key(namespace));
         ReleaseEntry first = versions.getFirst().entry();
+        boolean inSync = isHead(applied.commit(), branch);
         Commit commit = GitAccess.idle(() -> branch.push(files.written(), files.deleted(), first.publishedBy(),
                 message(versions), first.publishedAt()));
         List<Operation> operations = new ArrayList<>(files.tracking(branch));
-        operations.addAll(new AppliedCommit(source.location(), commit, first.publishedAt(),
+        operations.addAll(new AppliedCommit(source.location(), inSync ? commit : applied.commit(),
+                inSync ? first.publishedAt() : applied.at(),
                 applied.notes().stream().filter(note -> !files.isWritten(note.file())).toList(), false,
                 applied.unavailable()).store(namespace));
         GitOverrides overrides = GitOverrides.read(view, namespace);

@@ -58,7 +58,6 @@ import org.slf4j.LoggerFactory;
 public final class GitFetcher {
     /** An attempt fails only if another one succeeded or the source was changed. */
     private static final int MAX_ATTEMPTS = 4;
-    private static final Caller REPOSITORY = new Caller("(git)", Role.EDITOR, Caller.Means.NONE, "(git)", null);
     private static final Logger log = LoggerFactory.getLogger(GitFetcher.class);
 
     private final Store store;
@@ -142,8 +141,7 @@ public final class GitFetcher {
                 if (same.isPresent() && same.get().complete()) {
                     return end(null, "unchanged");
                 }
-                Difference difference = new CommitReader(now, namespace, source.settings(), branch, access.vault())
-                        .read();
+                Difference difference = read(branch, Portion.ALL);
                 if (same.isPresent() && difference.changes().isEmpty() && difference.tracking().isEmpty()) {
                     return restate(same.get(), difference);
                 }
@@ -153,8 +151,7 @@ public final class GitFetcher {
                                     + " of the items that are there",
                             difference.losses()));
                 }
-                publish(head, difference);
-                warn(difference.failure());
+                warn(publishWhatFits(branch, difference));
                 return Optional.of("published");
             } catch (FailedException e) {
                 return fail(e.failure());
@@ -187,8 +184,50 @@ public final class GitFetcher {
             return now;
         }
 
-        private void publish(Commit head, Difference difference) {
-            AuditContext.Act act = new AuditContext.Act(REPOSITORY, "config.publish-commit",
+        private Difference read(Branch branch, Portion portion) {
+            return new CommitReader(requireUnchanged(store.view()), namespace, source.settings(), branch,
+                    access.vault())
+                    .read(portion);
+        }
+
+        /** Returns why a part of the commit is not published, null if all is. */
+        private @Nullable Failure publishWhatFits(Branch branch, Difference whole) {
+            Commit head = branch.head();
+            try {
+                publish(head, whole, Portion.ALL);
+                return whole.failure();
+            } catch (StateFullException | StoreFullException e) {
+                // Without the cause's text, which may name data that readers of this namespace cannot see.
+                String reason = "The commit cannot be stored as a whole, because the "
+                        + (e instanceof StateFullException ? "store is" : "disk is nearly")
+                        + " full. Revert what it adds, or ask an admin to free space";
+                return publishPortion(branch, reason);
+            }
+        }
+
+        private @Nullable Failure publishPortion(Branch branch, String reason) {
+            List<FileWarning> held = List.of();
+            for (Portion portion : List.of(Portion.REVERTS, Portion.SMALL)) {
+                try {
+                    Difference part = read(branch, portion).withReason(reason);
+                    if (!part.changes().isEmpty()) {
+                        publish(branch.head(), part, portion);
+                        return part.failure();
+                    }
+                    held = part.failure() == null ? held : part.failure().faults();
+                } catch (FailedException | StateFullException | StoreFullException e) {
+                    log.debug("Namespace {} cannot publish the portion {} either", namespace, portion, e);
+                }
+            }
+            throw FailedException.refused(branch.head(), reason, held);
+        }
+
+        private void publish(Commit head, Difference difference, Portion portion) {
+            // The reserve for incidents is shared out by caller, and one repository must not use up that of another.
+            boolean reverts = portion == Portion.REVERTS;
+            String name = reverts ? "(git " + namespace + ")" : "(git)";
+            AuditContext.Act act = new AuditContext.Act(new Caller(name, Role.EDITOR, Caller.Means.NONE, "(git)", null),
+                    reverts ? "config.publish-revert" : "config.publish-commit",
                     Map.of("namespace", namespace.value(), "commit", head.id()), null);
             try {
                 if (!AuditContext.during(act, () -> commit(head, difference))) {
@@ -196,11 +235,6 @@ public final class GitFetcher {
                 }
             } catch (ConfigException | SecretException | InvalidArgumentException | InvalidCommandException e) {
                 throw FailedException.refused(head, "The commit cannot be stored: " + e.getMessage(), List.of());
-            } catch (StateFullException | StoreFullException e) {
-                // Without the cause's text, which may name data that readers of this namespace cannot see.
-                throw FailedException.refused(head, "The commit cannot be stored, because the "
-                        + (e instanceof StateFullException ? "store is" : "disk is nearly")
-                        + " full. Revert what it adds, or ask an admin to free space", List.of());
             }
             audit.record(act, AuditLog.DONE);
         }

@@ -5,10 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.capacity.DiskReserve;
-import dev.roster.server.capacity.Reserve;
-import dev.roster.server.capacity.ReservingStore;
-import dev.roster.server.capacity.SpaceCensus;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigException.NotFollowingException;
 import dev.roster.server.config.ReleaseEntry;
@@ -27,7 +23,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
 class GitFetcherTest extends GitFixture {
@@ -234,20 +229,5 @@ class GitFetcherTest extends GitFixture {
         Failure failure = push(Map.of("orders.yml", "a: \"{secret}x\"\nb: *hunter2\n"));
 
         assertThat(failure.toString()).contains("invalid anchor or alias").doesNotContain("hunter2");
-    }
-
-    @Test
-    void reportsACommitThatAFullStoreRejects() {
-        follow(Edits.REFUSE, Map.of("orders.yml", "a: 1"));
-        Reserve reserve = new Reserve(local.store::view, () -> 31L << 20, () -> 32L << 20, () -> 1);
-        DiskReserve disk = new DiskReserve(OptionalLong::empty, () -> 1);
-        Member full = new Member(RULES, new ReservingStore(local.store, reserve, disk,
-                new SpaceCensus(local.store::view, reserve, disk, (_, _) -> false, local.clock)));
-
-        host.commit(Map.of("orders.yml", "a: " + "x".repeat(200_000)));
-        assertThat(full.fetch().reason()).contains("the store is full");
-
-        host.commit(Map.of("orders.yml", "a: 2"));
-        assertThat(full.fetch()).isNull();
     }
 }

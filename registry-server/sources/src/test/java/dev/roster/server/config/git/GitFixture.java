@@ -78,14 +78,14 @@ abstract class GitFixture {
             this(rules, local.store);
         }
 
-        /** @param fetching the store through which commits are published */
-        Member(RemoteRules rules, Store fetching) {
+        /** @param writing the store through which commits and edits are published */
+        Member(RemoteRules rules, Store writing) {
             Clones clones = new Clones(() -> directory, rules, Thread.ofVirtual().factory());
             access = new GitAccess(clones, vault, PATIENCE);
             sources = new GitSources(local.store, vault, clones);
-            releases = new ConfigReleases(local.store, local.clock, meters, vault,
+            releases = new ConfigReleases(writing, local.clock, meters, vault,
                     new GitEdits(local.store, access, metrics), null);
-            fetcher = new GitFetcher(fetching, access, releases, new AuditLog(),
+            fetcher = new GitFetcher(writing, access, releases, new AuditLog(),
                     _ -> new PutKey(Key.of("audit"), Value.EMPTY), () -> 7, local.clock, metrics);
         }
 
