@@ -5,6 +5,7 @@ import dev.roster.server.argument.AddressRange;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.cpu.FairCpuExecutor;
 import dev.roster.server.jetty.BodyRateLimit;
+import dev.roster.server.jetty.ConnectionReserve;
 import dev.roster.server.jetty.InnerHttpClient;
 import dev.roster.server.jetty.JettyProblems;
 import dev.roster.server.jetty.KeepAliveLimit;
@@ -103,6 +104,7 @@ class WebConfiguration {
                     if (connector instanceof ServerConnector network && capacity.connections() > 0) {
                         network.getConnectionFactory(HttpConnectionFactory.class).getHttpConfiguration()
                                 .addCustomizer(new KeepAliveLimit(capacity.connections()));
+                        network.addEventListener(new ConnectionReserve(capacity.connections()));
                     }
                 }
             });

@@ -2,6 +2,7 @@ package dev.roster.system.registry;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.roster.test.RosterProcess;
 import java.io.BufferedReader;
@@ -15,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** A member with as many streams as it accepts still responds at once to every other client. */
 @Tag("long")
@@ -44,6 +47,23 @@ class ConnectionLimitIT {
         assertThat(send("POST /api/v1/watch", WATCH)).contains("HTTP/1.1 503 Service Unavailable", "Connection: close");
         for (int i = 0; i < 100; i++) {
             assertThat(send("GET /api/v1/cluster", "")).contains("HTTP/1.1 200 OK");
+        }
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a second loopback address")
+    void silentConnectionsOfOneAddressLeaveRoomForOthers() throws IOException {
+        server.start().awaitReady();
+        for (int i = 0; i < 600; i++) {
+            sockets.add(new Socket(InetAddress.getLoopbackAddress(), server.address().getPort(),
+                    InetAddress.ofLiteral("127.0.0.2"), 0));
+        }
+        assertThat(send("GET /api/v1/cluster", "")).contains("HTTP/1.1 200 OK");
+
+        closeSockets();
+        await().ignoreExceptions().until(() -> !send("GET /api/v1/cluster", "").contains("Connection: close"));
+        for (int i = 0; i < 100; i++) {
+            assertThat(send("POST /api/v1/watch", WATCH)).contains("HTTP/1.1 200 OK");
         }
     }
 

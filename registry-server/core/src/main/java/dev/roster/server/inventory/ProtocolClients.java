@@ -1,5 +1,6 @@
 package dev.roster.server.inventory;
 
+import dev.roster.server.platform.FairLimit;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -36,7 +37,12 @@ public final class ProtocolClients {
     }
 
     /** A user at an address; the user is null if the calls were not authenticated. */
-    public record ClientId(@Nullable String user, String address) {}
+    public record ClientId(@Nullable String user, String address) {
+        /** Returns whom shared limits charge: all unauthenticated clients count as one. */
+        String holder() {
+            return user == null ? "" : user;
+        }
+    }
 
     /**
      * What a client has done.
@@ -62,12 +68,15 @@ public final class ProtocolClients {
         long now = clock.millis();
         Table table = table(protocol);
         ClientId id = new ClientId(user, address);
-        if (table.clients.size() >= MAX_CLIENTS && !table.clients.containsKey(id) && !table.makeRoom(now)) {
+        if (!table.clients.containsKey(id) && !table.makeRoom(id, now)) {
             table.incompleteUntil = now + KEPT.toMillis();
             return new Client(now);
         }
         // Within compute, so that a sweep cannot remove a client that is about to open a stream.
         return table.clients.compute(id, (_, known) -> {
+            if (known == null) {
+                table.places.take(id.holder(), 1);
+            }
             Client client = known == null || known.isIdle(now) ? new Client(now) : known;
             client.lastSeen = now;
             client.calls.incrementAndGet();
@@ -90,19 +99,26 @@ public final class ProtocolClients {
 
     private static final class Table {
         private final Map<ClientId, Client> clients = new ConcurrentHashMap<>();
+        private final FairLimit<String> places = new FairLimit<>(MAX_CLIENTS);
         private volatile long nextSweep = Long.MIN_VALUE;
         private volatile long incompleteUntil = Long.MIN_VALUE;
 
-        boolean makeRoom(long now) {
-            if (now >= nextSweep) {
+        boolean makeRoom(ClientId id, long now) {
+            if (places.total() >= MAX_CLIENTS && now >= nextSweep) {
                 sweep(now);
             }
-            return clients.size() < MAX_CLIENTS;
+            return places.room(id.holder()) > 0;
         }
 
         void sweep(long now) {
             nextSweep = now + SWEEP_MILLIS;
-            clients.keySet().forEach(id -> clients.computeIfPresent(id, (_, one) -> one.isIdle(now) ? null : one));
+            clients.keySet().forEach(id -> clients.computeIfPresent(id, (_, one) -> {
+                if (!one.isIdle(now)) {
+                    return one;
+                }
+                places.give(id.holder(), 1);
+                return null;
+            }));
         }
     }
 

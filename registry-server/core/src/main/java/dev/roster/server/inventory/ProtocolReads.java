@@ -1,6 +1,7 @@
 package dev.roster.server.inventory;
 
 import dev.roster.server.inventory.ProtocolClients.ClientId;
+import dev.roster.server.platform.FairLimit;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import java.time.Duration;
@@ -42,7 +43,7 @@ public final class ProtocolReads {
     /** Changed only under the lock of this, which also guards the fields below. */
     private final Map<AccessScope, Map<Client, Entry>> entries = new ConcurrentHashMap<>();
     private final Map<ClientId, Integer> bySender = new HashMap<>();
-    private int size;
+    private final FairLimit<String> places = new FairLimit<>(MAX_ENTRIES);
     private long nextSweep = Long.MIN_VALUE;
     private int unlistedWatches;
     private long incompleteUntil = Long.MIN_VALUE;
@@ -197,7 +198,7 @@ public final class ProtocolReads {
 
     /** Clients that may have stopped long ago get only half of the room, so that they cannot displace live ones. */
     private synchronized Duration affordable(Duration kept) {
-        if (size < MAX_ENTRIES / 2) {
+        if (places.total() < MAX_ENTRIES / 2) {
             return kept;
         }
         incompleteUntil = Math.max(incompleteUntil, clock.millis() + kept.toMillis());
@@ -210,11 +211,11 @@ public final class ProtocolReads {
 
     private @Nullable Entry findOrAdd(Recorder by, AccessScope resource) {
         Entry entry = find(by, resource);
-        if (entry == null && size < MAX_ENTRIES && bySender.getOrDefault(by.sender, 0) < MAX_ENTRIES_OF_SENDER) {
+        if (entry == null && bySender.getOrDefault(by.sender, 0) < MAX_ENTRIES_OF_SENDER
+                && places.tryTake(by.sender.holder(), 1)) {
             entry = new Entry(by.sender);
             entries.computeIfAbsent(resource, _ -> new ConcurrentHashMap<>(2)).put(by.client, entry);
             bySender.merge(by.sender, 1, Integer::sum);
-            size++;
         }
         return entry;
     }
@@ -238,7 +239,7 @@ public final class ProtocolReads {
             if (entry.retireIfIdle(now)) {
                 clients.remove(client);
                 bySender.computeIfPresent(entry.sender, (_, count) -> count == 1 ? null : count - 1);
-                size--;
+                places.give(entry.sender.holder(), 1);
             }
         }));
         entries.values().removeIf(Map::isEmpty);

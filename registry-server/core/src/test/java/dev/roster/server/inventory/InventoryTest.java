@@ -60,11 +60,13 @@ class InventoryTest {
     void forgetsIdleClientsAndSaysWhenItHadNoRoom() {
         b.clients().noteCall("nacos", "watcher", "192.0.2.1").streamOpened();
         for (int i = 0; i < ProtocolClients.MAX_CLIENTS; i++) {
-            b.clients().noteCall("nacos", "user-" + i, "192.0.2.1");
+            b.clients().noteCall("nacos", "fleet", "2001:db8::" + i);
         }
         ProtocolInventory.Listing full = a.protocols().list(READER, "", ALL);
         assertThat(full.total()).isEqualTo(ProtocolClients.MAX_CLIENTS);
         assertThat(full.protocols().getFirst().incomplete()).isTrue();
+        b.clients().noteCall("nacos", "another", "192.0.2.1");
+        assertThat(a.protocols().list(READER, "", ALL).total()).isEqualTo(ProtocolClients.MAX_CLIENTS + 1);
 
         clock.advance(ProtocolClients.KEPT.plusSeconds(1));
         b.clients().noteCall("nacos", "late", "192.0.2.1");

@@ -74,8 +74,19 @@ class ProtocolReadersTest {
     }
 
     @Test
+    void oneUserAtManyAddressesLeavesRoomForOthers() {
+        for (int i = 0; i < 2 * ProtocolReads.MAX_ENTRIES; i++) {
+            first.by("consul", new Caller("fleet", Role.READER, Caller.Means.TOKEN, "pod-" + i, null))
+                    .read(service("mail"));
+        }
+        first.by("nacos", CALLER).read(ORDERS);
+
+        assertThat(readers.of(CALLER, ORDERS).readers()).hasSize(1);
+    }
+
+    @Test
     void aFullMemberSaysSoAndRecovers() {
-        for (int i = 0; i < ProtocolReads.MAX_ENTRIES; i++) {
+        for (int i = 0; i < 2 * ProtocolReads.MAX_ENTRIES; i++) {
             first.by("consul", caller("user-" + i)).read(service("mail"));
         }
         ProtocolReads.Watch unlisted = first.by("nacos", CALLER).watch(ORDERS);

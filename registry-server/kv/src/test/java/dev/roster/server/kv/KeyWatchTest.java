@@ -152,6 +152,17 @@ class KeyWatchTest extends KeysFixture {
     }
 
     @Test
+    void keepsAReserveWhenOneUserHasAllWatches() {
+        KeyWatches all = new KeyWatches(store, Reauthorization.open(), clock, 64, new SimpleMeterRegistry());
+        Function<Caller, KeyWatch> open = caller -> all.open(caller, TREE, KeyRange.prefix("a"), 0, () -> {});
+        assertThat(Stream.generate(() -> open.apply(ADMIN)).limit(64).toList()).hasSize(64);
+
+        assertThatThrownBy(() -> open.apply(ADMIN)).isInstanceOf(TooManyWatchesException.class);
+        assertThat(open.apply(new Caller("another", Role.READER, Caller.Means.NONE, ADMIN.address(), null)))
+                .isNotNull();
+    }
+
+    @Test
     void leavesWatchesForOtherCallers() {
         KeyWatches all = new KeyWatches(store, Reauthorization.open(), clock, KeyLimits.MAX_WATCHES,
                 new SimpleMeterRegistry());

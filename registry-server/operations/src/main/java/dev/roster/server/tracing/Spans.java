@@ -1,6 +1,7 @@
 package dev.roster.server.tracing;
 
 import dev.roster.server.config.NewVersion;
+import dev.roster.server.platform.FairLimit;
 import dev.roster.server.platform.Sha256;
 import dev.roster.server.tracing.Commits.Answered;
 import dev.roster.server.tracing.Commits.Commit;
@@ -37,6 +38,9 @@ import org.jspecify.annotations.Nullable;
 final class Spans {
     /** Maximum number of traces that a member begins in a second, whatever callers ask for. */
     static final int MAX_PER_SECOND = 20;
+
+    /** Further traces in a second, for authors who have begun few. */
+    private static final int RESERVE = 4;
     /** Maximum number of versions of one commit that are named. */
     private static final int MAX_NAMED = 20;
     /** Limit (Cluster): Trace spans that wait for the collector. */
@@ -48,7 +52,7 @@ final class Spans {
     /** The trace id for the next root span. */
     private String nextTrace = "";
     private long second;
-    private int ofSecond;
+    private FairLimit<String> ofSecond = new FairLimit<>(MAX_PER_SECOND, RESERVE);
 
     Spans(Tracing.Settings settings, String member, MeterRegistry meters) {
         this.sampling = settings.sampling();
@@ -69,7 +73,8 @@ final class Spans {
                 : W3CTraceContextPropagator.getInstance().extract(Context.root(), request, new Headers());
         SpanContext caller = Span.fromContext(parent).getSpanContext();
         nextTrace = derive(cluster, commit.revision());
-        if (!(caller.isValid() ? caller.isSampled() : isChosen(nextTrace)) || !hasRoom(now)) {
+        if (!(caller.isValid() ? caller.isSampled() : isChosen(nextTrace))
+                || !hasRoom(versions.getFirst().entry().publishedBy(), now)) {
             return Origin.UNTRACED;
         }
         if (request != null) {
@@ -97,7 +102,7 @@ final class Spans {
     /** Returns the origin that every member derives for a publication whose trace no member knows. */
     Origin assumed(String cluster, long revision, Instant now) {
         String trace = derive(cluster, revision);
-        return isChosen(trace) && hasRoom(now) ? new Origin(trace, "") : Origin.UNTRACED;
+        return isChosen(trace) && hasRoom("", now) ? new Origin(trace, "") : Origin.UNTRACED;
     }
 
     /** Creates the spans of a delivery and its readers. */
@@ -139,12 +144,12 @@ final class Spans {
         return (HexFormat.fromHexDigitsToLong(trace, 16, 32) >>> 11) * 0x1.0p-53 < sampling;
     }
 
-    private boolean hasRoom(Instant now) {
+    private boolean hasRoom(String author, Instant now) {
         if (now.getEpochSecond() != second) {
             second = now.getEpochSecond();
-            ofSecond = 0;
+            ofSecond = new FairLimit<>(MAX_PER_SECOND, RESERVE);
         }
-        return ++ofSecond <= MAX_PER_SECOND;
+        return ofSecond.tryTake(author, 1);
     }
 
     private static String derive(String cluster, long revision) {

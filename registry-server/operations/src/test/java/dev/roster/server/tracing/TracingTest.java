@@ -153,6 +153,19 @@ class TracingTest {
     }
 
     @Test
+    void aFloodLeavesTracesForOtherAuthors() {
+        Member a = start("a", 1);
+        for (int i = 0; i < 100; i++) {
+            publish(a, "flood-" + i, "");
+        }
+        a.releases().publish(new Caller("ann", Role.EDITOR, Caller.Means.TOKEN, "127.0.0.1", null), item("orders"),
+                document(), new Expectation.Absent());
+        stop(2 * Spans.MAX_PER_SECOND);
+
+        assertThat(named("commit")).anyMatch(span -> value(span, "author").getStringValue().equals("ann"));
+    }
+
+    @Test
     void theCallerDecidesOnSamplingForAllMembersButCannotFlood() {
         Member a = start("a", 0);
         Member b = start("b", 1);

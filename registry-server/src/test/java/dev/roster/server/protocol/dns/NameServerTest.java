@@ -172,7 +172,11 @@ class NameServerTest {
         }
 
         assertThat(dns.ask("example.org", Type.A).getRcode()).isEqualTo(Rcode.SERVFAIL);
+        dns.from = "127.0.0.2";
+        List<byte[]> ofAnother = dns.send(DnsFixture.query("example.org", Type.A).toWire(), true);
         awake.complete(true);
+        assertThat(new Message(ofAnother.getFirst()).getRcode()).isEqualTo(Rcode.NOERROR);
+        dns.from = "127.0.0.1";
         assertThat(dns.ask("example.org", Type.A).getRcode()).isEqualTo(Rcode.NOERROR);
     }
 

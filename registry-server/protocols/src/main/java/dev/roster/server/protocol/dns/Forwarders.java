@@ -1,11 +1,12 @@
 package dev.roster.server.protocol.dns;
 
+import dev.roster.server.platform.FairLimit;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Message;
@@ -34,7 +35,7 @@ public final class Forwarders {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final List<Function<Message, CompletionStage<Message>>> resolvers;
-    private final Semaphore pending = new Semaphore(MAX_PENDING);
+    private final FairLimit<InetAddress> pending = new FairLimit<>(MAX_PENDING);
     private volatile int preferred;
 
     Forwarders(List<Function<Message, CompletionStage<Message>>> resolvers) {
@@ -58,12 +59,12 @@ public final class Forwarders {
     }
 
     /** Queries the forwarders; a failure is an answer with {@link Rcode#SERVFAIL}. */
-    CompletableFuture<Answer> ask(Name name, int type) {
-        if (!pending.tryAcquire()) {
+    CompletableFuture<Answer> ask(InetAddress client, Name name, int type) {
+        if (!pending.tryTake(client, 1)) {
             return CompletableFuture.completedFuture(Answer.error(Rcode.SERVFAIL));
         }
         return askInTurn(Record.newRecord(name, type, DClass.IN), preferred, resolvers.size())
-                .whenComplete((_, _) -> pending.release());
+                .whenComplete((_, _) -> pending.give(client, 1));
     }
 
     private CompletableFuture<Answer> askInTurn(Record question, int index, int left) {

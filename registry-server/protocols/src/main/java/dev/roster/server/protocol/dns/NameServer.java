@@ -95,7 +95,8 @@ public final class NameServer {
             count(true, "limited");
             return CompletableFuture.completedFuture(query.referralToTcp());
         }
-        return CompletableFuture.completedFuture(query.name()).thenCompose(name -> resolve(query, name, MAX_ALIASES))
+        return CompletableFuture.completedFuture(query.name())
+                .thenCompose(name -> resolve(from, query, name, MAX_ALIASES))
                 .thenApply(answer -> {
                     byte[] reply = query.reply(answer, forwarders.exist());
                     count(query.byUdp(), Rcode.string(answer.code()));
@@ -107,16 +108,16 @@ public final class NameServer {
     }
 
     /** Follows aliases here, since stub resolvers do not. */
-    private CompletableFuture<Answer> resolve(Query query, Name name, int aliasesLeft) {
+    private CompletableFuture<Answer> resolve(InetAddress from, Query query, Name name, int aliasesLeft) {
         Answer own = zone.answer(name, query.type(), query.maxBytes()).orElse(null);
         if (own == null) {
             return forwarders.exist() && query.wantsRecursion()
-                    ? forwarders.ask(name, query.type())
+                    ? forwarders.ask(from, name, query.type())
                     : CompletableFuture.completedFuture(Answer.error(Rcode.REFUSED));
         }
         boolean follows = aliasesLeft > 0 && (query.type() == Type.A || query.type() == Type.AAAA);
         return own.alias().filter(_ -> follows)
-                .map(alias -> resolve(query, alias, aliasesLeft - 1).thenApply(own::followedBy))
+                .map(alias -> resolve(from, query, alias, aliasesLeft - 1).thenApply(own::followedBy))
                 .orElseGet(() -> CompletableFuture.completedFuture(own));
     }
 

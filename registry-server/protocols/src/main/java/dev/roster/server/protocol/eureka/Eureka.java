@@ -39,7 +39,7 @@ public final class Eureka implements HttpHandler {
 
     private record Call(Operation operation, BiFunction<Caller, Request, CompletableFuture<Reply>> work) {}
 
-    /** The executors that build responses. Each runs one task at a time, and rejects tasks when too many wait. */
+    /** The executors that build responses. Each runs one task at a time. */
     public record Lanes(Executor fullFetches, Executor others) {}
 
     /** Creates the API for the pipeline's namespace, which must be that of the index. */

@@ -12,8 +12,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import org.springframework.context.annotation.Bean;
@@ -23,13 +23,6 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnProtocol(Protocol.EUREKA)
 class EurekaConfiguration {
-
-    /**
-     * Limit (Eureka): Queued full fetches, and as many other reads; more get 503.
-     *
-     * <p>Reads that may queue for one thread. Most of them wait for the same response.
-     */
-    private static final int MAX_WAITING_READS = 4096;
 
     private static final int IDLE_SECONDS = 60;
 
@@ -43,9 +36,9 @@ class EurekaConfiguration {
         return new Routes(Protocol.EUREKA, List.of(), Map.of("/eureka", eureka));
     }
 
-    /** Its thread ends when idle, so it needs no shutdown. */
+    /** Its thread ends when idle, so it needs no shutdown. {@link ResponseCache} bounds its queue. */
     private static Executor lane(String name) {
-        return new ThreadPoolExecutor(0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING_READS),
+        return new ThreadPoolExecutor(0, 1, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
                 Thread.ofPlatform().daemon().name(name).factory());
     }
 }

@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.server.platform.FairLimit;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistrySnapshot;
@@ -11,7 +12,6 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Rights;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * with the number of clients, however fast the registry changes.
  */
 final class ResponseCache {
+
+    /** Limit (Eureka): Queued full fetches, and as many other reads; more get 503. */
+    static final int MAX_WAITING_READS = 4096;
 
     /** Holds the largest registry in both formats, beside thousands of small responses. */
     private static final long MAX_BYTES = 32L * 1024 * 1024;
@@ -43,6 +46,8 @@ final class ResponseCache {
     private final Eureka.Lanes lanes;
     private final LongSupplier nanos;
     private final Listings listings;
+    private final FairLimit<String> waitingFullFetches = new FairLimit<>(MAX_WAITING_READS);
+    private final FairLimit<String> waitingOthers = new FairLimit<>(MAX_WAITING_READS);
 
     /** Orders requests relative to the starts of builds. */
     private final AtomicLong turns = new AtomicLong();
@@ -83,12 +88,15 @@ final class ResponseCache {
 
     private CompletableFuture<Reply> queue(Caller caller, Key key) {
         long asked = turns.incrementAndGet();
-        try {
-            return CompletableFuture.supplyAsync(() -> make(caller, key, asked),
-                    key.question.listsAll() ? lanes.fullFetches() : lanes.others());
-        } catch (RejectedExecutionException e) {
+        boolean full = key.question.listsAll();
+        FairLimit<String> waiting = full ? waitingFullFetches : waitingOthers;
+        if (!waiting.tryTake(caller.name(), 1)) {
             throw Reply.refusal(ProblemKind.OVERLOADED, "Too many reads are waiting; try again or ask another member");
         }
+        return CompletableFuture.supplyAsync(() -> {
+            waiting.give(caller.name(), 1);
+            return make(caller, key, asked);
+        }, full ? lanes.fullFetches() : lanes.others());
     }
 
     private Reply make(Caller caller, Key key, long asked) {

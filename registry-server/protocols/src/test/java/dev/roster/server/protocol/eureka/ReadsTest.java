@@ -33,7 +33,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -257,14 +256,21 @@ class ReadsTest {
     }
 
     @Test
-    void aFullLaneIsOverload() {
-        Reads full = reads(index, _ -> {
-            throw new RejectedExecutionException();
-        });
+    void aFullLaneIsOverloadForTheUserWhoFilledIt() {
+        List<Runnable> lane = new ArrayList<>();
+        Reads full = reads(index, lane::add);
+        for (int i = 0; i < ResponseCache.MAX_WAITING_READS; i++) {
+            assertThat(full.answer(EDITOR, EVERYTHING, Format.JSON)).isNotDone();
+        }
 
         assertThatThrownBy(full.answer(EDITOR, EVERYTHING, Format.JSON)::join).cause()
                 .isInstanceOf(ProblemException.class)
                 .hasMessageContaining("Too many reads");
+        var ofAnother = full.answer(new Caller("another", Role.READER, Caller.Means.TOKEN, "127.0.0.1", null),
+                EVERYTHING, Format.JSON);
+        lane.forEach(Runnable::run);
+        assertThat(ofAnother).isCompleted();
+        assertThat(full.answer(EDITOR, EVERYTHING, Format.XML)).isNotDone();
     }
 
     /** Polls as a client does, and returns the numbers of the polls that were refused. */

@@ -1,5 +1,6 @@
 package dev.roster.server.protocol.nacos.naming;
 
+import dev.roster.server.platform.FairLimit;
 import dev.roster.server.protocol.nacos.Json;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.Caller;
@@ -49,6 +50,7 @@ public final class UdpSubscribers {
     private final LongSupplier nanoTime;
     private final Map<Target, Entry> entries = new HashMap<>();
     private final Map<InetAddress, Integer> counts = new HashMap<>();
+    private final FairLimit<String> places = new FairLimit<>(MAX_SUBSCRIPTIONS);
 
     /** The last push, which the other subscribers of its service get next. Confined to the lane. */
     private Map.@Nullable Entry<List<?>, byte[]> last;
@@ -62,7 +64,7 @@ public final class UdpSubscribers {
 
     private record Target(InetSocketAddress socket, Query query) {}
 
-    private record Entry(Subscription subscription, long polledAtNanos) {}
+    private record Entry(String user, Subscription subscription, long polledAtNanos) {}
 
     /** Takes a single-threaded executor that encodes and sends all pushes. */
     public UdpSubscribers(Lookups lookups, Reauthorization reauthorization, Sender sender, Executor lane,
@@ -84,18 +86,20 @@ public final class UdpSubscribers {
     void polled(Caller caller, int port, Query query, RegistrySnapshot seen) {
         if (port >= MIN_PORT) {
             Target target = new Target(new InetSocketAddress(InetAddress.ofLiteral(caller.address()), port), query);
-            add(target, new Subscription(lookups.index(caller, query.key().namespace()), caller, query.key(), lane,
-                    now -> push(caller, target, now)), seen);
+            add(caller.name(), target,
+                    new Subscription(lookups.index(caller, query.key().namespace()), caller, query.key(), lane,
+                            now -> push(caller, target, now)),
+                    seen);
         }
     }
 
-    private synchronized void add(Target target, Subscription subscription, RegistrySnapshot seen) {
+    private synchronized void add(String user, Target target, Subscription subscription, RegistrySnapshot seen) {
         // Keep an existing one: a client ignores the poll response after a push, so its change must be pushed.
         Entry known = entries.computeIfPresent(target,
-                (_, entry) -> new Entry(entry.subscription, nanoTime.getAsLong()));
+                (_, entry) -> new Entry(entry.user, entry.subscription, nanoTime.getAsLong()));
         InetAddress address = target.socket.getAddress();
-        if (known == null && entries.size() < MAX_SUBSCRIPTIONS && counts.getOrDefault(address, 0) < MAX_PER_ADDRESS) {
-            entries.put(target, new Entry(subscription, nanoTime.getAsLong()));
+        if (known == null && counts.getOrDefault(address, 0) < MAX_PER_ADDRESS && places.tryTake(user, 1)) {
+            entries.put(target, new Entry(user, subscription, nanoTime.getAsLong()));
             counts.merge(address, 1, Integer::sum);
             subscription.followFrom(seen);
         }
@@ -105,6 +109,7 @@ public final class UdpSubscribers {
         Entry entry = entries.remove(target);
         if (entry != null) {
             entry.subscription.end();
+            places.give(entry.user, 1);
             counts.computeIfPresent(target.socket.getAddress(), (_, count) -> count == 1 ? null : count - 1);
         }
     }
