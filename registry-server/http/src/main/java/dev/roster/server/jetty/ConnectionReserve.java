@@ -28,7 +28,8 @@ public final class ConnectionReserve implements SelectorManager.AcceptListener {
 
     @Override
     public void onAccepting(SelectableChannel channel) {
-        if (channel instanceof SocketChannel socket && socket.socket().getInetAddress() instanceof InetAddress client) {
+        if (channel instanceof SocketChannel socket) {
+            InetAddress client = socket.socket().getInetAddress();
             if (places.tryTake(client, 1)) {
                 open.put(channel, client);
             } else {
