@@ -15,6 +15,7 @@ import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.DataVersionUnknownException;
+import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.io.IOException;
@@ -181,6 +182,11 @@ public final class Restoration {
                     new Restore(Key.of(prefix), ontoEmpty, new PutKey(RestoreMark.KEY, mark))));
             restored = true;
             return result;
+        } catch (StateFullException e) {
+            throw new StateFullException(e.limitBytes(), e.retryAfter(),
+                    ("a restore needs room for its file (%d MiB) beside the current data."
+                            + " Nothing was changed. Free that space, or restore into an empty cluster")
+                            .formatted((Files.size(file.path()) >> 20) + 1));
         } finally {
             if (!restored) {
                 removeParts(prefix);
