@@ -60,10 +60,32 @@ class FullStoreIncidentIT {
         }
         assertThat(putKey(ann, "locks/orders")).isLessThan(300);
 
+        revertByAChangeSet(admin);
+        rollBackUntilRejected(admin);
+        assertThat(ann.publish("prod/configs/stock", "text", "still room", 1).statusCode()).isEqualTo(200);
+
         admin.purge("staging");
 
         assertThat(admin.ok("GET", "cluster/space", "", 0).path("bytes").asLong()).isLessThan(2L << 20);
         assertThat(admin.publish("staging/configs/other", "text", large, 0).statusCode()).isEqualTo(201);
+    }
+
+    private static void revertByAChangeSet(ApiUser user) {
+        String set = "namespaces/prod/change-sets/"
+                + user.ok("POST", "namespaces/prod/change-sets", "{'title': 'Back'}", 0).path("id").asString();
+        user.ok("PUT", set + "/drafts/orders", "{'action': 'roll_back', 'baseVersion': 3, 'toVersion': 1}", 1);
+        user.ok("POST", set + "/actions", "{'action': 'publish'}", 2);
+    }
+
+    /** Together with its new items, this is more than the share of the namespace. */
+    private static void rollBackUntilRejected(ApiUser user) {
+        for (int n = 0; user.publish("prod/configs/batch" + n, "text", "x".repeat(14_000), 0).statusCode() < 300; n++) {
+            assertThat(n).isLessThan(100);
+        }
+        for (int version = 1; user.send("POST", "namespaces/prod/configs/batch0/rollback", "{'toVersion': 1}", version)
+                .statusCode() != 503; version++) {
+            assertThat(version).isLessThan(100);
+        }
     }
 
     private static int putKey(ApiUser user, String key) {

@@ -31,6 +31,8 @@ import dev.roster.server.store.ReadView;
 import dev.roster.server.store.RecordingView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException.StateFullException;
+import dev.roster.server.store.StoreException.StoreFullException;
 import dev.roster.server.store.Txn;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Instant;
@@ -238,6 +240,16 @@ public final class ConfigReleases {
             upstream.check(view, proposal.versions(), now);
         }
         return proposal.versions();
+    }
+
+    /** Returns whether the store has room for a plan now. */
+    public boolean hasRoom(ReadView view, ChangePlan plan) {
+        try {
+            store.previewRoom(rules.previewing().decide(view, plan, null).operations());
+            return true;
+        } catch (StateFullException | StoreFullException e) {
+            return false;
+        }
     }
 
     /** Returns the rules for single changes in a view, to find out which of many would be rejected. */

@@ -7,6 +7,11 @@ public sealed interface ItemChange {
 
     ItemKey item();
 
+    /** Returns whether it only brings back an earlier state. */
+    default boolean reverts() {
+        return this instanceof RollBack || this instanceof Undelete || this instanceof Repair;
+    }
+
     /**
      * Publishes a document as the next version.
      *

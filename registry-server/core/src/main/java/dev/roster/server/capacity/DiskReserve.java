@@ -98,8 +98,9 @@ public final class DiskReserve {
         // An entry is stored twice, before and after it is sealed.
         long total = sum(writes) + sum(reads) + (entries == null ? 0 : 2 * entries);
         String caller = IncidentSteps.caller();
-        Tier tier = Tier.of(total, caller != null);
-        long room = bytesLeft - (tier == Tier.SMALL_IN_INCIDENT ? 0 : LAST_BYTES);
+        Tier tier = IncidentSteps.tier(total);
+        boolean smallStep = caller != null && total <= Owner.SMALL_BYTES;
+        long room = bytesLeft - (smallStep ? 0 : LAST_BYTES);
         if (total >= room) {
             throw usedUp();
         }
@@ -109,7 +110,7 @@ public final class DiskReserve {
             return;
         }
         Account account = new Account(caller, tier);
-        int part = tier == Tier.SMALL_IN_INCIDENT ? CALLER_PART_SMALL : CALLER_PART_LARGE;
+        int part = smallStep ? CALLER_PART_SMALL : CALLER_PART_LARGE;
         if (ofCallers.getOrDefault(account, 0L) > ofMember / part) {
             throw new StoreFullException(RETRY, account.usedUp());
         }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Growth {
     private final Map<Owner, Long> bytes = new HashMap<>();
-    private final Map<String, Long> byCaller = new HashMap<>();
+    private final Map<Account, Long> byCaller = new HashMap<>();
     private Revision counted;
 
     Growth(Revision since) {
@@ -30,7 +30,7 @@ final class Growth {
         return bytes.getOrDefault(owner, 0L);
     }
 
-    long ofCaller(String caller) {
+    long ofCaller(Account caller) {
         return byCaller.getOrDefault(caller, 0L);
     }
 
@@ -55,15 +55,24 @@ final class Growth {
         long added = 0;
         for (KeyEvent event : events) {
             // Staged parts are deleted by the commit that they were for.
-            long removed = add(event.previous(), -1);
-            added += add(event.current(), 1) - (event.current() == null && isLeased(event.previous()) ? 0 : removed);
+            added += weigh(event.current())
+                    - (event.current() == null && isLeased(event.previous()) ? 0 : weigh(event.previous()));
         }
-        if (added > Owner.SMALL_BYTES) {
-            long total = added;
-            events.stream().map(KeyEvent::current).filter(Objects::nonNull)
-                    .flatMap(stored -> AuditEntry.storedAs(stored).stream())
-                    .filter(entry -> IncidentSteps.includes(entry.action())).findFirst()
-                    .ifPresent(entry -> byCaller.merge(entry.caller(), total, Long::sum));
+        AuditEntry step = added <= 0
+                ? null
+                : events.stream().map(KeyEvent::current).filter(Objects::nonNull)
+                        .flatMap(stored -> AuditEntry.storedAs(stored).stream())
+                        .filter(entry -> IncidentSteps.includes(entry.action(), entry.target())).findFirst()
+                        .orElse(null);
+        for (KeyEvent event : events) {
+            add(event.previous(), -1, step != null);
+            add(event.current(), 1, step != null);
+        }
+        if (step != null) {
+            Tier tier = IncidentSteps.tier(step.action(), added);
+            if (tier.isHalved()) {
+                byCaller.merge(new Account(step.caller(), tier), added, Long::sum);
+            }
         }
     }
 
@@ -72,13 +81,18 @@ final class Growth {
     }
 
     /** Returns the bytes that count for a caller. */
-    private long add(@Nullable KeyValue stored, int sign) {
-        if (stored == null) {
-            return 0;
+    private static long weigh(@Nullable KeyValue stored) {
+        return stored == null || Owner.of(stored).equals(Owner.AUDIT_LOG) ? 0 : stored.memoryBytes();
+    }
+
+    /** The versions that an incident adds count only for their caller, or rollbacks would use up the share of a namespace. */
+    private void add(@Nullable KeyValue stored, int sign, boolean incident) {
+        if (stored != null) {
+            Owner owner = Owner.of(stored);
+            if (!incident || !owner.area().equals("config") || isLeased(stored)) {
+                owner.withNamespace().forEach(one -> bytes.merge(one, sign * stored.memoryBytes(), Growth::sum));
+            }
         }
-        Owner owner = Owner.of(stored);
-        owner.withNamespace().forEach(one -> bytes.merge(one, sign * stored.memoryBytes(), Growth::sum));
-        return owner.equals(Owner.AUDIT_LOG) ? 0 : stored.memoryBytes();
     }
 
     /** Returns null for zero, so that a map drops the entry. */

@@ -29,7 +29,7 @@ public final class Reserve {
     /** Where even modest callers stop: twice the part of a namespace. */
     private static final int MAX_SHARES = 8;
 
-    /** The small steps of a caller may take the limit divided by this, on all members together. */
+    /** The small steps of a caller in one tier may take the limit divided by this, on all members together. */
     private static final int CALLER_PART = 256;
 
     /** The audit log may grow by the limit divided by this. */
@@ -190,11 +190,19 @@ public final class Reserve {
 
     private Payers decide(Demand demand, ReadView view) {
         String caller = IncidentSteps.caller();
-        Tier tier = Tier.of(demand.total(), caller != null);
-        requireRoom(tier, totalInFlight + demand.total());
-        return caller == null
-                ? decideByOwners(demand, tier, view)
-                : decideByCaller(new Account(caller, tier), demand, view);
+        Tier tier = IncidentSteps.tier(demand.total());
+        if (caller == null) {
+            requireRoom(tier, totalInFlight + demand.total());
+            return decideByOwners(demand, tier, view);
+        }
+        try {
+            return decideByCaller(new Account(caller, tier), demand, view);
+        } catch (StateFullException e) {
+            if (tier != Tier.KILL_SWITCH || demand.total() > Owner.SMALL_BYTES) {
+                throw e;
+            }
+            return decideByCaller(new Account(caller, Tier.SMALL_IN_INCIDENT), demand, view);
+        }
     }
 
     /** Rejects a write that only its tier limits. */
@@ -222,14 +230,15 @@ public final class Reserve {
 
     /** A caller's first large step always passes. Further ones pass while they leave as much as the caller has taken. */
     private Payers decideByCaller(Account account, Demand demand, ReadView view) {
+        requireRoom(account.tier(), totalInFlight + demand.total());
         Charges charges = charged.computeIfAbsent(account, _ -> new Charges());
         long used = charges.used(view);
         boolean usedUp;
-        if (account.tier() == Tier.SMALL_IN_INCIDENT) {
+        if (!account.tier().isHalved()) {
             usedUp = used > limit() / CALLER_PART / Math.max(1, members.getAsInt());
         } else {
             Growth known = growth;
-            used = Math.max(used, known == null ? 0 : known.ofCaller(account.caller()));
+            used = Math.max(used, known == null ? 0 : known.ofCaller(account));
             usedUp = used > 0 && used + 2 * demand.total() > account.tier().end(limit()) - size() - totalInFlight;
         }
         if (usedUp) {

@@ -1,15 +1,23 @@
 package dev.roster.server.capacity;
 
-/** A kind of write, and the size of the store at which it ends. */
+/** A kind of write, and the size of the store at which it ends. A caller has a separate share in each. */
 enum Tier {
-    LARGE(0), LARGE_IN_INCIDENT(1), SMALL(2), SMALL_IN_INCIDENT(3);
+    LARGE(0), LARGE_IN_INCIDENT(1), SMALL(2),
+
+    /** Writes a whole flag set, so it must outlast rollbacks whatever its size. */
+    KILL_SWITCH(2.5),
+
+    SMALL_IN_INCIDENT(3),
+
+    /** These two are the way out, which a caller's other steps must not close. */
+    ACCESS(3), MAKING_ROOM(3);
 
     /** The engine accepts four steps beyond the limit. The last is for deletions and the audit log. */
     static final int STEPS_PER_LIMIT = 64;
 
-    private final int stepsBeyondLimit;
+    private final double stepsBeyondLimit;
 
-    Tier(int stepsBeyondLimit) {
+    Tier(double stepsBeyondLimit) {
         this.stepsBeyondLimit = stepsBeyondLimit;
     }
 
@@ -20,7 +28,13 @@ enum Tier {
         return incident ? SMALL_IN_INCIDENT : SMALL;
     }
 
+    /** Returns whether a caller's share is half of what is left, instead of a fixed part. */
+    boolean isHalved() {
+        return this == LARGE_IN_INCIDENT || this == KILL_SWITCH;
+    }
+
     long end(long limit) {
-        return limit + stepsBeyondLimit * (limit / STEPS_PER_LIMIT);
+        long step = limit / STEPS_PER_LIMIT;
+        return limit + (long) (stepsBeyondLimit * step);
     }
 }

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AuditContext {
 
+    /** In the target of a publication that only brings back earlier states. A full store treats it like a rollback. */
+    public static final String REVERTS = "reverts";
+
     /** Maximum number of changes listed in one entry; a change set can have 200. */
     static final int MAX_CHANGES = 50;
 

@@ -128,6 +128,23 @@ class ReserveTest {
     }
 
     @Test
+    void rollbacksLeaveTheirCallerTheKillSwitchAndTheWayOut() {
+        fill();
+        for (String user : List.of("ann", "bob", "eve", "joe", "kim", "lee", "max")) {
+            untilRefused(user, "config.rollback", n -> put("config/version/prod/" + user + "/" + n, 20_000));
+        }
+        assertThat(untilRefused("ann", "config.rollback", n -> put("config/version/prod/b/" + n, 3000)))
+                .isLessThan(100);
+
+        assertThat(untilRefused("ann", "flag.switch", n -> put("config/version/prod/roster.flags.a/" + n, 30_000)))
+                .isBetween(10, 20);
+        as("bob", "flag.switch", () -> commit(put("config/version/prod/roster.flags.b/2", 30_000)));
+        as("ann", "console-session.open", () -> commit(put("security/token/next", SMALL)));
+        as("ann", "config.set-history-policy", () -> commit(put("config/policy/staging", SMALL)));
+        commit(put("registry/prod/orders!new", SMALL));
+    }
+
+    @Test
     void smallStepsOfAnIncidentHaveRoomWhenAllElseIsUsedUp() {
         fill();
         untilRefused(n -> put("registry/n" + n + "/s!i", 15_000));

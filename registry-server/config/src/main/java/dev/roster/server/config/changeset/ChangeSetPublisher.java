@@ -273,6 +273,10 @@ public final class ChangeSetPublisher {
             List<DraftEntry> chosen = chosen(set, items);
             List<ItemChange> changes = chosen.stream().map(entry -> Drafts.change(view, set, entry)).map(finish)
                     .toList();
+            if (changes.stream().anyMatch(ItemChange::reverts)
+                    && changes.stream().allMatch(one -> one.reverts() || one instanceof ItemChange.Delete)) {
+                AuditContext.addToTarget(AuditContext.REVERTS, true);
+            }
             return new ChangePlan(author.name(), changes,
                     List.of(ChangeSetUpdate.unchanged(view, key)),
                     versions -> {

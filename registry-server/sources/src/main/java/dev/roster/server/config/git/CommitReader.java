@@ -119,13 +119,8 @@ final class CommitReader {
         slots.putAll(layout.of(files.stream().map(Entry::path).toList()));
         files.forEach(this::take);
         changed.forEach(this::judge);
-        changed.forEach((path, content) -> {
-            if (content instanceof Usable usable && after.containsKey(path)
-                    && !portion.includes(items, new ItemKey(namespace, slot(path).item()),
-                            usable.publication().content())) {
-                reject(path, FileWarning.of(path, "is held back for lack of space"));
-            }
-        });
+        changed.keySet().stream().filter(path -> after.containsKey(path) && portion.held().contains(slot(path).item()))
+                .forEach(path -> reject(path, FileWarning.of(path, "is held back for lack of space")));
         if (!faults.isEmpty()) {
             holdBack();
         }

@@ -6,6 +6,7 @@ import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.LargeChanges;
@@ -39,6 +40,7 @@ import dev.roster.server.store.Txn;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -58,6 +60,7 @@ import org.slf4j.LoggerFactory;
 public final class GitFetcher {
     /** An attempt fails only if another one succeeded or the source was changed. */
     private static final int MAX_ATTEMPTS = 4;
+    private static final Caller REPOSITORY = new Caller("(git)", Role.EDITOR, Caller.Means.NONE, "(git)", null);
     private static final Logger log = LoggerFactory.getLogger(GitFetcher.class);
 
     private final Store store;
@@ -201,22 +204,26 @@ public final class GitFetcher {
                 String reason = "The commit cannot be stored as a whole, because the "
                         + (e instanceof StateFullException ? "store is" : "disk is nearly")
                         + " full. Revert what it adds, or ask an admin to free space";
-                return publishPortion(branch, reason);
+                return publishPortion(branch, whole, reason);
             }
         }
 
-        private @Nullable Failure publishPortion(Branch branch, String reason) {
+        private @Nullable Failure publishPortion(Branch branch, Difference whole, String reason) {
+            ReadView now = requireUnchanged(store.view());
             List<FileWarning> held = List.of();
-            for (Portion portion : List.of(Portion.REVERTS, Portion.SMALL)) {
+            for (Portion portion : Portion.of(new ConfigView(now), whole.changes(),
+                    change -> AuditContext.onBehalfOf(REPOSITORY,
+                            () -> releases.hasRoom(now, ChangePlan.of(REPOSITORY.name(), List.of(change))
+                                    .exempt(WriteRules.Exemption.GIT_COMMIT))))) {
                 try {
                     Difference part = read(branch, portion).withReason(reason);
                     if (!part.changes().isEmpty()) {
                         publish(branch.head(), part, portion);
                         return part.failure();
                     }
-                    held = part.failure() == null ? held : part.failure().faults();
+                    held = part.failure() == null || !held.isEmpty() ? held : part.failure().faults();
                 } catch (FailedException | StateFullException | StoreFullException e) {
-                    log.debug("Namespace {} cannot publish the portion {} either", namespace, portion, e);
+                    log.debug("Namespace {} cannot publish a part of its commit either", namespace, e);
                 }
             }
             throw FailedException.refused(branch.head(), reason, held);
@@ -224,11 +231,14 @@ public final class GitFetcher {
 
         private void publish(Commit head, Difference difference, Portion portion) {
             // The reserve for incidents is shared out by caller, and one repository must not use up that of another.
-            boolean reverts = portion == Portion.REVERTS;
-            String name = reverts ? "(git " + namespace + ")" : "(git)";
-            AuditContext.Act act = new AuditContext.Act(new Caller(name, Role.EDITOR, Caller.Means.NONE, "(git)", null),
-                    reverts ? "config.publish-revert" : "config.publish-commit",
-                    Map.of("namespace", namespace.value(), "commit", head.id()), null);
+            Caller caller = portion.reverts()
+                    ? new Caller("(git " + namespace + ")", Role.EDITOR, Caller.Means.NONE, REPOSITORY.address(), null)
+                    : REPOSITORY;
+            Map<String, String> target = new HashMap<>(Map.of("namespace", namespace.value(), "commit", head.id()));
+            if (portion.reverts()) {
+                target.put(AuditContext.REVERTS, "true");
+            }
+            AuditContext.Act act = new AuditContext.Act(caller, "config.publish-commit", target, null);
             try {
                 if (!AuditContext.during(act, () -> commit(head, difference))) {
                     throw new OvertakenException();

@@ -59,6 +59,20 @@ class GitInFullStoreTest extends GitFixture {
     }
 
     @Test
+    void aFileThatHasUsedUpItsShareHoldsBackNoLargerOne() {
+        follow(Edits.REFUSE, Map.of("batch.yml", "a: 1", "orders.yml", "a: 1"));
+        for (int n = 0; full.fetch() == null; n++) {
+            assertThat(n).isLessThan(30);
+            host.commit(Map.of("batch.yml", "a: " + n + "x".repeat(6000)));
+        }
+
+        host.commit(Map.of("orders.yml", "a: " + "x".repeat(7000)));
+
+        assertThat(full.fetch().faults()).extracting(FileWarning::file).containsExactly("batch.yml");
+        assertThat(last("orders").version()).isEqualTo(2);
+    }
+
+    @Test
     void publishesTheRevertOfALargeFile() {
         follow(Edits.REFUSE, Map.of("orders.yml", LARGE, "stock.yml", "a: 1"));
         push(Map.of("orders.yml", "a: bad"));
