@@ -26,7 +26,9 @@ record FlagForm(List<Variant> variants, String defaultVariant, List<Condition> c
     /** Keeps the form within the server's limit on fields. */
     static final int MAX_ROWS = 50;
 
-    private static final List<String> METADATA = List.of("description", "owner", "expires", "permanent");
+    /** In the metadata, unless the flag already has it as a field of its own. */
+    private static final String DESCRIPTION = "description";
+    private static final List<String> METADATA = List.of(DESCRIPTION, "owner", "expires", "permanent");
 
     /** @param value as JSON */
     record Variant(String name, String value, String percent) {}
@@ -60,7 +62,8 @@ record FlagForm(List<Variant> variants, String defaultVariant, List<Condition> c
         FlagJson.fields(flag.definition().get("variants")).forEach(
                 (name, value) -> variants
                         .add(new Variant(name, FlagJson.compact(value), percents.getOrDefault(name, ""))));
-        Map<String, @Nullable Object> own = FlagJson.fields(flag.definition().get("metadata"));
+        Map<String, @Nullable Object> own = new HashMap<>(FlagJson.fields(flag.definition().get("metadata")));
+        own.put(DESCRIPTION, flag.definition().getOrDefault(DESCRIPTION, own.get(DESCRIPTION)));
         return new FlagForm(variants, Condition.line(flag.defaultVariant()), conditions, targeting,
                 METADATA.stream().collect(Collectors.toMap(name -> name, name -> Condition.line(own.get(name)))));
     }
@@ -106,15 +109,16 @@ record FlagForm(List<Variant> variants, String defaultVariant, List<Condition> c
             }
         }
         Map<String, @Nullable Object> entries = new LinkedHashMap<>(FlagJson.fields(old.get("metadata")));
+        Map<String, @Nullable Object> flag = new LinkedHashMap<>(old);
         for (String name : METADATA) {
+            Map<String, @Nullable Object> place = name.equals(DESCRIPTION) && old.containsKey(name) ? flag : entries;
             String text = metadata.getOrDefault(name, "");
             if (text.isEmpty()) {
-                entries.remove(name);
+                place.remove(name);
             } else {
-                entries.put(name, name.equals("permanent") ? Boolean.valueOf(text) : text);
+                place.put(name, name.equals("permanent") ? Boolean.valueOf(text) : text);
             }
         }
-        Map<String, @Nullable Object> flag = new LinkedHashMap<>(old);
         flag.putIfAbsent("state", "ENABLED");
         flag.put("variants", values);
         flag.put("defaultVariant", defaultVariant.isEmpty() ? null : defaultVariant);

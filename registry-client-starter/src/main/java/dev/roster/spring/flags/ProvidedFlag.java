@@ -16,12 +16,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Evaluates a flag with OpenFeature's types, and remembers that it was used. Thread-safe. */
 final class ProvidedFlag {
+    private static final Logger LOG = LoggerFactory.getLogger(ProvidedFlag.class);
+
     private final Flag flag;
     private final ImmutableMetadata metadata;
     private final AtomicBoolean used;
+    private volatile boolean warned;
 
     /** @param previous the same flag in the set's previous version, whose use may not be reported yet */
     ProvidedFlag(Flag flag, @Nullable ProvidedFlag previous) {
@@ -64,6 +69,10 @@ final class ProvidedFlag {
             used.set(true);
         }
         FlagResult result = flag.evaluate(name -> context == null ? null : toJson(context.getValue(name)), clock);
+        if (result.errorMessage() != null && result.errorCode() == null && !warned) {
+            warned = true;
+            LOG.warn("Flag '{}': {}", flag.key(), result.errorMessage());
+        }
         Object value = result.value();
         if (value == null) {
             return new ProviderEvaluation<>(fallback, null, result.reason(),

@@ -17,6 +17,7 @@ final class Evaluation {
     private final InstantSource clock;
     private final long mostSteps;
     private long steps;
+    private boolean numberAsKey;
 
     /** Inside {@code map}, {@code some} and the like, the current element replaces the context. */
     private int loops;
@@ -45,6 +46,15 @@ final class Evaluation {
             charge(value instanceof List<?> list ? 1L + list.size() : 1);
         }
         return value;
+    }
+
+    /** Notes that {@code fractional} has chosen nothing because its key is a number. */
+    void noteNumberAsKey() {
+        numberAsKey = true;
+    }
+
+    boolean hadNumberAsKey() {
+        return numberAsKey;
     }
 
     long steps() {

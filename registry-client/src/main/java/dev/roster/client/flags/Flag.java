@@ -8,6 +8,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A compiled flag. Thread-safe; do not modify the maps and values that it returns. */
 public final class Flag {
+    private static final String NUMBER_AS_KEY = "The key of fractional is a number, so the default variant applies."
+            + " To split by it, make it a string: {\"cat\": [{\"var\": \"name\"}]}";
+
     private final String key;
     private final Map<String, @Nullable Object> definition;
     private final Map<String, Object> variants;
@@ -61,6 +64,9 @@ public final class Flag {
             return FlagResult.error("GENERAL", "The rule of " + key + " takes over " + allowance + " steps");
         } finally {
             budget.spend(evaluation.steps());
+        }
+        if (chosen == null && evaluation.hadNumberAsKey()) {
+            return new FlagResult(fallback.value(), fallback.variant(), fallback.reason(), null, NUMBER_AS_KEY);
         }
         FlagResult result = chosen == null ? fallback : matches.get(Coercion.text(chosen));
         return result != null

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
  * @param value null if the caller's own default applies
  * @param variant the name of the value
  * @param errorCode null unless the reason is {@code ERROR}
+ * @param errorMessage without a code, a warning about a valid result
  */
 public record FlagResult(@Nullable Object value, @Nullable String variant, String reason, @Nullable String errorCode,
         @Nullable String errorMessage) {

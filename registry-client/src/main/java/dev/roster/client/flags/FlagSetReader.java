@@ -69,7 +69,12 @@ final class FlagSetReader {
     private Flag flag(String key, Map<String, @Nullable Object> fields, Map<String, Object> shared,
             RuleCompiler compiler) {
         String path = "flags." + key + ".";
-        checkFields(path, fields, List.of("state", "variants", "defaultVariant", "targeting", "metadata"));
+        checkFields(path, fields,
+                List.of("state", "variants", "defaultVariant", "targeting", "metadata", "description"));
+        Object description = fields.get("description");
+        if (description != null && !(description instanceof String)) {
+            reject(path + "description", description, "a string");
+        }
         Map<String, Object> metadata = new LinkedHashMap<>(shared);
         metadata.putAll(metadata(path + "metadata", fields.get("metadata")));
 

@@ -21,7 +21,11 @@ final class Fractional implements Rule {
 
     @Override
     public @Nullable Object apply(Evaluation evaluation) {
-        if (!(evaluation.value(key) instanceof String text)) {
+        Object given = evaluation.value(key);
+        if (!(given instanceof String text)) {
+            if (given instanceof Number) {
+                evaluation.noteNumberAsKey();
+            }
             return null;
         }
         long[] ends = new long[weights.length];

@@ -40,7 +40,7 @@ final class Operators {
         define("var", 1, 2, Operators::variable);
         define("missing", 1, MANY, args -> e -> missing(merge(args, e), e));
         define("missing_some", 2, 2, args -> e -> missingSome(args, e));
-        define("if", 2, MANY, args -> e -> choose(args, e));
+        define("if", 1, MANY, args -> e -> choose(args, e));
         define("and", 1, MANY, args -> e -> firstThatIs(false, args, e));
         define("or", 1, MANY, args -> e -> firstThatIs(true, args, e));
         test("!", 1, args -> e -> !truthy(e.value(args[0])));

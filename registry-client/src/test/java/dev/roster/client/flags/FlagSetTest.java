@@ -54,6 +54,7 @@ class FlagSetTest {
             {'or':[0,'',[],'x']} | 'x'
             {'and':[1,0,2]} | 0
             {'if':[false,1,false,2]} | null
+            {'if':['a']} | 'a'
             {'substr':[{'var':'email'},2,-4]} | 'example'
             {'missing_some':[2,['age','x']]} | ['x']
             {'all':[[],true]} | false
@@ -112,6 +113,21 @@ class FlagSetTest {
                 .formatted(Collections.nCopies(64, 0), operator);
 
         assertThat(evaluate(with("targeting", rule), "f").errorMessage()).contains("steps");
+    }
+
+    @Test
+    void warnsOfANumberAsTheKeyOfASplitUnlessItIsMadeAString() {
+        Flag plain = FlagSet.parse(with("targeting", "{'fractional':[{'var':'t'},['on',1],['off',1]]}")).flags()
+                .get("f");
+        Flag cat = FlagSet.parse(with("targeting", "{'fractional':[{'cat':[{'var':'t'}]},['on',1],['off',1]]}")).flags()
+                .get("f");
+
+        assertThat(plain.evaluate(_ -> 7, CLOCK)).returns("off", FlagResult::variant)
+                .returns(null, FlagResult::errorCode)
+                .extracting(FlagResult::errorMessage).asString().contains("is a number");
+        for (int tenant : IntStream.range(0, 100).toArray()) {
+            assertThat(cat.evaluate(_ -> tenant, CLOCK)).isEqualTo(plain.evaluate(_ -> "" + tenant, CLOCK));
+        }
     }
 
     @Test

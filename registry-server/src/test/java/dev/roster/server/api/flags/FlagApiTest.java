@@ -52,6 +52,29 @@ class FlagApiTest extends ServerTest {
     }
 
     @Test
+    void showsADescriptionBesideTheMetadata() {
+        call("PUT", "/configs/roster.flags.demo",
+                document("json", SET.replace("\"state\"", "\"description\": \"Shows it\", \"state\"")));
+
+        assertThat(send(asAdmin(here + "/flags?set=demo")).body()).contains("\"description\":\"Shows it\"");
+    }
+
+    @Test
+    void warnsOfRulesThatCannotWorkButAcceptsThem() {
+        String set = document("json", SET.replace("{\"var\": \"staff\"}, \"on\"", """
+                {"starts_with": [{"var": "$flagd.flagkey"}, 4]}, {"fractional": ["email", ["on", 1], ["off", 1]]}"""));
+
+        assertThat(call("POST", "/configs/roster.flags.odd/check", set).body()).contains("never has a value",
+                "never matches", "a fixed key");
+        assertThat(call("PUT", "/configs/roster.flags.odd", set).statusCode()).isEqualTo(201);
+    }
+
+    @Test
+    void ignoresTheParametersOfEventStreams() {
+        assertThat(evaluate("orders", "?flagConfigEtag=abc&flagConfigLastModified=1", STAFF)).startsWith("200");
+    }
+
+    @Test
     void theBulkTagChangesWithTheResults() {
         String tag = send(json(asAdmin(ofrep("orders")), "POST", STAFF)).headers().firstValue("ETag").orElseThrow();
         HttpRequest.Builder again = asAdmin(ofrep("orders")).header("If-None-Match", tag);

@@ -28,6 +28,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
@@ -69,12 +70,17 @@ final class OfrepController {
                 .body(body(found.getFirst()));
     }
 
-    /** The entity tag is a hash of the results, because they also depend on the context and the time. */
+    /**
+     * The entity tag is a hash of the results, because they also depend on the context and the time. The two query parameters
+     * belong to event streams, and are ignored.
+     */
     @PostMapping(consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.READER)
     @NotAudited(because = "an evaluation is a read")
     ResponseEntity<Map<String, Object>> evaluateAll(Caller caller, @PathVariable String namespace,
-            @PathVariable List<String> sets, HttpServletRequest request) throws Exception {
+            @PathVariable List<String> sets, @RequestParam(required = false) @Nullable String flagConfigEtag,
+            @RequestParam(required = false) @Nullable String flagConfigLastModified, HttpServletRequest request)
+            throws Exception {
         Map<String, @Nullable Object> context = context(request);
         if (context == null) {
             return invalidContext(null);
@@ -125,7 +131,7 @@ final class OfrepController {
         putIfPresent(body, "variant", result.variant());
         body.put("reason", result.reason());
         putIfPresent(body, "errorCode", result.errorCode());
-        putIfPresent(body, "errorDetails", result.errorMessage());
+        putIfPresent(body, "errorDetails", result.errorCode() == null ? null : result.errorMessage());
         return body;
     }
 

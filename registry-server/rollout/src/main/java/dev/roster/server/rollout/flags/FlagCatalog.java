@@ -99,7 +99,9 @@ public final class FlagCatalog {
     private FeatureFlag describe(String set, Flag flag, SetUsage.Times times) {
         return new FeatureFlag(set, flag.key(), flag.enabled(), flag.type(), flag.defaultVariant(), flag.targeted(),
                 Objects.toString(flag.metadata().get("owner"), null),
-                Objects.toString(flag.metadata().get("description"), null), times.changed(), times.used(),
+                Objects.toString(flag.definition().getOrDefault("description", flag.metadata().get("description")),
+                        null),
+                times.changed(), times.used(),
                 staleness(flag, times));
     }
 

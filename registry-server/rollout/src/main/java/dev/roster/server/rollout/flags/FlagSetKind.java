@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Rejects invalid flag sets, and warns of one that no application seems to read. */
+/** Rejects invalid flag sets, and warns of ineffective rules and of a set that no application seems to read. */
 public final class FlagSetKind implements ItemKind {
 
     @Override
@@ -38,6 +38,10 @@ public final class FlagSetKind implements ItemKind {
         List<CheckFinding> findings = new ArrayList<>();
         FlagSet.parse(document.content()).problems()
                 .forEach(one -> findings.add(document.error(one.path(), one.problem(), one.expected())));
+        if (findings.isEmpty()) {
+            RuleWarnings.of(document.content())
+                    .forEach(one -> findings.add(document.warning(one.path(), one.problem(), one.expected())));
+        }
         ItemKey item = new ItemKey(document.namespace(), new ItemName(document.item()));
         String set = CompiledSets.name(item);
         if (!set.equals(FlagSet.SHARED) && document.mayRead(AccessScope.of(Kind.SERVICES, item.namespace(), set))
