@@ -42,13 +42,19 @@ class RoutingWeightsTest extends ServerTest {
     }
 
     private static List<Integer> weights(String json) {
-        return Pattern.compile("\"(?:weight|Passing)\":\"?(\\d+)").matcher(json).results()
+        return weights(json, "weight");
+    }
+
+    private static List<Integer> weights(String json, String field) {
+        return Pattern.compile("\"" + field + "\":\"?(\\d+)").matcher(json).results()
                 .map(found -> Integer.valueOf(found.group(1))).toList();
     }
 
     private void expect(Integer... weights) {
         await().atMost(PATIENCE).untilAsserted(() -> {
-            assertThat(weights(ask(Protocol.CONSUL, "/v1/health/service/weighed"))).containsExactly(weights);
+            String consul = ask(Protocol.CONSUL, "/v1/health/service/weighed");
+            assertThat(weights(consul, "Passing")).containsExactly(weights);
+            assertThat(weights(consul)).isEqualTo(Stream.of(weights).filter(weight -> weight != 1).toList());
             assertThat(weights(ask(Protocol.NACOS, "/nacos/v1/ns/instance/list?serviceName=weighed")))
                     .containsExactly(weights);
             assertThat(weights(ask(Protocol.EUREKA, "/eureka/apps/WEIGHED")))

@@ -78,6 +78,10 @@ final class ShownInstance {
         meta.computeIfAbsent("secure", _ -> registration.endpoint().secure() ? "true" : null);
         meta.computeIfAbsent("zone", _ -> registration.traits().zone());
         meta.computeIfAbsent("version", _ -> registration.traits().version());
+        if (instance.weight() != registration.traits().weight()) {
+            // Spring's weighted load balancer does not read Weights, where an operator or a routing rule has put this.
+            meta.put("weight", Integer.toString(ConsulTraits.passingWeight(instance)));
+        }
         return meta;
     }
 
