@@ -9280,7 +9280,8 @@ components:
         baseline: {type: string, description: Absent if it is compared with all other versions}
         phase: {$ref: '#/components/schemas/CanaryPhase'}
         reason: {$ref: '#/components/schemas/CanaryReason'}
-        percent: {type: integer, format: int32, description: Its share of the requests now}
+        percent: {type: integer, format: int32, description: The share of the requests that the plan gives it now}
+        actualPercent: {type: number, format: double, description: "Its share with the instances that are healthy now, of the requests that meet no rule's condition"}
         step: {type: integer, format: int32, description: From 1}
         steps: {type: array, items: {type: integer, format: int32}}
         interval: {type: string, format: duration}

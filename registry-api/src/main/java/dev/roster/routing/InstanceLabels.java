@@ -16,6 +16,11 @@ public record InstanceLabels(@Nullable String version, Collection<String> tags, 
         version = version != null ? version : metadata.getOrDefault("version", metadata.get("build.version"));
     }
 
+    /** Returns the version, or the empty text for an instance without one. */
+    public String versionOrEmpty() {
+        return version == null ? "" : version;
+    }
+
     /** Returns the labels of an instance. */
     public static InstanceLabels of(Instance instance) {
         return new InstanceLabels(instance.version(), instance.tags(), instance.metadata());

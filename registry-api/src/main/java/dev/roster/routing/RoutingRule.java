@@ -65,7 +65,11 @@ public record RoutingRule(@Nullable String name, Map<String, List<String>> heade
      * decides.
      */
     public <T> List<Share<T>> activeShares(List<T> instances, Function<T, InstanceLabels> labels) {
-        return split(instances, labels).stream()
+        return active(split(instances, labels));
+    }
+
+    <T> List<Share<T>> active(List<Share<T>> shares) {
+        return shares.stream()
                 .filter(share -> share.percent() > 0 && !(fallback && share.instances().isEmpty())).toList();
     }
 }

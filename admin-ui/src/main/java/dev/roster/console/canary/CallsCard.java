@@ -12,6 +12,7 @@ import dev.roster.console.session.Rights;
 import dev.roster.routing.RoutingRules;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,15 @@ public record CallsCard(ServiceCalls calls, @Nullable CanaryStatus canary, boole
     public List<VersionCalls> versions() {
         return calls.versions().stream().sorted(
                 Comparator.comparing(one -> canary == null || !one.version().equals(canary.version()))).toList();
+    }
+
+    /** Returns the canary's share of the requests; an older server reports only that of the plan. */
+    public double percent() {
+        return canary == null ? 0 : Objects.requireNonNullElse(canary.actualPercent(), (double) canary.percent());
+    }
+
+    public boolean differsFromPlan() {
+        return canary != null && percent() != canary.percent();
     }
 
     /** Returns the charts of the first versions. */

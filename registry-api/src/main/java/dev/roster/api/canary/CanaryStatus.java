@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param baseline the version that it is compared with; null for all others
  * @param phase whether it is running
  * @param reason what it waits for, or why it has ended
- * @param percent its share of the requests now
+ * @param percent the share of the requests that the plan gives it now
  * @param step the current or last step, from 1
  * @param steps the plan's percentages
  * @param interval the minimum duration of a step
@@ -22,13 +22,24 @@ import org.jspecify.annotations.Nullable;
  * @param canaryCalls calls of the new version in that step
  * @param baselineCalls calls of the baseline in that step
  * @param unheardMembers members that did not respond, whose counts are missing
+ * @param actualPercent its share with the instances that are healthy now, of the requests that meet no rule's
+ *     condition; null from a server of 0.2.0
  */
 public record CanaryStatus(String version, @Nullable String baseline, CanaryPhase phase, CanaryReason reason,
         int percent, int step, List<Integer> steps, Duration interval, int minCalls, Instant since, @Nullable String by,
-        CallSummary canaryCalls, CallSummary baselineCalls, List<String> unheardMembers) {
+        CallSummary canaryCalls, CallSummary baselineCalls, List<String> unheardMembers,
+        @Nullable Double actualPercent) {
 
     public CanaryStatus {
         steps = List.copyOf(steps);
         unheardMembers = List.copyOf(unheardMembers);
+    }
+
+    /** Creates one without {@code actualPercent}. */
+    public CanaryStatus(String version, @Nullable String baseline, CanaryPhase phase, CanaryReason reason, int percent,
+            int step, List<Integer> steps, Duration interval, int minCalls, Instant since, @Nullable String by,
+            CallSummary canaryCalls, CallSummary baselineCalls, List<String> unheardMembers) {
+        this(version, baseline, phase, reason, percent, step, steps, interval, minCalls, since, by, canaryCalls,
+                baselineCalls, unheardMembers, null);
     }
 }

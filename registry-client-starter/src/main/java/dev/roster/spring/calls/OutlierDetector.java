@@ -40,12 +40,15 @@ public final class OutlierDetector {
         this.nanoTime = nanoTime;
     }
 
-    /**
-     * Returns the candidates that are not ejected; the same list if that is all or none of them. So ejection never
-     * moves requests from one subset of a routing rule to another, and cannot hide a bad canary from its analysis.
-     */
+    /** Returns the candidates that are not ejected; the same list if that is all or none of them. */
     public List<ServiceInstance> available(List<ServiceInstance> candidates) {
-        Map<String, Streak> streaks = services.isEmpty() || candidates.size() < 2
+        List<ServiceInstance> left = notEjected(candidates);
+        return left.isEmpty() ? candidates : left;
+    }
+
+    /** Returns the candidates that are not ejected; the same list if that is all of them. */
+    public List<ServiceInstance> notEjected(List<ServiceInstance> candidates) {
+        Map<String, Streak> streaks = services.isEmpty() || candidates.isEmpty()
                 ? null
                 : services.get(String.valueOf(candidates.get(0).getServiceId()));
         if (streaks == null) {
@@ -56,7 +59,7 @@ public final class OutlierDetector {
             Streak streak = streaks.get(String.valueOf(instance.getInstanceId()));
             return streak == null || !streak.isEjected(now);
         }).toList();
-        return left.isEmpty() || left.size() == candidates.size() ? candidates : left;
+        return left.size() == candidates.size() ? candidates : left;
     }
 
     void record(CallTarget target, boolean failed) {

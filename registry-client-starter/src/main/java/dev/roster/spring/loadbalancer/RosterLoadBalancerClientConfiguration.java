@@ -1,7 +1,7 @@
 package dev.roster.spring.loadbalancer;
 
 import dev.roster.client.RosterClient;
-import dev.roster.routing.CanaryShare;
+import dev.roster.routing.KnownVersions;
 import dev.roster.spring.calls.OutlierDetector;
 import dev.roster.spring.client.ApplicationName;
 import dev.roster.spring.discovery.RosterDiscoveryProperties;
@@ -63,8 +63,11 @@ public class RosterLoadBalancerClientConfiguration {
                                     ? null
                                     : caches.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME),
                             new PreferredInstances(properties.tagsOf(all.getServiceId()), zone.isBlank() ? null : zone),
-                            rules, () -> view.known(all.getServiceId()).map(CanaryShare::of).orElse(null),
-                            outliers == null ? UnaryOperator.identity() : outliers::available,
+                            rules,
+                            () -> view.known(all.getServiceId()).map(KnownVersions::of).orElse(KnownVersions.NONE),
+                            outliers == null ? UnaryOperator.identity() : outliers::notEjected,
+                            LoadBalancerEnvironmentPropertyUtils.trueOrMissingForClientOrDefault(environment,
+                                    "retry.avoid-previous-instance"),
                             ApplicationName.of(environment), () -> ThreadLocalRandom.current().nextDouble());
                 })
                 .with((parent, routed) -> lanes.enabled() ? new LaneInstances(routed, view, lanes.name()) : routed)

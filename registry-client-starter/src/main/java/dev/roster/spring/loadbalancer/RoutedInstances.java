@@ -1,11 +1,9 @@
 package dev.roster.spring.loadbalancer;
 
-import dev.roster.routing.CanaryShare;
+import dev.roster.routing.KnownVersions;
 import dev.roster.routing.RoutingRules;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.DoubleSupplier;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +12,7 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.Request;
 import org.springframework.cloud.client.loadbalancer.RequestData;
 import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.cloud.loadbalancer.core.DelegatingServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import reactor.core.publisher.Flux;
@@ -24,13 +23,14 @@ final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
     private final @Nullable Cache cache;
     private final PreferredInstances preferred;
     private final ServiceRules rules;
-    private final Supplier<@Nullable CanaryShare> canary;
+    private final Supplier<KnownVersions> canary;
     private final UnaryOperator<List<ServiceInstance>> notEjected;
+    private final boolean avoidsPrevious;
     private final String caller;
     private final DoubleSupplier random;
     private volatile @Nullable Resolved last;
 
-    private record Resolved(List<ServiceInstance> instances, RoutingRules rules, @Nullable CanaryShare share,
+    private record Resolved(List<ServiceInstance> instances, RoutingRules rules, KnownVersions versions,
             RouteTable table) {}
 
     /**
@@ -40,11 +40,13 @@ final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
      * @param rules closed with this supplier
      * @param canary read again when the list of instances is a new one, as after any change of the service
      * @param notEjected removes ejected instances from a subset
+     * @param avoidsPrevious whether a retry goes to another instance than the failed attempt
      * @param caller the name of this application
      */
     RoutedInstances(ServiceInstanceListSupplier all, @Nullable Cache cache, PreferredInstances preferred,
             ServiceRules rules,
-            Supplier<@Nullable CanaryShare> canary, UnaryOperator<List<ServiceInstance>> notEjected, String caller,
+            Supplier<KnownVersions> canary, UnaryOperator<List<ServiceInstance>> notEjected, boolean avoidsPrevious,
+            String caller,
             DoubleSupplier random) {
         super(all);
         this.cache = cache;
@@ -52,18 +54,19 @@ final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
         this.rules = rules;
         this.canary = canary;
         this.notEjected = notEjected;
+        this.avoidsPrevious = avoidsPrevious;
         this.caller = caller;
         this.random = random;
     }
 
     @Override
     public Flux<List<ServiceInstance>> get() {
-        return route(getDelegate(), name -> null);
+        return route(getDelegate(), null);
     }
 
     @Override
     public Flux<List<ServiceInstance>> get(@SuppressWarnings("rawtypes") Request request) {
-        return route(() -> getDelegate().get(request), name -> header(request, name));
+        return route(() -> getDelegate().get(request), request);
     }
 
     private static @Nullable String header(@Nullable Request<?> request, String name) {
@@ -73,40 +76,46 @@ final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
         return data == null || data.getHeaders() == null ? null : data.getHeaders().getFirst(name);
     }
 
-    /** Returns the instances for a request; null if they or the rules have to be fetched first. */
+    /**
+     * Returns the instances for a request; null if they or the rules have to be fetched first. Reads the cache directly: the
+     * operators of LoadBalancer's caching supplier cost as much as the routing.
+     */
+    @SuppressWarnings("unchecked")
     @Nullable
     List<ServiceInstance> getIfCached(@Nullable Request<?> request) {
-        return routeCached(name -> header(request, name));
-    }
-
-    /** Reads the cache directly: the operators of LoadBalancer's caching supplier cost as much as the routing. */
-    @SuppressWarnings("unchecked")
-    private @Nullable List<ServiceInstance> routeCached(Function<String, @Nullable String> headers) {
         List<ServiceInstance> all = cache == null ? null : cache.get(getServiceId(), List.class);
         return all == null || all.isEmpty() || !rules.loaded().isDone()
                 ? null
-                : withoutEjected(table(all).select(headers, random));
+                : select(all, request);
     }
 
     private Flux<List<ServiceInstance>> route(Supplier<Flux<List<ServiceInstance>>> lookup,
-            Function<String, @Nullable String> headers) {
+            @Nullable Request<?> request) {
         return Flux.defer(() -> {
-            List<ServiceInstance> cached = routeCached(headers);
-            return cached == null ? routeWhenLoaded(lookup.get(), headers) : Flux.just(cached);
+            List<ServiceInstance> cached = getIfCached(request);
+            return cached == null ? routeWhenLoaded(lookup.get(), request) : Flux.just(cached);
         });
     }
 
     private Flux<List<ServiceInstance>> routeWhenLoaded(Flux<List<ServiceInstance>> instances,
-            Function<String, @Nullable String> headers) {
+            @Nullable Request<?> request) {
         return (rules.loaded().isDone()
                 ? instances
                 : instances.delayUntil(all -> Mono.fromFuture(rules.loaded(), true)))
-                .map(all -> withoutEjected(table(all).select(headers, random)));
+                .map(all -> select(all, request));
     }
 
-    private List<ServiceInstance> withoutEjected(InstancePool pool) {
-        List<ServiceInstance> left = notEjected.apply(pool.ofAllZones());
-        return left.size() == pool.ofAllZones().size() ? pool : preferred.nearest(left);
+    private List<ServiceInstance> select(List<ServiceInstance> all, @Nullable Request<?> request) {
+        ServiceInstance failed = avoidsPrevious && request != null
+                && request.getContext() instanceof RetryableRequestContext context
+                        ? context.getPreviousServiceInstance()
+                        : null;
+        UnaryOperator<List<ServiceInstance>> usable = failed == null
+                ? notEjected
+                : subset -> notEjected.apply(subset).stream()
+                        .filter(one -> one.getPort() != failed.getPort() || !one.getHost().equals(failed.getHost()))
+                        .toList();
+        return table(all).select(name -> header(request, name), random, usable, failed != null);
     }
 
     @SuppressWarnings("ReferenceEquality") // LoadBalancer's cache returns the same list until the service changes
@@ -116,15 +125,15 @@ final class RoutedInstances extends DelegatingServiceInstanceListSupplier {
         if (known != null && known.rules == current && known.instances == all) {
             return known.table;
         }
-        CanaryShare share = canary.get();
+        KnownVersions versions = canary.get();
         // Without that cache every list is new, and the pools must still keep their turns.
-        RouteTable table = known != null && known.rules == current && Objects.equals(known.share, share)
+        RouteTable table = known != null && known.rules == current && known.versions.equals(versions)
                 && known.instances.equals(all)
                         ? known.table
-                        : new RouteTable(getServiceId(), current.effective(share).stream()
+                        : new RouteTable(getServiceId(), new RoutingRules(current.rules().stream()
                                 .filter(rule -> rule.callers().isEmpty() || rule.callers().contains(caller)).toList(),
-                                preferred.tagged(all), subset -> new InstancePool(preferred.nearest(subset), subset));
-        last = new Resolved(all, current, share, table);
+                                current.canary()), versions, preferred.tagged(all), preferred);
+        last = new Resolved(all, current, versions, table);
         return table;
     }
 

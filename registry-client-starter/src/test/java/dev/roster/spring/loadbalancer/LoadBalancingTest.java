@@ -6,6 +6,7 @@ import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceOverride;
 import dev.roster.api.registry.InstanceStatus;
 import dev.roster.api.registry.StatusSource;
+import dev.roster.routing.KnownVersions;
 import dev.roster.spring.discovery.RosterServiceInstance;
 import java.time.Duration;
 import java.time.Instant;
@@ -64,7 +65,7 @@ class LoadBalancingTest {
         ServiceRules none = new ServiceRules("stock", new RuleDeliveries());
         none.loaded().complete(true);
         RoutedInstances preferred = new RoutedInstances(supplier(all), null, new PreferredInstances(tags, zone), none,
-                () -> null, subset -> subset, "shop",
+                () -> KnownVersions.NONE, subset -> subset, true, "shop",
                 drawing());
         List<String> ids = ids(preferred.get());
         assertThat(ids(preferred.get(new DefaultRequest<>(new DefaultRequestContext())))).isEqualTo(ids);

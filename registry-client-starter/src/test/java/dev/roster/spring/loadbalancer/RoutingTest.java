@@ -23,7 +23,7 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.DefaultRequest;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.client.loadbalancer.RequestData;
-import org.springframework.cloud.client.loadbalancer.RequestDataContext;
+import org.springframework.cloud.client.loadbalancer.RetryableRequestContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.HttpHeaders;
@@ -38,6 +38,7 @@ class RoutingTest {
     final Applications applications = new Applications().with("roster.discovery.register", "false");
     private final FakeRoster roster = applications.roster();
     private LoadBalancerClient balancer;
+    private int port;
 
     @BeforeEach
     void register() {
@@ -48,7 +49,7 @@ class RoutingTest {
     }
 
     private void instance(String id, String zone, String metadata) {
-        roster.register("stock", id, "127.0.0.1", 1, zone, metadata);
+        roster.register("stock", id, "127.0.0.1", ++port, zone, metadata);
     }
 
     private ConfigurableApplicationContext start(String timeout) {
@@ -60,9 +61,13 @@ class RoutingTest {
     }
 
     private String choose(String header, String value) {
+        return choose(header, value, null);
+    }
+
+    private String choose(String header, String value, ServiceInstance failed) {
         HttpHeaders headers = new HttpHeaders();
         headers.add(header, value);
-        ServiceInstance chosen = balancer.choose("stock", new DefaultRequest<>(new RequestDataContext(
+        ServiceInstance chosen = balancer.choose("stock", new DefaultRequest<>(new RetryableRequestContext(failed,
                 new RequestData(HttpMethod.GET, URI.create("http://stock"), headers, null, Map.of()))));
         return chosen == null ? "none" : chosen.getInstanceId();
     }
@@ -106,6 +111,40 @@ class RoutingTest {
         }
 
         assertThat(List.of(choose("a", "b"), choose("a", "b"))).containsExactlyInAnyOrder("new-1", "new-2");
+    }
+
+    @Test
+    void aRetryAndAnEjectionLeaveADeadSubsetUnlessItHasNoFallback() {
+        instance("only", "east", "\"version\": \"3\"");
+        roster.publish(ITEM, """
+                rules:
+                  - {when: {headers: {X-Case: strict}}, to: {version: "3"}, fallback: false}
+                  - to: {version: "3"}
+                """);
+        start("60s");
+        ServiceInstance only = balancer.choose("stock");
+
+        assertThat(choose("a", "b", only)).startsWith("old");
+        assertThat(choose("X-Case", "strict", only)).isEqualTo("only");
+
+        for (int call = 0; call < 5; call++) {
+            assertThatThrownBy(() -> balancer.execute("stock", chosen -> {
+                throw new IOException(chosen.getInstanceId());
+            })).hasMessage("only");
+        }
+        assertThat(choose("a", "b")).startsWith("old");
+        assertThat(choose("X-Case", "strict")).isEqualTo("only");
+    }
+
+    @Test
+    void leavesItsZoneForARetryAndRatherThanUseWeightZero() {
+        instance("old-2", "east", "\"weight\": \"0\"");
+        start("60s");
+        assertThat(choose("a", "b", balancer.choose("stock"))).startsWith("new");
+
+        roster.deregister("stock", "old-1");
+        await().atMost(SOON).until(() -> !choose("a", "b").equals("old-1"));
+        assertThat(choose("a", "b")).startsWith("new");
     }
 
     @Test

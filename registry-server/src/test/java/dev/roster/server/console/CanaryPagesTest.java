@@ -21,22 +21,27 @@ class CanaryPagesTest extends ConsoleTest {
     @Test
     void showsOldBesideNewAndWhyTheCanaryWasRolledBack() {
         signInAsAdmin();
-        assertThat(card("canary")).contains("Canary <b>2", "Step 1 of 3: 5% of requests", "Waiting for calls");
+        assertThat(card("canary")).contains("Canary <b>2", "Step 1 of 3", ": 0% of requests", "The plan gives it 5%",
+                "Waiting for calls");
         assertThat(card("calls")).isEmpty();
+        call("PUT", ORDERS + "/instances/b",
+                "{\"host\": \"127.0.0.1\", \"port\": 1, \"version\": \"<b>2\", \"ttl\": \"PT1H\"}");
+        assertThat(card("canary")).contains(": 5% of requests").doesNotContain("The plan gives");
 
         call("POST", "/services/web/call-reports", """
                 {"calls": [{"service": "orders", "latencies": [0, 0, 1900]},
                   {"service": "orders", "version": "<b>2", "errors": 20, "latencies": [0, 0, 0, 0, 100]}]}""");
 
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(card("canary"))
-                .contains("Rolled back: 0%", "error rate", "100 20 (20%) ≤ 4 ms", "Other versions 1,900 0 (0%)"));
+                .contains("Rolled back at", ": 0% of requests", "error rate", "100 20 (20%) ≤ 4 ms",
+                        "Other versions 1,900 0 (0%)"));
         assertThat(card("calls")).contains("Errors, 0 to 20%", "No version 1,900");
         assertThat(browser.page().select("#calls figure:eq(1) .series-0").attr("d")).contains(" 0.0");
         assertThat(browser.page().select("#calls figure:eq(1) .series-1").attr("d")).contains(" 80.0");
 
         browser.press(browser.button("Restart at step 1"), Map.of());
         browser.press(browser.button("Promote to 100% now"), Map.of());
-        assertThat(card("canary")).contains("Promoted: 100%", "Decided by admin");
+        assertThat(card("canary")).contains("Promoted at", ": 100% of requests", "Decided by admin");
     }
 
     @Test

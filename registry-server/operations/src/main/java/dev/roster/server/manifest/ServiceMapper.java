@@ -1,6 +1,5 @@
 package dev.roster.server.manifest;
 
-import dev.roster.routing.CanaryShare;
 import dev.roster.server.manifest.SectionMapper.Desired;
 import dev.roster.server.registry.CanaryShareEntry;
 import dev.roster.server.registry.FlapRules;
@@ -59,7 +58,7 @@ record ServiceMapper(ServiceDefinitions definitions, Store store) implements Sec
 
     private static Object form(ServiceDefinition service) {
         Map<String, String> metadata = new HashMap<>(service.metadata());
-        metadata.remove(CanaryShare.METADATA);
+        metadata.keySet().removeAll(CanaryShareEntry.NAMES);
         FlapRules rules = service.flapping();
         Object flapping = new ExportedForm().with("changes", rules.changes(), FLAPPING.changes())
                 .with("window", rules.window(), FLAPPING.window()).with("quiet", rules.quiet(), FLAPPING.quiet())

@@ -1,6 +1,7 @@
 package dev.roster.server.registry;
 
 import dev.roster.routing.CanaryShare;
+import dev.roster.routing.KnownVersions;
 import dev.roster.server.registry.RegisteredService.DefinedService;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
@@ -9,16 +10,16 @@ import dev.roster.server.store.ReadView;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 
-/** The entry in a service definition's metadata that tells callers the share of a canary. Only the server sets it. */
+/** The entries in a service definition's metadata that give callers the {@link KnownVersions}. Only the server sets them. */
 public final class CanaryShareEntry {
     /** The author of a definition that exists only for the entry. */
     public static final String AUTHOR = "(canary)";
 
-    private static final String NAME = CanaryShare.METADATA;
+    /** The names of the entries. */
+    public static final Set<String> NAMES = Set.of(CanaryShare.METADATA, KnownVersions.METADATA);
 
     private CanaryShareEntry() {}
 
@@ -28,23 +29,20 @@ public final class CanaryShareEntry {
         return view.find(key).map(found -> Compare.modifiedAt(key, found.modified())).orElse(Compare.absent(key));
     }
 
-    /**
-     * Returns the operation that sets the entry; empty if it has that value, or if the service does not exist.
-     *
-     * @param share null to remove it
-     */
-    public static Optional<Operation> write(ReadView view, ServiceKey service, @Nullable String share, Instant now) {
+    /** Returns the operation that sets the entries; empty if they are up to date, or if the service does not exist. */
+    public static Optional<Operation> write(ReadView view, ServiceKey service, KnownVersions known, Instant now) {
         DefinedService before = new RegistryView(view).findDefinition(service)
                 .orElse(new DefinedService(service, ServiceDefinition.DEFAULT, AUTHOR, now, 0));
-        if (Objects.equals(share, before.definition().metadata().get(NAME))
+        ServiceDefinition after = with(before.definition(), known);
+        if (after.equals(before.definition())
                 || view.count(RegistryKeys.all(service)) == 0) {
             return Optional.empty();
         }
         Key key = RegistryKeys.of(service);
-        return Optional.of(share == null && before.definedBy().equals(AUTHOR)
+        return Optional.of(after.metadata().isEmpty() && before.definedBy().equals(AUTHOR)
                 ? new Operation.DeleteKeys(key)
                 : new Operation.PutKey(key,
-                        ServiceRecord.write(with(before.definition(), share), before.definedBy(), before.definedAt())));
+                        ServiceRecord.write(after, before.definedBy(), before.definedAt())));
     }
 
     /**
@@ -52,13 +50,29 @@ public final class CanaryShareEntry {
      * meanwhile, its driver corrects the entry in the next round.
      */
     static ServiceDefinition keep(ReadView view, ServiceKey service, ServiceDefinition sent) {
-        return with(sent, new RegistryView(view).findDefinition(service)
-                .map(found -> found.definition().metadata().get(NAME)).orElse(null));
+        return with(sent, KnownVersions.in(new RegistryView(view).findDefinition(service)
+                .map(found -> found.definition().metadata()).orElse(Map.of())));
     }
 
-    private static ServiceDefinition with(ServiceDefinition definition, @Nullable String share) {
+    /** Returns the operation that removes a user's definition. The entries stay while the service has instances. */
+    static Operation removal(ReadView view, ServiceKey service, Instant now) {
+        ServiceDefinition left = keep(view, service, ServiceDefinition.DEFAULT);
+        return left.metadata().isEmpty() || view.count(RegistryKeys.all(service)) <= 1
+                ? new Operation.DeleteKeys(RegistryKeys.of(service))
+                : new Operation.PutKey(RegistryKeys.of(service), ServiceRecord.write(left, AUTHOR, now));
+    }
+
+    private static ServiceDefinition with(ServiceDefinition definition, KnownVersions known) {
         Map<String, String> metadata = new HashMap<>(definition.metadata());
-        metadata.compute(NAME, (_, _) -> share);
+        metadata.keySet().removeAll(NAMES);
+        CanaryShare share = known.share();
+        if (share != null) {
+            metadata.put(CanaryShare.METADATA, share.text());
+        }
+        String versions = known.text(FreeText.MAX_VALUE_CHARACTERS);
+        if (versions != null && metadata.size() < FreeText.MAX_ENTRIES) {
+            metadata.put(KnownVersions.METADATA, versions);
+        }
         return new ServiceDefinition(definition.protectionThreshold(), definition.owner(), definition.persistent(),
                 metadata, definition.selectors(), definition.slowStart(), definition.flapping());
     }

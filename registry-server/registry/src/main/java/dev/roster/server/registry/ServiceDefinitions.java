@@ -8,7 +8,6 @@ import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;
-import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OperationResult.KeyPut;
 import dev.roster.server.store.OperationResult.KeysDeleted;
@@ -62,7 +61,8 @@ public final class ServiceDefinitions {
      */
     public long remove(Caller caller, ServiceKey service) {
         caller.require(Role.EDITOR, service.place());
-        TxnResult result = Outcome.await(store.commit(Txn.of(new DeleteKeys(RegistryKeys.of(service)))));
+        TxnResult result = Outcome
+                .await(store.commit(Txn.of(CanaryShareEntry.removal(store.view(), service, clock.instant()))));
         if (result.results().getFirst() instanceof KeysDeleted deleted && deleted.count() == 0) {
             throw new ServiceNotFoundException(service);
         }

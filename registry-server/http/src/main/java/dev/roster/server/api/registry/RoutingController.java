@@ -4,6 +4,7 @@ import dev.roster.api.registry.RoutingRuleState;
 import dev.roster.api.registry.RoutingSubset;
 import dev.roster.api.registry.ServiceRouting;
 import dev.roster.routing.Lanes;
+import dev.roster.routing.Routes;
 import dev.roster.routing.RoutingRule;
 import dev.roster.routing.RoutingRule.Share;
 import dev.roster.routing.RoutingRules;
@@ -51,7 +52,7 @@ final class RoutingController {
         CompletableFuture<ProtocolReaders.Listing> clients = readers.request(caller, key.place());
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(report.revision()))
                 .body(new ServiceRouting(RoutingRules.itemName(service), report.version(), report.error(),
-                        report.rules().stream().map(rule -> state(rule, report.serving())).toList(),
+                        report.rules().stream().map(rule -> state(rule, report.routes())).toList(),
                         report.lanes().stream()
                                 .sorted(Comparator.comparing(one -> one.metadata().getOrDefault(Lanes.METADATA, "")))
                                 .limit(MAX_LISTED).map(RegistryRecords::instance).toList(),
@@ -59,8 +60,8 @@ final class RoutingController {
                                 subscribers.listWithoutRules(caller, key, MAX_LISTED), clients.join(), MAX_LISTED)));
     }
 
-    private static RoutingRuleState state(RoutingRule rule, List<RegisteredInstance> serving) {
-        List<Share<RegisteredInstance>> shares = rule.split(serving, RegisteredInstance::labels);
+    private static RoutingRuleState state(RoutingRule rule, Routes<RegisteredInstance> routes) {
+        List<Share<RegisteredInstance>> shares = routes.split(rule);
         return new RoutingRuleState(rule.name(), rule.headers(), rule.callers(), rule.sticky(), rule.fallback(),
                 IntStream.range(0, rule.remainder() > 0 ? shares.size() : rule.to().size())
                         .mapToObj(i -> new RoutingSubset(i < rule.to().size() ? rule.to().get(i).selector() : null,

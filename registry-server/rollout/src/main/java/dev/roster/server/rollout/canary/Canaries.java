@@ -17,7 +17,9 @@ import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.registry.CanaryShareEntry;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.rollout.routing.CanaryKeys;
 import dev.roster.server.rollout.routing.RoutingItems;
+import dev.roster.server.rollout.routing.RoutingReports;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
@@ -35,6 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and changes the progress of canaries. Thread-safe; blocks on the store and on other members. */
@@ -57,19 +60,20 @@ public final class Canaries {
         CanaryState state = state(view, service, plan);
         CanaryState.Verdict verdict = state.verdict();
         if (verdict != null) {
-            return status(plan, state, verdict.reason(), verdict.canary(), verdict.baseline(), List.of());
+            return status(view, plan, state, verdict.reason(), verdict.canary(), verdict.baseline(), List.of());
         }
         MemberQuery.Responses<StepSample> gathered = samples.gather(List.of(state));
         StepSample sample = gathered.values().getFirst();
-        return status(plan, state, CanaryAnalysis.judge(plan, sample), sample.canary().summary(),
+        return status(view, plan, state, CanaryAnalysis.judge(plan, sample), sample.canary().summary(),
                 sample.baseline().summary(), gathered.unheard());
     }
 
-    private static CanaryStatus status(CanaryPlan plan, CanaryState state, CanaryReason reason, CallSummary canary,
+    private static CanaryStatus status(ReadView view, CanaryPlan plan, CanaryState state, CanaryReason reason,
+            CallSummary canary,
             CallSummary baseline, List<String> unheard) {
         return new CanaryStatus(state.version(), state.baseline(), state.phase(), reason, state.share().percent(),
                 state.step(), plan.steps(), plan.interval(), plan.minCalls(), state.since(), state.by(), canary,
-                baseline, unheard);
+                baseline, unheard, RoutingReports.percents(view, state.service()).getOrDefault(state.version(), 0.0));
     }
 
     /**
@@ -114,38 +118,52 @@ public final class Canaries {
                 Release rules = RoutingItems.findRelease(view, service).orElseThrow();
                 writes.add(Emergencies.ofStop(view, rules.item(), rules.entry().version(), onCall, clock.instant()));
             }
-            return commit(view, service, next, writes)
+            return commit(view, service, next, Set.of(), writes)
                     ? Optional.of(store.view().revision().value())
                     : Optional.<Long>empty();
         }).orElseThrow(() -> conflict("The canary of " + service + " is being changed concurrently. Try again"));
     }
 
     /**
-     * Stores a state together with the share that callers read.
+     * Stores a state together with the history of versions, and the entries that callers read.
      *
-     * @param next null to remove both
-     * @return false if either has changed since the view
+     * @param next null to remove it
+     * @return false if one of them has changed since the view
      */
     boolean replace(ReadView view, ServiceKey service, @Nullable CanaryState next) {
         Key key = CanaryState.key(service);
-        return commit(view, service, next,
+        return commit(view, service, next, Set.of(),
                 List.of(next == null ? new Operation.DeleteKeys(key) : new Operation.PutKey(key, next.write())));
     }
 
-    /** Writes the share again if it was lost with the service's definition. */
-    void restoreShare(ReadView view, CanaryState state) {
-        commit(view, state.service(), state, List.of());
+    /** Forgets retired versions, and writes again what was lost with the service's definition. */
+    void maintain(ReadView view, ServiceKey service, Set<String> retired) {
+        commit(view, service, CanaryState.find(view, service).orElse(null), retired, List.of());
     }
 
-    private boolean commit(ReadView view, ServiceKey service, @Nullable CanaryState state, List<Operation> writes) {
-        Key key = CanaryState.key(service);
-        String share = state == null || state.share().percent() == 0 ? null : state.share().text();
+    /** Returns the history of versions, with what the stored state adds to it. */
+    static VersionHistory history(ReadView view, ServiceKey service) {
+        return VersionHistory.of(view, service).after(CanaryState.find(view, service).orElse(null),
+                () -> VersionHistory.registered(view, service));
+    }
+
+    private boolean commit(ReadView view, ServiceKey service, @Nullable CanaryState state, Set<String> retired,
+            List<Operation> writes) {
+        VersionHistory history = history(view, service).after(state, () -> VersionHistory.registered(view, service))
+                .without(retired);
         List<Operation> operations = new ArrayList<>(writes);
-        CanaryShareEntry.write(view, service, share, clock.instant()).ifPresent(operations::add);
+        if (!history.entries().equals(VersionHistory.of(view, service).entries())) {
+            operations.add(history.store(service));
+        }
+        CanaryShareEntry.write(view, service, history.known(state), clock.instant()).ifPresent(operations::add);
         List<Compare> unchanged = List.of(CanaryShareEntry.unchanged(view, service),
-                view.find(key).map(found -> Compare.modifiedAt(key, found.modified())).orElse(Compare.absent(key)));
+                unchanged(view, CanaryState.key(service)), unchanged(view, CanaryKeys.history(service)));
         return operations.isEmpty()
                 || Outcome.await(store.commit(new Txn(unchanged, operations, List.of()))).succeeded();
+    }
+
+    private static Compare unchanged(ReadView view, Key key) {
+        return view.find(key).map(found -> Compare.modifiedAt(key, found.modified())).orElse(Compare.absent(key));
     }
 
     private static CanaryPlan plan(ReadView view, ServiceKey service) {

@@ -7,6 +7,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigChanges;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.rollout.routing.CanaryKeys;
 import dev.roster.server.rollout.routing.RoutingItems;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
@@ -54,6 +55,7 @@ public final class CanaryDriver {
     private final AuditLog audit;
     private final Map<Transition, Counter> counters = new EnumMap<>(Transition.class);
     private final Set<ServiceKey> failing = new HashSet<>();
+    private final RetiredVersions retired = new RetiredVersions();
     private Map<ServiceKey, Parsed> items = Map.of();
 
     private enum Transition {
@@ -84,10 +86,11 @@ public final class CanaryDriver {
         ReadView view = store.view();
         items = readItems(view);
         Set<ServiceKey> services = new HashSet<>(items.keySet());
-        view.scan(CanaryState.ALL, stored -> {
-            services.add(CanaryState.serviceOf(stored.key()));
+        List.of(CanaryState.ALL, CanaryKeys.HISTORIES).forEach(keys -> view.scan(keys, stored -> {
+            services.add(CanaryKeys.serviceOf(stored.key()));
             return true;
-        });
+        }));
+        retired.retain(services);
         failing.retainAll(services);
         List<Running> running = new ArrayList<>();
         services.forEach(service -> isolated(service, () -> reconcile(view, service).ifPresent(running::add)));
@@ -99,6 +102,10 @@ public final class CanaryDriver {
                 isolated(one.state().service(), () -> judge(view, one.plan(), one.state(), sample));
             }
         });
+        // Last, so that neither its writes nor its failures delay a verdict.
+        ReadView judged = store.view();
+        services.forEach(service -> isolated(service,
+                () -> canaries.maintain(judged, service, retired.of(judged, service, clock.instant()))));
     }
 
     private Map<ServiceKey, Parsed> readItems(ReadView view) {
@@ -130,9 +137,14 @@ public final class CanaryDriver {
                 canaries.replace(view, service, null);
             }
         } else if (state == null || !state.belongsTo(plan)) {
-            move(view, Transition.STARTED, CanaryState.atStep(service, plan, 1, clock.instant(), null));
+            CanaryState next = Canaries.history(view, service).endingOf(plan.version())
+                    .orElseGet(() -> CanaryState.atStep(service, plan, 1, clock.instant(), null));
+            move(view, switch (next.phase()) {
+                case RUNNING -> Transition.STARTED;
+                case PROMOTED -> Transition.PROMOTED;
+                case ROLLED_BACK -> Transition.ROLLED_BACK;
+            }, next);
         } else {
-            canaries.restoreShare(view, state);
             return Optional.of(new Running(plan, state)).filter(_ -> state.isRunning());
         }
         return Optional.empty();

@@ -5,9 +5,8 @@ import dev.roster.api.canary.CanaryPhase;
 import dev.roster.api.canary.CanaryReason;
 import dev.roster.routing.CanaryPlan;
 import dev.roster.routing.CanaryShare;
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.rollout.routing.CanaryKeys;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -97,13 +96,12 @@ public record CanaryState(ServiceKey service, long revision, String version, @Nu
         return view.find(key(service)).map(CanaryState::read);
     }
 
-    static ServiceKey serviceOf(Key key) {
-        String[] names = key.utf8().split("/", 3);
-        return new ServiceKey(new NamespaceName(names[1]), new ServiceName(names[2]));
+    Value write() {
+        return write(new ValueWriter(FORMAT)).toValue();
     }
 
-    Value write() {
-        ValueWriter writer = new ValueWriter(FORMAT).text(version).optionalText(baseline).octet(step).octet(percent)
+    ValueWriter write(ValueWriter writer) {
+        writer.text(version).optionalText(baseline).octet(step).octet(percent)
                 .instant(since).optionalText(by).flag(verdict != null);
         if (verdict != null) {
             writer.flag(verdict.promoted()).choice(verdict.reason());
@@ -111,17 +109,21 @@ public record CanaryState(ServiceKey service, long revision, String version, @Nu
                 writer.number(calls.calls()).number(calls.errors()).number(Math.round(calls.p95Millis() * 1000));
             }
         }
-        return writer.toValue();
+        return writer;
     }
 
     /** Decodes a key of {@link #ALL}. */
     public static CanaryState read(KeyValue stored) {
         ValueReader reader = new ValueReader(stored.value(), FORMAT);
-        CanaryState state = new CanaryState(serviceOf(stored.key()), stored.modified().value(), reader.text("version"),
-                reader.optionalText("baseline"), reader.octet("step"), reader.octet("percent"), reader.instant("since"),
-                reader.optionalText("by"), reader.flag("ended") ? readVerdict(reader) : null);
+        CanaryState state = read(CanaryKeys.serviceOf(stored.key()), stored.modified().value(), reader);
         reader.end();
         return state;
+    }
+
+    static CanaryState read(ServiceKey service, long revision, ValueReader reader) {
+        return new CanaryState(service, revision, reader.text("version"), reader.optionalText("baseline"),
+                reader.octet("step"), reader.octet("percent"), reader.instant("since"), reader.optionalText("by"),
+                reader.flag("ended") ? readVerdict(reader) : null);
     }
 
     private static Verdict readVerdict(ValueReader reader) {

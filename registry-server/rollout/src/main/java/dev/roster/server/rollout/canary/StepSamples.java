@@ -46,10 +46,18 @@ public final class StepSamples {
             Tally tally = tallies.computeIfAbsent(new Step(service, state.revision()), _ -> new Tally());
             if (version.equals(state.version())) {
                 tally.addCanary(counts, clock.instant());
-            } else if (state.baseline() == null || version.equals(state.baseline())) {
+            } else if (isBaseline(state, version)) {
                 tally.addBaseline(counts, clock.instant());
             }
         });
+    }
+
+    /** Older starters and rules may still call a rejected version, whose errors would excuse those of the canary. */
+    private boolean isBaseline(CanaryState state, String version) {
+        return state.baseline() == null
+                ? !VersionHistory.of(store.view(), state.service()).versions(VersionHistory.Standing.REJECTED)
+                        .contains(version)
+                : version.equals(state.baseline());
     }
 
     /** Returns one sample for each canary, in order. */

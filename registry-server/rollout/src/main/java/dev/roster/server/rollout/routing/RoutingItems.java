@@ -1,6 +1,8 @@
 package dev.roster.server.rollout.routing;
 
 import dev.roster.routing.InvalidRulesException;
+import dev.roster.routing.KnownVersions;
+import dev.roster.routing.Routes;
 import dev.roster.routing.RoutingRules;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
@@ -80,5 +82,10 @@ public final class RoutingItems {
     static List<RegisteredInstance> serving(RegisteredService service) {
         Protection protection = service.protection();
         return service.instances().stream().filter(one -> protection.lets(one.status()) && one.weight() > 0).toList();
+    }
+
+    static Routes<RegisteredInstance> routes(RoutingRules rules, RegisteredService service) {
+        return new Routes<>(rules, KnownVersions.in(service.definition().metadata()), serving(service),
+                RegisteredInstance::labels);
     }
 }

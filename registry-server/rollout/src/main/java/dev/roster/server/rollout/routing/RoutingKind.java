@@ -2,6 +2,8 @@ package dev.roster.server.rollout.routing;
 
 import dev.roster.routing.CanaryPlan;
 import dev.roster.routing.InvalidRulesException;
+import dev.roster.routing.KnownVersions;
+import dev.roster.routing.Routes;
 import dev.roster.routing.RoutingRule;
 import dev.roster.routing.RoutingRule.Share;
 import dev.roster.routing.RoutingRules;
@@ -10,6 +12,7 @@ import dev.roster.server.config.ItemName;
 import dev.roster.server.config.check.CheckFinding;
 import dev.roster.server.config.check.ItemKind;
 import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.RegisteredService;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceKey;
 import java.util.ArrayList;
@@ -40,7 +43,8 @@ public final class RoutingKind implements ItemKind {
     }
 
     private static List<CheckFinding> warnings(Document document, ServiceKey service, RoutingRules rules) {
-        List<RegisteredInstance> serving = RoutingItems.serving(new RegistryView(document.view()).service(service));
+        RegisteredService registered = new RegistryView(document.view()).service(service);
+        Routes<RegisteredInstance> routes = RoutingItems.routes(rules, registered);
         List<CheckFinding> warnings = new ArrayList<>();
         String takesAll = null;
         for (int i = 0; i < rules.rules().size(); i++) {
@@ -51,7 +55,7 @@ public final class RoutingKind implements ItemKind {
                         "rules with conditions first"));
             }
             takesAll = takesAll == null && rule.isUnconditional() ? path : takesAll;
-            List<Share<RegisteredInstance>> shares = rule.split(serving, RegisteredInstance::labels);
+            List<Share<RegisteredInstance>> shares = routes.split(rule);
             for (int j = 0; j < shares.size(); j++) {
                 if (shares.get(j).instances().isEmpty() && shares.get(j).percent() > 0) {
                     warnings.add(document.warning(path + ".to[" + j + "]",
@@ -65,8 +69,28 @@ public final class RoutingKind implements ItemKind {
         }
         CanaryPlan canary = rules.canary();
         if (canary != null) {
-            missingVersion(document, "canary.version", canary.version(), serving).ifPresent(warnings::add);
-            missingVersion(document, "canary.baseline", canary.baseline(), serving).ifPresent(warnings::add);
+            warnings.addAll(warnings(document, canary, registered));
+        }
+        return warnings;
+    }
+
+    private static List<CheckFinding> warnings(Document document, CanaryPlan canary, RegisteredService service) {
+        List<RegisteredInstance> serving = RoutingItems.serving(service);
+        KnownVersions known = KnownVersions.in(service.definition().metadata());
+        if (known.stable().contains(canary.version())) {
+            return List.of(document.warning("canary.version", "version " + canary.version() + " is already promoted",
+                    "a version of its own for each build; this one is not judged again"));
+        }
+        if (known.rejected().contains(canary.version())) {
+            return List.of(document.warning("canary.version", "version " + canary.version() + " was rolled back",
+                    "a new version; this one stays rolled back until you restart its canary"));
+        }
+        List<CheckFinding> warnings = new ArrayList<>();
+        missingVersion(document, "canary.version", canary.version(), serving).ifPresent(warnings::add);
+        missingVersion(document, "canary.baseline", canary.baseline(), serving).ifPresent(warnings::add);
+        if (!serving.isEmpty() && serving.stream().allMatch(one -> canary.version().equals(one.labels().version()))) {
+            warnings.add(document.warning("canary.version", "all healthy instances have version " + canary.version(),
+                    "a version of its own for each build; without a baseline, it gets all requests and is not judged"));
         }
         return warnings;
     }

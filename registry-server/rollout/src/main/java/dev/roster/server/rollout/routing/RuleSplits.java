@@ -1,7 +1,7 @@
 package dev.roster.server.rollout.routing;
 
-import dev.roster.routing.CanaryShare;
-import dev.roster.routing.RoutingRule;
+import dev.roster.routing.KnownVersions;
+import dev.roster.routing.Routes;
 import dev.roster.routing.RoutingRules;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigChanges;
@@ -16,26 +16,28 @@ import dev.roster.server.store.ReadView;
 import java.util.List;
 import java.util.Optional;
 
-/** Gives the registry the first rule without conditions that has instances, which is all that weights can express. */
+/** Gives the registry the shares of requests that meet no condition, which is all that weights can express. */
 public final class RuleSplits implements TrafficSplits {
 
     @Override
     public List<KeyRange> ranges(NamespaceName namespace) {
-        return List.of(ConfigChanges.currentVersions(namespace, RoutingRules.ITEM_PREFIX));
+        return List.of(ConfigChanges.currentVersions(namespace, RoutingRules.ITEM_PREFIX),
+                CanaryKeys.histories(namespace));
     }
 
     @Override
     public Optional<ServiceKey> serviceOf(Key key) {
-        return RoutingItems.serviceOf(ConfigChanges.item(key));
+        return CanaryKeys.HISTORIES.contains(key)
+                ? Optional.of(CanaryKeys.serviceOf(key))
+                : RoutingItems.serviceOf(ConfigChanges.item(key));
     }
 
     @Override
     public Optional<TrafficSplit> find(ReadView view, ServiceKey service) {
         return RoutingItems.find(view, service)
-                .map(rules -> (definition, serving) -> rules.effective(CanaryShare.in(definition.metadata())).stream()
-                        .filter(RoutingRule::isUnconditional)
-                        .map(rule -> rule.activeShares(serving, RegisteredInstance::labels))
-                        .filter(shares -> !shares.isEmpty()).findFirst().orElse(List.of()));
+                .or(() -> view.find(CanaryKeys.history(service)).map(_ -> RoutingRules.NONE))
+                .map(rules -> (definition, serving) -> new Routes<>(rules, KnownVersions.in(definition.metadata()),
+                        serving, RegisteredInstance::labels).unconditional());
     }
 
     @Override

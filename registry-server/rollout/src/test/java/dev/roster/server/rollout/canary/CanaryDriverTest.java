@@ -8,6 +8,7 @@ import dev.roster.api.canary.CanaryActionRequest;
 import dev.roster.api.canary.CanaryActionRequest.CanaryAction;
 import dev.roster.api.canary.CanaryReason;
 import dev.roster.routing.CanaryShare;
+import dev.roster.routing.KnownVersions;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
@@ -67,6 +68,11 @@ class CanaryDriverTest extends TwoMembers {
 
         publish("rules: []");
         assertThat(local.store.view().count(CanaryState.ALL)).isZero();
+        assertThat(share()).isEqualTo("none");
+        for (int i = 0; i < 25; i++) {
+            local.pass(Duration.ofSeconds(30));
+            a.driver.round();
+        }
         assertThat(new RegistryView(local.store.view()).findDefinition(ORDERS)).isEmpty();
     }
 
@@ -120,7 +126,7 @@ class CanaryDriverTest extends TwoMembers {
     @Test
     void theShareAndTheUsersDefinitionSurviveEachOther() {
         definitions.remove(EDITOR, ORDERS);
-        assertThat(round(a)).isEqualTo("5% 2");
+        assertThat(share()).isEqualTo("5% 2");
 
         definitions.define(EDITOR, ORDERS,
                 new ServiceDefinition(0, "team", true, Map.of(CanaryShare.METADATA, "100% 2"), Map.of()));
@@ -128,7 +134,8 @@ class CanaryDriverTest extends TwoMembers {
 
         act(CanaryAction.ROLL_BACK);
         assertThat(definitions.get(EDITOR, ORDERS).definition())
-                .isEqualTo(new ServiceDefinition(0, "team", true, Map.of(), Map.of()));
+                .isEqualTo(new ServiceDefinition(0, "team", true, Map.of(KnownVersions.METADATA, "share=&rejected=2"),
+                        Map.of()));
     }
 
     @Test
