@@ -15,6 +15,8 @@
     <description>Spring Boot starter: discovery, registration and configuration from Roster</description>
 
     <properties>
+        <!-- It would make every test's application a gateway. SafeRoutingIT runs it in one of its own. -->
+        <maven.test.dependency.excludes>org.springframework.cloud:spring-cloud-gateway-server-webmvc</maven.test.dependency.excludes>
         <!-- Tests that share a server run one after the other, which keeps only one processor busy. -->
         <forkCount>2</forkCount>
     </properties>
@@ -124,6 +126,11 @@
         <dependency>
             <groupId>org.springframework.cloud</groupId>
             <artifactId>spring-cloud-gateway-server-webflux</artifactId>
+            <optional>true</optional>
+        </dependency>
+        <dependency>
+            <groupId>org.springframework.cloud</groupId>
+            <artifactId>spring-cloud-gateway-server-webmvc</artifactId>
             <optional>true</optional>
         </dependency>
         <!-- Its lock registry. -->

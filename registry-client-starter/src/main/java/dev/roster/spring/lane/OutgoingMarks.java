@@ -16,6 +16,7 @@ import org.springframework.cloud.gateway.support.ServerWebExchangeUtils;
 import org.springframework.cloud.openfeign.loadbalancer.LoadBalancerFeignRequestTransformer;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;
 import org.springframework.web.reactive.function.client.ClientRequest;
@@ -86,6 +87,16 @@ final class OutgoingMarks {
                 Baggage.mark(copy, marked.lane());
                 return copy;
             };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(name = RosterLaneAutoConfiguration.GATEWAY_MVC)
+    static class GatewayMvc {
+
+        @Bean
+        GatewayMvcMarks rosterLaneGatewayMvcMarks(Environment environment) {
+            return new GatewayMvcMarks(RosterLaneProperties.of(environment).name());
         }
     }
 }

@@ -34,6 +34,7 @@ import reactor.core.publisher.Hooks;
 @Conditional(RosterLaneAutoConfiguration.EnabledOrEdge.class)
 @Import(OutgoingMarks.class)
 public final class RosterLaneAutoConfiguration {
+    static final String GATEWAY_MVC = "org.springframework.cloud.gateway.server.mvc.filter.HttpHeadersFilter";
 
     @Bean
     IncomingMarks rosterIncomingMarks(ApplicationContext context) {
@@ -49,7 +50,8 @@ public final class RosterLaneAutoConfiguration {
 
     private static boolean isEdge(Environment environment, @Nullable ClassLoader loader) {
         return environment.getProperty("roster.lanes.edge", Boolean.class,
-                ClassUtils.isPresent("org.springframework.cloud.gateway.filter.GlobalFilter", loader));
+                ClassUtils.isPresent("org.springframework.cloud.gateway.filter.GlobalFilter", loader)
+                        || ClassUtils.isPresent(GATEWAY_MVC, loader));
     }
 
     static final class EnabledOrEdge implements Condition {
@@ -91,6 +93,11 @@ public final class RosterLaneAutoConfiguration {
                     Hooks.enableAutomaticContextPropagation();
                 }
             };
+        }
+
+        @Bean
+        static LaneCircuitBreakers rosterLaneCircuitBreakers() {
+            return new LaneCircuitBreakers();
         }
 
         /** Spring Boot 3.5 applies no decorator at all if there are two. */

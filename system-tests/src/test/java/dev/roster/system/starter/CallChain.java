@@ -98,7 +98,11 @@ final class CallChain implements AutoCloseable {
     }
 
     static List<Path> jars(BootLine line, String libraries, String name) {
-        String unwanted = name.equals("edge") ? ".*(tomcat(?!-embed-el)|webmvc|jdbc).*" : ".*(gateway|jdbc).*";
+        String unwanted = switch (name) {
+            case "edge" -> ".*(tomcat(?!-embed-el)|webmvc|server-mvc|jdbc).*";
+            case "portal" -> ".*(gateway-server-(webflux|\\d)|jdbc).*";
+            default -> ".*(gateway|jdbc).*";
+        };
         return line.jars(libraries).stream()
                 .filter(jar -> !jar.getFileName().toString().matches(unwanted)).toList();
     }
@@ -110,7 +114,9 @@ final class CallChain implements AutoCloseable {
 
     /** Sends a request to the gateway; {@code headers} alternates names and values. */
     String get(String path, String... headers) throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create("http://" + first("edge").id() + path))
+        HttpRequest.Builder request = HttpRequest
+                .newBuilder(URI
+                        .create("http://" + first(firstInstances.containsKey("edge") ? "edge" : "portal").id() + path))
                 .timeout(Application.PATIENCE);
         if (headers.length > 0) {
             request.headers(headers);
