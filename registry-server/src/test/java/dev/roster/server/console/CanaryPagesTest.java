@@ -56,6 +56,9 @@ class CanaryPagesTest extends ConsoleTest {
         open(ORDERS);
         browser.press(browser.button("Roll back"), Map.of());
         assertThat(card("canary")).contains("Rolled back");
+        assertThat(send(json(here("/configs/roster.routing.orders/check"), "POST",
+                "{\"format\": \"yaml\", \"content\": \"canary: {version: '3', baseline: '<b>2'}\"}")).body())
+                .contains("would get requests again");
     }
 
     private String card(String id) {

@@ -88,6 +88,12 @@ public final class RoutingKind implements ItemKind {
         List<CheckFinding> warnings = new ArrayList<>();
         missingVersion(document, "canary.version", canary.version(), serving).ifPresent(warnings::add);
         missingVersion(document, "canary.baseline", canary.baseline(), serving).ifPresent(warnings::add);
+        String baseline = canary.baseline();
+        if (baseline != null && (known.rejected().contains(baseline) || known.standby().contains(baseline))) {
+            warnings.add(document.warning("canary.baseline",
+                    "version " + baseline + " was rolled back or replaced, and would get requests again",
+                    "the version that serves now, or no baseline"));
+        }
         if (!serving.isEmpty() && serving.stream().allMatch(one -> canary.version().equals(one.labels().version()))) {
             warnings.add(document.warning("canary.version", "all healthy instances have version " + canary.version(),
                     "a version of its own for each build; without a baseline, it gets all requests and is not judged"));
