@@ -90,6 +90,16 @@ record ApiUser(URI server, String authorization) {
         assertThat(ok("POST", path + "purge", preview.toString(), 0).path("items")).isEqualTo(preview.path("items"));
     }
 
+    /** Restores a backup of this user's server into another. */
+    HttpResponse<String> restoreInto(ApiUser other) throws IOException, InterruptedException {
+        byte[] backup = HTTP.send(HttpRequest.newBuilder(server.resolve("/api/v1/cluster/backup"))
+                .header("Authorization", authorization).build(), BodyHandlers.ofByteArray()).body();
+        return send(HTTP,
+                HttpRequest.newBuilder(other.server.resolve("/api/v1/cluster/restore?confirm=replace-everything"))
+                        .header("Authorization", other.authorization).header("Content-Type", "application/octet-stream")
+                        .POST(BodyPublishers.ofByteArray(backup)));
+    }
+
     JsonNode ok(String method, String path, String body, long seen) {
         HttpResponse<String> response = send(method, path, body, seen);
         assertThat(response.statusCode()).as("%s %s: %s", method, path, response.body()).isLessThan(300);

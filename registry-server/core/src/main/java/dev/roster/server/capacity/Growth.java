@@ -69,7 +69,7 @@ final class Growth {
             add(event.current(), 1, step != null);
         }
         if (step != null) {
-            Tier tier = IncidentSteps.tier(step.action(), added);
+            Tier tier = IncidentSteps.tier(step.action(), step.target(), added);
             if (tier.isHalved()) {
                 byCaller.merge(new Account(step.caller(), tier), added, Long::sum);
             }

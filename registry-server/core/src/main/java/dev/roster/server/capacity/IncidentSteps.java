@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The actions that handle an incident, by their names in the audit log or for {@link AuditContext#asStep}. */
 final class IncidentSteps {
-    private static final String KILL_SWITCH = "flag.switch";
     private static final Set<String> ACCESS = Set.of("console-session.open", "token.issue", "token.renew",
             "token.narrow",
             "token.revoke", "user.put", "user.delete", "grant.put", "grant.delete");
@@ -27,7 +26,7 @@ final class IncidentSteps {
     private IncidentSteps() {}
 
     static boolean includes(String action, Map<String, String> target) {
-        return action.equals(KILL_SWITCH) || ACCESS.contains(action) || MAKING_ROOM.contains(action)
+        return isKillSwitch(action, target) || ACCESS.contains(action) || MAKING_ROOM.contains(action)
                 || OTHERS.contains(action) || target.containsKey(AuditContext.REVERTS);
     }
 
@@ -38,11 +37,11 @@ final class IncidentSteps {
 
     /** Returns the tier of a write by this thread. */
     static Tier tier(long bytes) {
-        return current().map(act -> tier(act.action(), bytes)).orElse(Tier.of(bytes, false));
+        return current().map(act -> tier(act.action(), act.target(), bytes)).orElse(Tier.of(bytes, false));
     }
 
-    static Tier tier(String step, long bytes) {
-        if (step.equals(KILL_SWITCH)) {
+    static Tier tier(String step, Map<String, String> target, long bytes) {
+        if (isKillSwitch(step, target)) {
             return Tier.KILL_SWITCH;
         }
         if (bytes > Owner.SMALL_BYTES) {
@@ -52,6 +51,12 @@ final class IncidentSteps {
             return Tier.ACCESS;
         }
         return MAKING_ROOM.contains(step) ? Tier.MAKING_ROOM : Tier.SMALL_IN_INCIDENT;
+    }
+
+    /** A switch that bypasses review is audited as an emergency publication. */
+    private static boolean isKillSwitch(String action, Map<String, String> target) {
+        return action.equals("flag.switch")
+                || (action.equals("config.publish-emergency") && target.containsKey("flag"));
     }
 
     private static Optional<AuditContext.Act> current() {

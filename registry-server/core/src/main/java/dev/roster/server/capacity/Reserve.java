@@ -1,5 +1,7 @@
 package dev.roster.server.capacity;
 
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.StoreException.StateFullException;
@@ -34,6 +36,8 @@ public final class Reserve {
 
     /** The audit log may grow by the limit divided by this. */
     private static final int AUDIT_SHARES = 128;
+
+    private static final KeyRange RESTORE_PARTS = KeyRange.prefix("cluster/restore/part/");
 
     private static final int STEPS_LEFT_WHEN_FULL = 2;
     private static final int STEPS_LEFT_WITH_ROOM = 3;
@@ -188,7 +192,17 @@ public final class Reserve {
     /** Whose shares a write counts against. */
     private record Payers(Map<Owner, Long> owners, @Nullable Charges caller) {}
 
+    /** Such a store has nobody to keep a reserve for, and the backup of a full store is larger than the limit. */
+    private boolean restoresIntoAnEmptyStore(Demand demand, ReadView view) {
+        return demand.byKey.keySet().stream().allMatch(RESTORE_PARTS::contains) && size()
+                - view.read(RESTORE_PARTS, Integer.MAX_VALUE).keys().stream().mapToLong(KeyValue::memoryBytes)
+                        .sum() < limit() / Tier.STEPS_PER_LIMIT;
+    }
+
     private Payers decide(Demand demand, ReadView view) {
+        if (restoresIntoAnEmptyStore(demand, view)) {
+            return new Payers(Map.of(), null);
+        }
         String caller = IncidentSteps.caller();
         Tier tier = IncidentSteps.tier(demand.total());
         if (caller == null) {

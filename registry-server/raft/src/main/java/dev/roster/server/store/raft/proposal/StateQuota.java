@@ -120,9 +120,8 @@ public final class StateQuota {
         long limit = limit();
         long size = size();
         return size >= limit && switch (command) {
-            case Restore _ -> true;
             case RevokeLeases _,ExpireLeases _,Compact _,RaiseDataVersion _ -> false;
-            case GrantLease _,CommitParts _ -> size >= end();
+            case GrantLease _,CommitParts _,Restore _ -> size >= end();
             case Txn txn -> size >= end() && puts(txn);
         };
     }
