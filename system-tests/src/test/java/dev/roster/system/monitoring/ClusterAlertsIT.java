@@ -337,12 +337,11 @@ class ClusterAlertsIT {
         first.kill();
 
         prometheus.awaitFiring("RosterNoLeader", second);
-        // The entries of these denials cannot be stored, and overflow their queue.
-        prometheus.awaitFiring("RosterAuditIncomplete", second, () -> {
-            for (int i = 0; i < 500; i++) {
-                program.expect(403, second.address(), "PUT", "/api/v1/users/intruder", "{\"role\": \"admin\"}");
-            }
-        });
+        // The entries of these failed writes cannot be stored, and overflow their queue. Each write waits for a leader.
+        Prometheus.Cause write = () -> program.expect(503, second.address(), "PUT", "/api/v1/users/new",
+                "{\"role\": \"admin\"}");
+        prometheus.awaitFiring("RosterAuditIncomplete", second,
+                () -> Calls.sideBySide(Collections.nCopies(450, write)));
     }
 
     /** After all that, no panel may have been empty, and no legend may name a label that its series lack. */
