@@ -9281,7 +9281,6 @@ components:
         phase: {$ref: '#/components/schemas/CanaryPhase'}
         reason: {$ref: '#/components/schemas/CanaryReason'}
         percent: {type: integer, format: int32, description: The share of the requests that the plan gives it now}
-        actualPercent: {type: number, format: double, description: "Its share with the instances that are healthy now, of the requests that meet no rule's condition"}
         step: {type: integer, format: int32, description: From 1}
         steps: {type: array, items: {type: integer, format: int32}}
         interval: {type: string, format: duration}
@@ -9291,6 +9290,7 @@ components:
         canaryCalls: {$ref: '#/components/schemas/CallSummary'}
         baselineCalls: {$ref: '#/components/schemas/CallSummary'}
         unheardMembers: {type: array, items: {type: string}, description: Members whose counts are missing}
+        actualPercent: {type: number, format: double, description: "Its share with the instances that are healthy now, of the requests that meet no rule's condition"}
     CanaryAction:
       type: string
       enum: [promote, roll_back, restart]
