@@ -1156,8 +1156,6 @@
         <profile>
             <id>long</id>
             <modules>
-                <module>system-tests/applications/traced-3.5</module>
-                <module>system-tests/applications/traced-4.2</module>
                 <module>system-tests/applications/jpa-4.2</module>
                 <module>system-tests/applications/mybatis-3.5</module>
                 <module>system-tests/applications/mybatis-4.2</module>

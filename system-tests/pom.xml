@@ -204,6 +204,32 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>traced-applications-3.5</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>traced-applications-4.2</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>boot-3.5</artifactId>
             <version>${project.version}</version>
             <type>pom</type>
@@ -792,32 +818,6 @@
         <profile>
             <id>long</id>
             <dependencies>
-                <dependency>
-                    <groupId>dev.roster</groupId>
-                    <artifactId>traced-applications-3.5</artifactId>
-                    <version>${project.version}</version>
-                    <type>pom</type>
-                    <scope>test</scope>
-                    <exclusions>
-                        <exclusion>
-                            <groupId>*</groupId>
-                            <artifactId>*</artifactId>
-                        </exclusion>
-                    </exclusions>
-                </dependency>
-                <dependency>
-                    <groupId>dev.roster</groupId>
-                    <artifactId>traced-applications-4.2</artifactId>
-                    <version>${project.version}</version>
-                    <type>pom</type>
-                    <scope>test</scope>
-                    <exclusions>
-                        <exclusion>
-                            <groupId>*</groupId>
-                            <artifactId>*</artifactId>
-                        </exclusion>
-                    </exclusions>
-                </dependency>
                 <dependency>
                     <groupId>dev.roster</groupId>
                     <artifactId>jpa-applications-4.2</artifactId>

@@ -20,6 +20,8 @@
         <module>migrated-3.5</module>
         <module>migrated-4.2</module>
         <module>jpa-3.5</module>
+        <module>traced-3.5</module>
+        <module>traced-4.2</module>
     </modules>
 
     <properties>
