@@ -1020,6 +1020,39 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/services/{service}/request-reports:
+    post:
+      operationId: reportServedRequests
+      tags: [registry]
+      summary: Report the requests that an instance has served
+      description: |
+        Gray releases, canaries and publications are judged by these reports. They stay in the memory of this member. Items that the
+        caller may not read are ignored. Do not repeat a report. Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RequestReportRequest'}
+            example: {instance: orders-1, version: '2.0', items: {default/orders: 7}, period: PT1S, errors: 1, latencies: [0, 0, 12, 30, 2]}
+      responses:
+        '200':
+          description: The requests are counted
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RequestReportResult'}
+              example: {interval: PT10S}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/services/{service}/calls:
     get:
       operationId: getServiceCalls
@@ -3326,6 +3359,71 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/rollout-policy:
+    get:
+      operationId: getRolloutPolicy
+      tags: [configuration]
+      summary: Get the rollout policy
+      description: |
+        `ETag` is the number of the policy once it is set. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The policy
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RolloutSettings'}
+              example:
+                {automaticUndo: true, minRequests: 200, waitForCapacity: false, manualPromotion: false, deadline: PT30M, number: 2}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: setRolloutPolicy
+      tags: [configuration]
+      summary: Set the rollout policy
+      description: |
+        `If-Match` names the number of the current policy; none is needed for the first. Role admin.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/ifMatch'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/RolloutSettingsRequest'}
+            example:
+              {automaticUndo: true, minRequests: 200}
+      responses:
+        '200':
+          description: The policy now in effect
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+            ETag: {$ref: '#/components/headers/ETag'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RolloutSettings'}
+              example: {automaticUndo: true, minRequests: 200, waitForCapacity: false, manualPromotion: false, deadline: PT30M, number: 2}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/VersionMismatch'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '428': {$ref: '#/components/responses/PreconditionRequired'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/git:
     get:
       operationId: getGit
@@ -4103,13 +4201,13 @@ paths:
                 total: 1
                 inNeed: 1
                 counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0}
                 findings:
                   - {namespace: production, name: orders, concern: {kind: down, instances: 1, total: 3, detail: '', shared: [], text: 1 of 3 instances is down}}
                 namespaces:
                   - name: production
                     counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0}
+                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0}
                     servicesDown: 1
                     requiredApprovals: 2
         '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -4144,7 +4242,7 @@ paths:
                 namespace: default
                 revision: 42
                 counts: {services: 302, servicesInNeed: 0, instances: 1556, healthyInstances: 1555, items: 84, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0}
                 services: []
                 items: []
                 changeSets: []
@@ -9241,6 +9339,67 @@ components:
         version: {type: string, description: The version of the called instances}
         errors: {type: integer, format: int32, description: How many of the calls failed}
         latencies: {type: array, maxItems: 31, items: {type: integer, format: int32}, description: 'Required. Calls by latency: bucket i ends at 2^(i/2) ms, and bucket 30 also takes all slower calls'}
+        clientErrors: {type: integer, format: int32, description: How many of the calls got a 4xx status}
+    RequestReportRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        instance: {type: string, maxLength: 256, description: Required. The id of the instance}
+        process: {type: string, maxLength: 256, description: 'A random id of its process, sent until one report has been accepted. It marks a start'}
+        version: {type: string, maxLength: 1024, description: The version of its code}
+        items: {type: object, maxProperties: 100, additionalProperties: {type: integer, format: int64}, description: 'The version of each item that it uses, by namespace/item'}
+        changed: {type: array, maxItems: 100, items: {type: string}, description: The items of the last change that this process has received}
+        period: {type: string, format: duration, description: Required. The time that the report covers}
+        errors: {type: integer, format: int32, description: Requests that ended with a 5xx status or an exception}
+        clientErrors: {type: integer, format: int32, description: Requests that ended with a 4xx status}
+        timeouts: {type: integer, format: int32, description: 'Requests that were cancelled, or stayed open for five seconds'}
+        consecutiveErrors: {type: integer, format: int32, description: How many requests in a row have failed last}
+        latencies: {type: array, maxItems: 31, items: {type: integer, format: int32}, description: 'Required. Completed requests by latency, in the buckets of a call report'}
+    RequestReportResult:
+      type: object
+      required: [interval]
+      properties:
+        interval: {type: string, format: duration, description: When the next report is due}
+    RolloutAnalysis:
+      type: object
+      description: What real requests show about a gray release or a canary
+      required: [verdict, message]
+      properties:
+        verdict: {type: string, description: 'not_judged, healthy, suspect or failed; later releases may add others'}
+        message: {type: string, description: 'The evidence, or what is missing, in English'}
+        waitingFor: {type: string, description: 'requests, capacity or approval, if the rollout policy holds the step'}
+        deadline: {type: string, format: date-time, description: When the step counts as stalled; absent if it does not advance by itself}
+    RolloutSettings:
+      type: object
+      required: [automaticUndo, minRequests, waitForCapacity, manualPromotion, deadline, number]
+      properties:
+        automaticUndo: {type: boolean}
+        minRequests: {type: integer, format: int32}
+        waitForCapacity: {type: boolean}
+        manualPromotion: {type: boolean}
+        deadline: {type: string, format: duration}
+        number: {type: integer, format: int64, description: '0 for the defaults, incremented on each update'}
+    RolloutSettingsRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        automaticUndo: {type: boolean, default: false, description: Whether a publication is undone if the requests of its application fail right after it}
+        minRequests: {type: integer, format: int32, minimum: 0, maximum: 1000000, default: 0, description: How many requests the new version of a gray release must serve in each step}
+        waitForCapacity: {type: boolean, default: false, description: Whether a step of a canary waits until its instances can carry its share}
+        manualPromotion: {type: boolean, default: false, description: 'Whether gray releases and canaries stop after their last step, until a user promotes them'}
+        deadline: {type: string, format: duration, default: PT30M, description: How long a step may be overdue before a notification is sent}
+    ChangeRegression:
+      type: object
+      description: A publication after which the requests of a service began to fail
+      required: [item, version, service, at, evidence, undone]
+      properties:
+        item: {type: string}
+        version: {type: integer, format: int64}
+        service: {type: string}
+        at: {type: string, format: date-time, description: When Roster noticed it}
+        evidence: {type: string, description: 'The failures before and after, in English'}
+        undone: {type: boolean, description: Whether Roster has undone the publication}
+        notUndoneBecause: {type: string, description: 'Why it has not, although the namespace has automatic undo'}
     CallSummary:
       type: object
       required: [calls, errors, p95Millis]
@@ -9291,6 +9450,7 @@ components:
         baselineCalls: {$ref: '#/components/schemas/CallSummary'}
         unheardMembers: {type: array, items: {type: string}, description: Members whose counts are missing}
         actualPercent: {type: number, format: double, description: "Its share with the instances that are healthy now, of the requests that meet no rule's condition"}
+        analysis: {$ref: '#/components/schemas/RolloutAnalysis'}
     CanaryAction:
       type: string
       enum: [promote, roll_back, restart]
@@ -9747,6 +9907,7 @@ components:
         maintenance: {type: array, items: {$ref: '#/components/schemas/HostMaintenance'}, description: 'Hosts that are in maintenance, by host'}
         owners: {$ref: '#/components/schemas/ValueCounts'}
         ineffectiveItems: {type: array, items: {$ref: '#/components/schemas/AdoptionSummary'}, description: 'Items without errors of which a client reports a property that is not known to be in effect, first the untried ones'}
+        regressions: {type: array, items: {$ref: '#/components/schemas/ChangeRegression'}, description: 'Publications after which requests began to fail, the newest first'}
     GlobalOverview:
       type: object
       required: [revision, total, inNeed, counts, findings, namespaces]
@@ -9762,7 +9923,7 @@ components:
           $ref: '#/components/schemas/ClusterSpace'
     Finding:
       type: object
-      description: Something that needs attention. It has exactly one of concern, item, changeSet and lock.
+      description: Something that needs attention. It has exactly one of concern, item, changeSet, lock and regression.
       required: [namespace, name]
       properties:
         namespace: {type: string, description: 'Its namespace'}
@@ -9772,6 +9933,7 @@ components:
         changeSet: {$ref: '#/components/schemas/ChangeSet'}
         lock: {$ref: '#/components/schemas/ClaimSummary'}
         originalName: {type: string, description: 'The service''s name in another protocol, absent unless it differs'}
+        regression: {$ref: '#/components/schemas/ChangeRegression'}
     NamespaceStatus:
       type: object
       required: [name, counts, servicesDown]
@@ -9782,7 +9944,7 @@ components:
         requiredApprovals: {type: integer, format: int32, description: 'Approvals that a publication needs, 0 for none; absent if the caller may read no items'}
     OverviewCounts:
       type: object
-      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems]
+      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions]
       properties:
         services: {type: integer, format: int32, description: 'All services'}
         servicesInNeed: {type: integer, format: int32, description: 'Services that need attention'}
@@ -9798,6 +9960,7 @@ components:
         hostsInMaintenance: {type: integer, format: int32, description: 'Hosts that are in maintenance, whichever owner was asked for'}
         ineffectiveItems: {type: integer, format: int32, description: 'Items without errors of which a client reports a property that is not known to be in effect'}
         untriedItems: {type: integer, format: int32, description: 'Those of them for which a client waits for a restart, or overrides a property that the version changed'}
+        regressions: {type: integer, format: int32, description: 'Publications after which requests began to fail'}
     RecentChanges:
       type: object
       required: [revision, instancesSince, changes]
@@ -11108,6 +11271,7 @@ components:
         adoption: {$ref: '#/components/schemas/AdoptedVersion'}
         timeline: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/GrayEvent'}}
         warnings: {type: array, items: {$ref: '#/components/schemas/GrayWarning'}, description: Empty once it has ended}
+        analysis: {$ref: '#/components/schemas/RolloutAnalysis'}
     GrayWarning:
       type: object
       required: [code, step, message, instances, blocking]

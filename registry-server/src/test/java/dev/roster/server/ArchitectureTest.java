@@ -210,7 +210,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void theOverviewJoinsFeaturesAndKnowsNoHttp() {
         check(classes().that().resideInAPackage(in("overview")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("overview"), in("store"), in("argument"), in("security"),
-                        in("registry"), in("config.."), in("coordination")))
+                        in("registry"), in("config.."), in("coordination"), in("rollout.watch")))
                 .because("people look at all features at once, and features must not know one another"));
     }
 
@@ -238,7 +238,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
                 .resideInAnyPackage(
                         platformAnd(in("notification"), in("capacity"), in("store"), in("argument"), in("security"),
                                 in("cluster"), in("registry"), in("config.."), "javax.net.ssl..", "tools.jackson..",
-                                in("rollout.canary"), "dev.roster.api.canary",
+                                in("rollout.."), "dev.roster.api.canary", "dev.roster.api.rollout",
                                 "io.micrometer.core.."))
                 .because("events are read from the history, so that no feature has to know who listens"));
     }

@@ -29,7 +29,15 @@ public record CallReportRequest(@Nullable List<CallCountRequest> calls,
      * @param errors how many calls failed; null for none
      * @param latencies the number of calls in each of the {@link dev.roster.routing.LatencyBuckets}; trailing zeros may
      *     be left out. Required
+     * @param clientErrors how many calls got a 4xx status; null for none. A server of 0.2.0 rejects a report that has it
      */
     public record CallCountRequest(@Nullable String service, @Nullable String version, @Nullable Integer errors,
-            @Nullable List<Integer> latencies) {}
+            @Nullable List<Integer> latencies, @Nullable Integer clientErrors) {
+
+        /** Creates one without {@code clientErrors}. */
+        public CallCountRequest(@Nullable String service, @Nullable String version, @Nullable Integer errors,
+                @Nullable List<Integer> latencies) {
+            this(service, version, errors, latencies, null);
+        }
+    }
 }

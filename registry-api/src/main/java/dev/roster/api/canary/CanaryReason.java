@@ -10,7 +10,7 @@ public enum CanaryReason {
     INCONCLUSIVE,
     /** The new version is within the plan's limits. */
     PASSED,
-    /** Its error rate is too high. */
+    /** Too many of its requests fail, or its instances keep restarting. */
     ERRORS,
     /** Its latency is too high. */
     LATENCY,

@@ -1,5 +1,6 @@
 package dev.roster.api.canary;
 
+import dev.roster.api.rollout.RolloutAnalysis;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,22 +25,23 @@ import org.jspecify.annotations.Nullable;
  * @param unheardMembers members that did not respond, whose counts are missing
  * @param actualPercent its share with the instances that are healthy now, of the requests that meet no rule's
  *     condition; null from a server of 0.2.0
+ * @param analysis the verdict with its evidence; null from a server of 0.2.0, and after a promotion or a user's decision
  */
 public record CanaryStatus(String version, @Nullable String baseline, CanaryPhase phase, CanaryReason reason,
         int percent, int step, List<Integer> steps, Duration interval, int minCalls, Instant since, @Nullable String by,
         CallSummary canaryCalls, CallSummary baselineCalls, List<String> unheardMembers,
-        @Nullable Double actualPercent) {
+        @Nullable Double actualPercent, @Nullable RolloutAnalysis analysis) {
 
     public CanaryStatus {
         steps = List.copyOf(steps);
         unheardMembers = List.copyOf(unheardMembers);
     }
 
-    /** Creates one without {@code actualPercent}. */
+    /** Creates one without {@code actualPercent} and {@code analysis}. */
     public CanaryStatus(String version, @Nullable String baseline, CanaryPhase phase, CanaryReason reason, int percent,
             int step, List<Integer> steps, Duration interval, int minCalls, Instant since, @Nullable String by,
             CallSummary canaryCalls, CallSummary baselineCalls, List<String> unheardMembers) {
         this(version, baseline, phase, reason, percent, step, steps, interval, minCalls, since, by, canaryCalls,
-                baselineCalls, unheardMembers, null);
+                baselineCalls, unheardMembers, null, null);
     }
 }

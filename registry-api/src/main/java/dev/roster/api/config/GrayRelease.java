@@ -1,5 +1,6 @@
 package dev.roster.api.config;
 
+import dev.roster.api.rollout.RolloutAnalysis;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,11 +26,12 @@ import org.jspecify.annotations.Nullable;
  * @param adoption what applications make of the version now
  * @param timeline what happened, the first first
  * @param warnings reasons to doubt that it tests its version; empty once it has ended, null from an older server
+ * @param analysis what the served requests show; null once it has ended, in an overview, and from an older server
  */
 public record GrayRelease(String namespace, String name, long version, long baseVersion, long number, Status status,
         String startedBy, Instant startedAt, int step, Instant stepSince, List<GrayStep> steps, boolean automatic,
         int minClients, int maxErrorPercentage, int maxUnhealthyPercentage, AdoptedVersion adoption,
-        List<GrayEvent> timeline, @Nullable List<GrayWarning> warnings) {
+        List<GrayEvent> timeline, @Nullable List<GrayWarning> warnings, @Nullable RolloutAnalysis analysis) {
 
     /** How a gray release stands; on the wire in lower case. */
     public enum Status {
@@ -40,6 +42,15 @@ public record GrayRelease(String namespace, String name, long version, long base
         steps = List.copyOf(steps);
         timeline = List.copyOf(timeline);
         warnings = warnings == null ? null : List.copyOf(warnings);
+    }
+
+    /** Creates a gray release without an analysis. */
+    public GrayRelease(String namespace, String name, long version, long baseVersion, long number, Status status,
+            String startedBy, Instant startedAt, int step, Instant stepSince, List<GrayStep> steps, boolean automatic,
+            int minClients, int maxErrorPercentage, int maxUnhealthyPercentage, AdoptedVersion adoption,
+            List<GrayEvent> timeline, @Nullable List<GrayWarning> warnings) {
+        this(namespace, name, version, baseVersion, number, status, startedBy, startedAt, step, stepSince, steps,
+                automatic, minClients, maxErrorPercentage, maxUnhealthyPercentage, adoption, timeline, warnings, null);
     }
 
     /** Creates a gray release without warnings. */

@@ -4,10 +4,11 @@ import dev.roster.api.config.AdoptionSummary;
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.coordination.ClaimSummary;
 import dev.roster.api.registry.ServiceConcern;
+import dev.roster.api.rollout.ChangeRegression;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that needs attention. Exactly one of concern, item, change set and lock is set.
+ * Something that needs attention. Exactly one of concern, item, change set, lock and regression is set.
  *
  * @param namespace its namespace
  * @param name the name of the service, item or lock, or the title of the change set
@@ -16,9 +17,17 @@ import org.jspecify.annotations.Nullable;
  * @param changeSet a change set that was not published at its scheduled time
  * @param lock a lock that has been held for long while others wait
  * @param originalName the service's name in another protocol, null unless it differs
+ * @param regression a publication after which requests began to fail
  */
 public record Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
-        @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock, @Nullable String originalName) {
+        @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock, @Nullable String originalName,
+        @Nullable ChangeRegression regression) {
+
+    /** Creates one that is not about a regression. */
+    public Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
+            @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock, @Nullable String originalName) {
+        this(namespace, name, concern, item, changeSet, lock, originalName, null);
+    }
 
     /** Creates one that involves no other protocol. */
     public Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
@@ -33,7 +42,7 @@ public record Finding(String namespace, String name, @Nullable ServiceConcern co
 
     /** Returns a copy with the original name of its service. */
     public Finding withOriginalName(@Nullable String original) {
-        return new Finding(namespace, name, concern, item, changeSet, lock, original);
+        return new Finding(namespace, name, concern, item, changeSet, lock, original, regression);
     }
 
     /** Returns the finding about an item. */
@@ -44,6 +53,11 @@ public record Finding(String namespace, String name, @Nullable ServiceConcern co
     /** Returns the finding about a change set. */
     public static Finding of(String namespace, ChangeSet set) {
         return new Finding(namespace, set.title(), null, null, set, null);
+    }
+
+    /** Returns the finding about a publication. */
+    public static Finding of(String namespace, ChangeRegression regression) {
+        return new Finding(namespace, regression.item(), null, null, null, null, null, regression);
     }
 
     /** Returns the finding about a lock. */

@@ -7,8 +7,10 @@ import dev.roster.api.coordination.ClaimSummary;
 import dev.roster.api.registry.HostMaintenance;
 import dev.roster.api.registry.ServiceHealth;
 import dev.roster.api.registry.ValueCounts;
+import dev.roster.api.rollout.ChangeRegression;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /**
  * What needs attention in a namespace, and what is under way. Each list is cut to the limit that was asked for.
  *
@@ -25,11 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param owners who answers for how much of what needs attention, whichever owner was asked for
  * @param ineffectiveItems items without errors of which a client reports a property that is not known to be in effect,
  *     first the {@link OverviewCounts#untriedItems}; null from an older server
+ * @param regressions publications after which requests began to fail, the newest first; null from an older server
  */
 public record Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
         List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
         List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners,
-        @Nullable List<AdoptionSummary> ineffectiveItems) {
+        @Nullable List<AdoptionSummary> ineffectiveItems, @Nullable List<ChangeRegression> regressions) {
     public Overview {
         services = List.copyOf(services);
         items = List.copyOf(items);
@@ -38,6 +41,16 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
         locks = List.copyOf(locks);
         maintenance = List.copyOf(maintenance);
         ineffectiveItems = ineffectiveItems == null ? null : List.copyOf(ineffectiveItems);
+        regressions = regressions == null ? null : List.copyOf(regressions);
+    }
+
+    /** Creates an overview without regressions. */
+    public Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
+            List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
+            List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners,
+            @Nullable List<AdoptionSummary> ineffectiveItems) {
+        this(namespace, revision, counts, services, items, changeSets, approvals, grayReleases, locks, maintenance,
+                owners, ineffectiveItems, null);
     }
 
     /** Creates an overview without property states. */

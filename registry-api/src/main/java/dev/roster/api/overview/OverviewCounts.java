@@ -18,10 +18,20 @@ package dev.roster.api.overview;
  * @param ineffectiveItems items without errors of which a client reports a property that is not known to be in effect
  * @param untriedItems those of them for which a client waits for a restart, or overrides a property that the version
  *     changed
+ * @param regressions publications after which requests began to fail
  */
 public record OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
         int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
-        int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems) {
+        int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions) {
+
+    /** Creates counts without regressions. */
+    public OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
+            int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
+            int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems) {
+        this(services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets,
+                waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems,
+                untriedItems, 0);
+    }
 
     /** Creates counts without property states. */
     public OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
@@ -31,9 +41,9 @@ public record OverviewCounts(int services, int servicesInNeed, int instances, in
                 waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, 0, 0);
     }
 
-    /** Returns how many services, items, change sets and locks need attention. */
+    /** Returns how many services, items, change sets, locks and publications need attention. */
     public int attention() {
-        return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks;
+        return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks + regressions;
     }
 
     /** Returns how many change sets and gray releases are on their way to everybody. */

@@ -2,13 +2,23 @@ package dev.roster.server.boot;
 
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.config.undo.Undos;
 import dev.roster.server.job.Job;
 import dev.roster.server.registry.MissingServices;
+import dev.roster.server.rollout.analysis.GrayAnalysis;
+import dev.roster.server.rollout.analysis.ServedRequests;
+import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.rollout.canary.CallStatistics;
 import dev.roster.server.rollout.canary.Canaries;
 import dev.roster.server.rollout.canary.CanaryDriver;
+import dev.roster.server.rollout.canary.CanaryState;
+import dev.roster.server.rollout.canary.InstanceReturns;
 import dev.roster.server.rollout.canary.MissingServiceExchange;
+import dev.roster.server.rollout.canary.StepJudge;
 import dev.roster.server.rollout.canary.StepSamples;
+import dev.roster.server.rollout.watch.AutomaticUndo;
+import dev.roster.server.rollout.watch.PublicationWatch;
+import dev.roster.server.security.AuditLog;
 import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -17,9 +27,10 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
-/** Call statistics, and the canaries that depend on them. */
+/** Statistics of calls and served requests, and the rollouts and publications that are judged by them. */
 @Configuration(proxyBeanMethods = false)
-@Import({Canaries.class, CanaryDriver.class})
+@Import({Canaries.class, CanaryDriver.class, StepJudge.class, InstanceReturns.class, Stalls.class, GrayAnalysis.class,
+        PublicationWatch.class})
 class CanaryConfiguration {
 
     @Bean
@@ -52,6 +63,31 @@ class CanaryConfiguration {
     @Bean
     Job canaryJob(CanaryDriver driver) {
         return Job.every("canaries", Duration.ofSeconds(1), driver::round).leaderOnly();
+    }
+
+    @Bean
+    ServedRequests servedRequests(Store store, Peers peers, ClusterView cluster, InstantSource clock) {
+        return new ServedRequests(store, CanaryState::runs, peers, reachable(cluster), clock);
+    }
+
+    @Bean
+    Job servedRequestsJob(ServedRequests requests) {
+        return Job.every("served-requests", Duration.ofSeconds(10), requests::expire);
+    }
+
+    @Bean
+    Job instanceReturnsJob(InstanceReturns returns) {
+        return Job.every("instance-returns", Duration.ofSeconds(1), returns::round);
+    }
+
+    @Bean
+    AutomaticUndo automaticUndo(Undos undos, AuditLog audit) {
+        return new AutomaticUndo(undos::revertAutomatically, audit);
+    }
+
+    @Bean
+    Job publicationWatchJob(PublicationWatch watch) {
+        return Job.every("publication-watch", Duration.ofSeconds(1), watch::round).leaderOnly();
     }
 
     private static Predicate<String> reachable(ClusterView cluster) {

@@ -30,6 +30,7 @@ class HandlerRulesTest extends ServerTest {
             "/api/v1/namespaces/{namespace}/services/{service}/instances/{id}/report",
             "/api/v1/namespaces/{namespace}/services/{service}/instances/{id}/log-level-report",
             "/api/v1/namespaces/{namespace}/services/{service}/call-reports",
+            "/api/v1/namespaces/{namespace}/services/{service}/request-reports",
             "/api/v1/namespaces/{namespace}/flag-sets/{set}/uses",
             "/api/flags/{namespace}/{sets}/ofrep/v1/evaluate/flags",
             "/api/flags/{namespace}/{sets}/ofrep/v1/evaluate/flags/{key}",

@@ -23,7 +23,7 @@ import dev.roster.server.store.ValueWriter;
 import java.util.List;
 import java.util.Optional;
 
-/** The review rules of namespaces. Thread-safe; writes block on the store. */
+/** The review rules and rollout policies of namespaces. Thread-safe; writes block on the store. */
 public final class NamespaceRules {
     private static final int VERSION = 1;
 
@@ -68,6 +68,32 @@ public final class NamespaceRules {
                 .succeeded();
         if (!done) {
             throw new RulesMismatchException(namespace, read(store.view(), namespace).number());
+        }
+        return next;
+    }
+
+    /** Returns the rollout policy of a namespace from the local replica. */
+    public RolloutPolicy rolloutPolicy(Caller caller, NamespaceName namespace) {
+        caller.requireSomewhere(Role.READER, namespace, null);
+        return RolloutPolicy.of(store.view(), namespace);
+    }
+
+    /**
+     * Sets the rollout policy of a namespace. It also applies to the rollouts that are running.
+     *
+     * @throws RulesMismatchException if the current policy has another number
+     */
+    public RolloutPolicy set(Caller caller, NamespaceName namespace, long expectedNumber, RolloutPolicy policy) {
+        caller.require(Role.ADMIN, AccessScope.of(namespace));
+        Key key = RolloutPolicy.key(namespace);
+        ReadView view = Outcome.await(store.linearizableView());
+        RolloutPolicy current = RolloutPolicy.of(view, namespace);
+        RolloutPolicy next = policy.numbered(expectedNumber + 1);
+        AuditContext.note("rollout policy of " + namespace, current.describe(), next.describe());
+        if (current.number() != expectedNumber || !Outcome
+                .await(store.commit(Txn.when(List.of(unchanged(key, view.find(key))), new PutKey(key, next.write()))))
+                .succeeded()) {
+            throw new RulesMismatchException(namespace, RolloutPolicy.of(store.view(), namespace).number());
         }
         return next;
     }

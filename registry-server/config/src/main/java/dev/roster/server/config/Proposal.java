@@ -67,6 +67,10 @@ final class Proposal {
         compares.add(compare);
     }
 
+    void add(Operation operation) {
+        further.add(operation);
+    }
+
     void add(Upstream.Pushed pushed) {
         decisions.replaceAll(decision -> decision
                 .withComment(pushed.comment().apply(Objects.requireNonNullElse(decision.entry().comment(), ""))));

@@ -81,6 +81,7 @@ public final class WriteRules {
                     "at most " + plan.size().maxContentBytes() + " bytes of content together");
         }
         Proposal proposal = new Proposal(plan, namespaces, decisions, emergency);
+        RepairMark.of(view, plan.changes()).forEach(proposal::add);
         for (NamespaceName namespace : namespaces) {
             proposal.require(NamespaceRules.unchanged(view, namespace));
             requireRoom(view, namespace, proposal);

@@ -15,7 +15,7 @@ final class IncidentSteps {
             "config.purge-history", "config.delete");
     private static final Set<String> OTHERS = Set.of(
             // Stopping and undoing
-            "config.rollback", "config.undelete", "config.undo", "config.gray-release-action",
+            "config.rollback", "config.undelete", "config.undo", "config.regression", "config.gray-release-action",
             "config.gray-release-rolled-back", "config.publish-emergency", "canary.roll-back", "canary.rolled-back",
             // Traffic
             "instance.drain", "instance.override", "instance.release", "instance.bulk", "host.maintain", "host.release",

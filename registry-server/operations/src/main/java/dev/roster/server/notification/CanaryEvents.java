@@ -1,8 +1,10 @@
 package dev.roster.server.notification;
 
 import dev.roster.server.rollout.canary.CanaryState;
+import dev.roster.server.rollout.canary.RollbackCause;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.ReadView;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +14,7 @@ final class CanaryEvents {
 
     private CanaryEvents() {}
 
-    static Optional<Event> decode(long revision, KeyEvent event) {
+    static Optional<Event> decode(ReadView view, long revision, KeyEvent event) {
         KeyValue current = event.current();
         if (current == null || !CanaryState.ALL.contains(event.key())) {
             return Optional.empty();
@@ -27,7 +29,7 @@ final class CanaryEvents {
                 state.since(),
                 "The canary " + state.version() + " of " + service + " in " + state.service().namespace()
                         + " was rolled back " + (state.by() == null ? "automatically" : "by " + state.by()) + ": "
-                        + verdict.evidence() + ".",
+                        + RollbackCause.of(view, state).orElse(verdict.evidence()) + ".",
                 "services/" + service,
                 Map.of("service", service, "version", state.version(), "reason",
                         verdict.reason().name().toLowerCase(Locale.ROOT), "calls", verdict.canary().calls(), "errors",

@@ -61,8 +61,7 @@ final class ConfigEvents {
         boolean automatic = release.status() == GrayRelease.Status.ROLLED_BACK;
         String item = release.item().name().value();
         String how = automatic
-                ? " by itself: of " + end.count().fetched() + " applications that fetched it, " + end.count().failed()
-                        + " reported errors and " + end.count().unhealthy() + " were not well."
+                ? " by itself: " + cause(end)
                 : ": " + end.by() + " aborted it.";
         return new Event(EventType.GRAY_RELEASE_ROLLED_BACK, release.item().namespace(), item, revision, end.at(),
                 "The gray release of " + item + " in " + release.item().namespace() + " went back from version "
@@ -71,5 +70,12 @@ final class ConfigEvents {
                 Map.of("item", item, "version", release.version(), "baseVersion", release.baseVersion(), "automatic",
                         automatic, "by", end.by(), "startedBy", release.startedBy(), "fetched", end.count().fetched(),
                         "failed", end.count().failed(), "unhealthy", end.count().unhealthy()));
+    }
+
+    private static String cause(GrayEvent end) {
+        return end.count().failed() + end.count().unhealthy() == 0
+                ? "it failed the analysis of its requests."
+                : "of " + end.count().fetched() + " applications that fetched it, " + end.count().failed()
+                        + " reported errors and " + end.count().unhealthy() + " were not well.";
     }
 }

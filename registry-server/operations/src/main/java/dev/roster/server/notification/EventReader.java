@@ -3,6 +3,7 @@ package dev.roster.server.notification;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.rollout.canary.CanaryState;
+import dev.roster.server.rollout.watch.Regression;
 import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.ChangeSink;
 import dev.roster.server.store.KeyRange;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /** Reads events from the history of this member's replica. For one thread, once the member has caught up. */
 final class EventReader {
     private static final List<KeyRange> RANGES = Stream
-            .concat(Stream.of(CanaryState.ALL), ConfigEvents.ranges().stream()).toList();
+            .concat(Stream.of(CanaryState.ALL, Regression.ALL), ConfigEvents.ranges().stream()).toList();
     private static final Logger log = LoggerFactory.getLogger(EventReader.class);
 
     private final Store store;
@@ -71,7 +72,8 @@ final class EventReader {
             follow(RANGES, configuration, view, (revision, events) -> {
                 configuration = revision;
                 events.forEach(change -> ConfigEvents.decode(revision.value(), change)
-                        .or(() -> CanaryEvents.decode(revision.value(), change))
+                        .or(() -> CanaryEvents.decode(view, revision.value(), change))
+                        .or(() -> RolloutEvents.regression(revision.value(), change))
                         .filter(event -> !event.at().isBefore(started) && event.at().isAfter(stale)).ifPresent(sink));
                 return true;
             });

@@ -13,6 +13,10 @@ public enum EventType {
     GRAY_RELEASE_ROLLED_BACK("gray_release.rolled_back"),
     /** A canary was rolled back, automatically or by a user. */
     CANARY_ROLLED_BACK("canary.rolled_back"),
+    /** A step of a gray release or a canary is past its deadline. */
+    ROLLOUT_STALLED("rollout.stalled"),
+    /** Requests began to fail after a publication. */
+    CHANGE_REGRESSED("change.regressed"),
     /** A user requested the review of a change set. */
     REVIEW_REQUESTED("review.requested"),
 

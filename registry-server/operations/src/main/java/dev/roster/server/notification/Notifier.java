@@ -5,6 +5,7 @@ import dev.roster.server.capacity.SpaceReport;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -64,6 +65,7 @@ public final class Notifier implements AutoCloseable {
     private final HttpSender sender;
     private final EventReader events;
     private final SpaceEvents space;
+    private final RolloutEvents rollouts;
     private final List<Outbox> outboxes;
     private final LeaderRpc questions;
     private final Set<String> tested = ConcurrentHashMap.newKeySet();
@@ -73,7 +75,8 @@ public final class Notifier implements AutoCloseable {
      *
      * @param executor provides a thread for each request to a receiver
      */
-    public Notifier(Settings settings, Store store, Supplier<Optional<SpaceReport>> spaceWarning, ClusterView cluster,
+    public Notifier(Settings settings, Store store, Supplier<Optional<SpaceReport>> spaceWarning, Stalls stalls,
+            ClusterView cluster,
             Peers peers, InstantSource clock,
             RandomGenerator random, Executor executor, NotificationMetrics metrics) {
         HttpSender http = new HttpSender(settings.tls(), settings.timeout(), clock, executor);
@@ -82,6 +85,7 @@ public final class Notifier implements AutoCloseable {
         this.clock = clock;
         this.sender = http;
         this.space = new SpaceEvents(spaceWarning);
+        this.rollouts = new RolloutEvents(stalls);
         this.events = new EventReader(store, new Outages(settings.unhealthyFor(), settings.healthyFor()),
                 clock.instant());
         this.outboxes = settings.receivers().stream().map(one -> new Outbox(one, http, clock, random, metrics))
@@ -104,6 +108,7 @@ public final class Notifier implements AutoCloseable {
         if (state.isLedByMember()) {
             // Members notice it at different revisions, so their events would not match.
             space.due(clock.instant()).ifPresent(queue);
+            rollouts.stalled(clock.instant()).forEach(queue);
         }
         outboxes.forEach(outbox -> outbox.round(state.isLedByMember(), messages));
         if (state.leader() != null && !state.isLedByMember()) {

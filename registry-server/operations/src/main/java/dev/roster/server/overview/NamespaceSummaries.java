@@ -11,6 +11,7 @@ import dev.roster.server.coordination.ClaimDirectory;
 import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.registry.HostMaintenances;
+import dev.roster.server.rollout.watch.Regression;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -23,6 +24,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+
 /** Collects a namespace's status from all features. Thread-safe; reads no documents and calls no other member. */
 public final class NamespaceSummaries {
     /** A contended lock held for this long needs attention; jobs that take turns finish sooner. */
@@ -89,7 +91,8 @@ public final class NamespaceSummaries {
                 readsItems ? NamespaceRules.read(store.view(), namespace).approvals() : 0,
                 grayReleases.active(caller, namespace), longHeld(caller, namespace),
                 readsItems ? emergencies.waiting(caller, namespace).versions() : List.of(),
-                readsServices ? hosts.list(caller, namespace).hosts() : List.of());
+                readsServices ? hosts.list(caller, namespace).hosts() : List.of(),
+                Regression.open(store.view(), caller, namespace));
     }
 
     /** The store does not record when a lock was acquired, so the holder's waiting time counts too. */

@@ -9,6 +9,7 @@ import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.registry.HealthIssue;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.ServiceHealth;
+import dev.roster.server.rollout.watch.Regression;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -19,6 +20,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
 /**
  * The status of a namespace, limited to what one caller may read.
  *
@@ -30,11 +32,12 @@ import java.util.stream.Stream;
  * @param locks those that are held for long while others wait, the oldest first
  * @param emergencies versions that were published without review and wait for one
  * @param maintenance hosts in maintenance
+ * @param regressions publications after which requests began to fail, the newest first
  */
 public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> items, List<ChangeSet> changeSets,
         int approvals,
         List<GrayRelease> grayReleases, List<OrderedClaims> locks, List<Unreviewed> emergencies,
-        List<HostMaintenance> maintenance) {
+        List<HostMaintenance> maintenance, List<Regression> regressions) {
 
     private static final Set<ChangeSet.Status> WAITING = Set.of(ChangeSet.Status.IN_REVIEW, ChangeSet.Status.APPROVED,
             ChangeSet.Status.SCHEDULED);
@@ -79,7 +82,8 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                 only(changeSets, set -> ownersOf(set, owners).anyMatch(owner::equals)), approvals,
                 only(grayReleases, release -> owner.equals(owners.get(release.item().name()))),
                 only(locks, lock -> owner.equals(lock.claims().getFirst().owner())),
-                only(emergencies, version -> owner.equals(owners.get(version.item().name()))), maintenance);
+                only(emergencies, version -> owner.equals(owners.get(version.item().name()))), maintenance,
+                only(regressions, one -> owner.equals(owners.get(one.item().name()))));
     }
 
     /** Returns for each owner how much needs attention in {@linkplain #of its part}. */
@@ -91,6 +95,7 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
         Stream.concat(failedItems().stream(), untriedItems().stream())
                 .forEach(item -> Optional.ofNullable(item.details().owner()).ifPresent(count));
         failedChangeSets().forEach(set -> ownersOf(set, owners).forEach(count));
+        regressions.forEach(one -> Optional.ofNullable(owners.get(one.item().name())).ifPresent(count));
         locks.forEach(lock -> count.accept(lock.claims().getFirst().owner()));
         return ServiceHealth.Distribution.of(counts);
     }

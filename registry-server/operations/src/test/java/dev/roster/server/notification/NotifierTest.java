@@ -3,6 +3,7 @@ package dev.roster.server.notification;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.roster.api.rollout.RolloutAnalysis;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.capacity.SpaceReport;
 import dev.roster.server.capacity.SpaceReport.Use;
@@ -28,6 +29,7 @@ import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.gray.GrayDriver;
+import dev.roster.server.config.gray.GrayJudge;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.GrayStep;
@@ -47,6 +49,7 @@ import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.registry.Traits;
 import dev.roster.server.registry.UnhealthyInstances;
+import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
@@ -97,6 +100,8 @@ class NotifierTest {
         start("b");
         pass(1);
     }
+
+    private final Stalls stalls = new Stalls(local.clock);
 
     @AfterEach
     void close() {
@@ -232,7 +237,7 @@ class NotifierTest {
         reports.add(ADMIN, new ClientReport(NamespaceName.DEFAULT, new ClientName("orders-1"), "orders", true,
                 List.of(new ItemReport(ORDERS.name(), 2, 1,
                         List.of(new BindingError("password", "hunter2 is no int"))))));
-        new GrayDriver(grays, reports, local.clock, new AuditLog(), meters).round();
+        new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(), meters).round();
         pass(1);
 
         assertThat(inbox.of("json")).singleElement().asString().contains("gray_release.rolled_back",
@@ -252,6 +257,30 @@ class NotifierTest {
 
         assertThat(inbox.of("json")).singleElement().asString().contains("canary.rolled_back",
                 "rolled back automatically: 10 of 50 calls failed", "/services/orders");
+    }
+
+    @Test
+    void reportsAStalledRolloutOnce() {
+        Stalls.Stall stall = new Stalls.Stall(NamespaceName.DEFAULT, true, "orders", "2.0", 1, 7,
+                new RolloutAnalysis("not_judged", "No requests", null, local.clock.instant()));
+        for (int second = 0; second < 5; second++) {
+            stalls.offer(stall);
+            pass(1);
+        }
+
+        assertThat(inbox.of("json")).singleElement().asString().contains("rollout.stalled",
+                "The canary 2.0 of orders in default is stalled at step 1, waiting for evidence. No requests.");
+    }
+
+    @Test
+    void reportsAPublicationAfterWhichRequestsFail() {
+        Value regression = new ValueWriter(1).number(2).text("orders").instant(local.clock.instant())
+                .text("9 of 9 requests failed").flag(true).optionalText(null).toValue();
+        Outcome.await(local.store.commit(Txn.of(new PutKey(Key.of("config/regressions/default/orders"), regression))));
+        pass(1);
+
+        assertThat(inbox.of("json")).singleElement().asString().contains("change.regressed",
+                "after version 2 of orders was published: 9 of 9 requests failed. It was undone automatically.");
     }
 
     @Test
@@ -332,7 +361,7 @@ class NotifierTest {
                 List.of(inbox.receiver("json", Format.JSON), inbox.receiver("chat", Format.SLACK)),
                 "https://roster.example.org/console", Duration.ofSeconds(30), Duration.ofSeconds(30),
                 Duration.ofSeconds(30), null);
-        members.put(member, new Notifier(settings, local.store, () -> space,
+        members.put(member, new Notifier(settings, local.store, () -> space, stalls,
                 () -> new ClusterState("c", member, leader, 1, local.revision(), List.of(), 1, true), peers.of(member),
                 local.clock, new Random(1), Runnable::run, NotificationMetrics.of(meters)));
     }

@@ -17,6 +17,7 @@ import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.git.GitSource;
 import dev.roster.server.config.gray.GrayDriver;
+import dev.roster.server.config.gray.GrayJudge;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayStep;
 import dev.roster.server.kv.Scans;
@@ -113,6 +114,7 @@ class AfterRestoreTest {
 
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
         new GrayDriver(center.grays, new DeliveryReports(center.store, "one", center.local.clock, meters),
+                GrayJudge.NONE,
                 center.local.clock, new AuditLog(), meters).round();
 
         assertThat(center.grays.get(ADMIN, ORDERS, version).status()).isEqualTo(GrayRelease.Status.PAUSED);

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Advances gray releases when a step has baked, and rolls them back when applications report problems. Runs on the
+ * Advances gray releases when a step has baked, and rolls them back when applications report problems or their requests fail. Runs on the
  * leader, whose replica is the newest; if two members both act, the store's compares let only one succeed. Call
  * {@link #round} about once a second from one thread; it blocks on the store.
  *
@@ -49,6 +49,7 @@ public final class GrayDriver {
     private final GrayReleases releases;
     private final HeldSteps held;
     private final DeliveryReports reports;
+    private final GrayJudge judge;
     private final InstantSource clock;
     private final AuditLog audit;
     private final Map<Kind, Counter> done = new EnumMap<>(Kind.class);
@@ -60,11 +61,12 @@ public final class GrayDriver {
      *
      * @param clock compared with the times of steps
      */
-    public GrayDriver(GrayReleases releases, DeliveryReports reports, InstantSource clock,
+    public GrayDriver(GrayReleases releases, DeliveryReports reports, GrayJudge judge, InstantSource clock,
             AuditLog audit, MeterRegistry meters) {
         this.releases = releases;
         this.held = releases.heldSteps();
         this.reports = reports;
+        this.judge = judge;
         this.clock = clock;
         this.audit = audit;
         for (Kind kind : List.of(Kind.ADVANCED, Kind.PROMOTED, Kind.ROLLED_BACK)) {
@@ -115,6 +117,11 @@ public final class GrayDriver {
             act(release, Kind.ROLLED_BACK, fault);
             return;
         }
+        GrayJudge.Ruling ruling = judge.judge(release, held.baked(release));
+        if (ruling.failure() != null) {
+            act(release, Kind.ROLLED_BACK, cut(ruling.failure()));
+            return;
+        }
         if (release.plan().automatic() && release.status() == Status.RUNNING && releases.isAsRestored(release)) {
             // The backup may have been restored to undo this very release.
             act(release, Kind.PAUSED, "A backup was restored");
@@ -123,7 +130,7 @@ public final class GrayDriver {
         if (release.plan().automatic()) {
             held.update(release, count, now);
         }
-        if (settled && isDue(release, count, now)) {
+        if (settled && !ruling.holds() && isDue(release, count, now)) {
             act(release, release.isAtLastStep() ? Kind.PROMOTED : Kind.ADVANCED,
                     GrayWarning.unreached(release, count, false).map(GrayWarning::message).orElse(null));
         }
@@ -131,8 +138,7 @@ public final class GrayDriver {
 
     private boolean isDue(GrayRelease release, Count count, Instant now) {
         GrayPlan plan = release.plan();
-        Instant baked = held.bakingSince(release).plus(plan.steps().get(release.step() - 1).bake());
-        return plan.automatic() && release.status() == Status.RUNNING && !now.isBefore(baked)
+        return plan.automatic() && release.status() == Status.RUNNING && !now.isBefore(held.baked(release))
                 && !held.lacksClients(release, count);
     }
 

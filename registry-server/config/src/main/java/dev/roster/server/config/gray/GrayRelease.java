@@ -4,6 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent.Kind;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,7 +55,12 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
         return status == Status.RUNNING || status == Status.PAUSED;
     }
 
-    boolean isAtLastStep() {
+    /** Returns the bake time of the current step. */
+    public Duration bake() {
+        return plan.steps().get(step - 1).bake();
+    }
+
+    public boolean isAtLastStep() {
         return step == plan.steps().size();
     }
 

@@ -51,6 +51,11 @@ final class HeldSteps {
         return find(release).map(Hold::triedSince).filter(release.stepSince()::isBefore).orElse(release.stepSince());
     }
 
+    /** Returns when the bake time of the current step ends. */
+    Instant baked(GrayRelease release) {
+        return bakingSince(release).plus(release.bake());
+    }
+
     /** Records that the current step is held, or that enough clients have now tried its version. */
     void update(GrayRelease release, Count count, Instant now) {
         Hold hold = find(release).orElse(null);

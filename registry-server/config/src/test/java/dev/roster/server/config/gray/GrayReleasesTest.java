@@ -86,7 +86,7 @@ class GrayReleasesTest {
     private final GrayDriver driver = driver();
 
     private GrayDriver driver() {
-        return new GrayDriver(grays, reports, local.clock, new AuditLog(), new SimpleMeterRegistry());
+        return new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(), new SimpleMeterRegistry());
     }
 
     @BeforeEach

@@ -53,7 +53,8 @@ class GrayWarningsTest {
     private final DeliveryReports reports = new DeliveryReports(local.store, "one", local.clock, meters);
     private final GrayReleases grays = new GrayReleases(local.store, releases,
             new ChangeSetPublisher(local.store, releases, local.clock), reports, local.clock);
-    private final GrayDriver driver = new GrayDriver(grays, reports, local.clock, new AuditLog(), meters);
+    private final GrayDriver driver = new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(),
+            meters);
     private final GrayWarnings warnings = new GrayWarnings(grays, new ItemClients(local.store, reports),
             (_, _, _) -> Set.of("registered:80"));
 
@@ -97,7 +98,8 @@ class GrayWarningsTest {
         start(step("a:80"));
         report(reports, "a", 2, DeliveryState.NEEDS_RESTART);
         driver.round();
-        GrayDriver next = new GrayDriver(grays, reports, local.clock, new AuditLog(), new SimpleMeterRegistry());
+        GrayDriver next = new GrayDriver(grays, reports, GrayJudge.NONE, local.clock, new AuditLog(),
+                new SimpleMeterRegistry());
         next.round();
 
         local.clock.advance(DeliveryReports.LIFETIME.plusSeconds(1));

@@ -4,10 +4,13 @@ import dev.roster.api.canary.CallReportRequest;
 import dev.roster.api.canary.CanaryActionRequest;
 import dev.roster.api.canary.CanaryStatus;
 import dev.roster.api.canary.ServiceCalls;
+import dev.roster.api.rollout.RequestReportRequest;
+import dev.roster.api.rollout.RequestReportResult;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
+import dev.roster.server.rollout.analysis.ServedRequests;
 import dev.roster.server.rollout.canary.CallStatistics;
 import dev.roster.server.rollout.canary.Canaries;
 import dev.roster.server.security.Caller;
@@ -26,16 +29,18 @@ import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Call reports, the statistics made of them, and the canary of a service. */
+/** Reports of calls and served requests, the statistics made of them, and the canary of a service. */
 @RestController
 @RequestMapping("/api/v1/namespaces/{namespace}/services/{service}")
 final class CanaryController {
     private final CallStatistics statistics;
+    private final ServedRequests served;
     private final Canaries canaries;
     private final ReadFence fence;
 
-    CanaryController(CallStatistics statistics, Canaries canaries, ReadFence fence) {
+    CanaryController(CallStatistics statistics, ServedRequests served, Canaries canaries, ReadFence fence) {
         this.statistics = statistics;
+        this.served = served;
         this.canaries = canaries;
         this.fence = fence;
     }
@@ -47,6 +52,14 @@ final class CanaryController {
             @RequestBody CallReportRequest report) {
         statistics.report(caller, key(namespace, service), report);
         return ResponseEntity.noContent().build();
+    }
+
+    @PostMapping(path = "/request-reports", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @RequiresRole(Role.APPLICATION)
+    @NotAudited(because = "applications do it all the time")
+    RequestReportResult reportServed(Caller caller, @PathVariable String namespace, @PathVariable String service,
+            @RequestBody RequestReportRequest report) {
+        return served.report(caller, key(namespace, service), report);
     }
 
     @GetMapping("/calls")

@@ -14,6 +14,7 @@ import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.GrayWarnings;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
+import dev.roster.server.rollout.analysis.GrayAnalysis;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -42,12 +43,15 @@ import org.springframework.web.bind.annotation.RestController;
 final class GrayController {
     private final GrayReleases releases;
     private final GrayWarnings warnings;
+    private final GrayAnalysis analysis;
     private final ConfigReleases items;
     private final ReadFence fence;
 
-    GrayController(GrayReleases releases, GrayWarnings warnings, ConfigReleases items, ReadFence fence) {
+    GrayController(GrayReleases releases, GrayWarnings warnings, GrayAnalysis analysis, ConfigReleases items,
+            ReadFence fence) {
         this.releases = releases;
         this.warnings = warnings;
+        this.analysis = analysis;
         this.items = items;
         this.fence = fence;
     }
@@ -91,7 +95,7 @@ final class GrayController {
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(revision))
                 .body(new Page<>(revision, releases.list(caller, key).stream()
-                        .map(release -> GrayRecords.release(caller, release, releases.count(release), warnings))
+                        .map(release -> describe(caller, release))
                         .toList(), null));
     }
 
@@ -139,6 +143,12 @@ final class GrayController {
         return ResponseEntity.status(status)
                 .header(RevisionHeader.NAME, Long.toString(revision))
                 .header(HttpHeaders.ETAG, VersionTag.of(release.number()))
-                .body(GrayRecords.release(caller, release, releases.count(release), warnings));
+                .body(describe(caller, release));
+    }
+
+    private GrayRelease describe(Caller caller, dev.roster.server.config.gray.GrayRelease release) {
+        var count = releases.count(release);
+        return GrayRecords.release(caller, release, count, warnings,
+                analysis.of(caller, release, count, warnings.bakingSince(release)));
     }
 }

@@ -53,7 +53,7 @@ final class GlobalOverviewController {
 
     /** Worst first. Failures come before the lesser issues of services, which can be many. */
     private enum Severity {
-        SERVICE_DOWN, ITEM_FAILED, CHANGE_SET_FAILED, SERVICE_WARNING, ITEM_NOT_APPLIED, LOCK_HELD
+        SERVICE_DOWN, REGRESSION, ITEM_FAILED, CHANGE_SET_FAILED, SERVICE_WARNING, ITEM_NOT_APPLIED, LOCK_HELD
     }
 
     /** A finding whose record is created only if it is listed; {@code rank} orders those of one severity. */
@@ -130,6 +130,8 @@ final class GlobalOverviewController {
                 issue(service).kind().compareTo(HealthIssue.Kind.DOWN),
                 () -> Finding.of(name, service.key().name().value(), HealthRecords.concern(service.concern()))
                         .withOriginalName(service.originalName()))));
+        summary.regressions().forEach(one -> found.add(new Ranked(Severity.REGRESSION, one.undone() ? 1 : 0,
+                () -> Finding.of(name, OverviewController.regression(one)))));
         summary.failedItems().forEach(item -> found.add(
                 new Ranked(Severity.ITEM_FAILED, -item.failed(),
                         () -> Finding.of(name, AdoptionRecords.summary(item)))));
@@ -152,6 +154,6 @@ final class GlobalOverviewController {
                 sum.applyAsInt(OverviewCounts::waitingChangeSets), sum.applyAsInt(OverviewCounts::grayReleases),
                 sum.applyAsInt(OverviewCounts::longHeldLocks), sum.applyAsInt(OverviewCounts::emergencies),
                 sum.applyAsInt(OverviewCounts::hostsInMaintenance), sum.applyAsInt(OverviewCounts::ineffectiveItems),
-                sum.applyAsInt(OverviewCounts::untriedItems));
+                sum.applyAsInt(OverviewCounts::untriedItems), sum.applyAsInt(OverviewCounts::regressions));
     }
 }

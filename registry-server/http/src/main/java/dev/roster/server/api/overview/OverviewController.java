@@ -2,6 +2,7 @@ package dev.roster.server.api.overview;
 
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.OverviewCounts;
+import dev.roster.api.rollout.ChangeRegression;
 import dev.roster.server.api.wire.AdoptionRecords;
 import dev.roster.server.api.wire.ChangeSetRecords;
 import dev.roster.server.api.wire.CoordinationRecords;
@@ -17,6 +18,7 @@ import dev.roster.server.overview.NamespaceSummaries;
 import dev.roster.server.overview.NamespaceSummary;
 import dev.roster.server.registry.ServiceHealth;
 import dev.roster.server.registry.ServiceName;
+import dev.roster.server.rollout.watch.Regression;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.subscriber.SubscriberCounts;
@@ -34,6 +36,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+
 /** What needs attention in a namespace, and what is under way. */
 @RestController
 final class OverviewController {
@@ -76,10 +79,11 @@ final class OverviewController {
                         .map(ChangeSetRecords::set).toList(),
                 shown.approvals(),
                 first(shown.grayReleases(), limit,
-                        one -> GrayRecords.release(caller, one, grayReleases.count(one), grayWarnings)),
+                        one -> GrayRecords.release(caller, one, grayReleases.count(one), grayWarnings, null)),
                 first(shown.locks(), limit, CoordinationRecords::summary),
                 first(shown.maintenance(), limit, one -> Objects.requireNonNull(RegistryRecords.maintenance(one))),
-                HealthRecords.counts(all.owners()), first(shown.ineffectiveItems(), limit, AdoptionRecords::summary));
+                HealthRecords.counts(all.owners()), first(shown.ineffectiveItems(), limit, AdoptionRecords::summary),
+                first(shown.regressions(), limit, OverviewController::regression));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
     }
 
@@ -89,7 +93,13 @@ final class OverviewController {
                 shown.services().stream().mapToInt(ServiceHealth::healthy).sum(), items,
                 shown.failedItems().size(), shown.failedChangeSets().size(), shown.waitingChangeSets().size(),
                 shown.grayReleases().size(), shown.locks().size(), shown.emergencies().size(),
-                shown.maintenance().size(), shown.ineffectiveItems().size(), shown.untriedItems().size());
+                shown.maintenance().size(), shown.ineffectiveItems().size(), shown.untriedItems().size(),
+                shown.regressions().size());
+    }
+
+    static ChangeRegression regression(Regression one) {
+        return new ChangeRegression(one.item().name().value(), one.version(), one.service().value(), one.at(),
+                one.evidence(), one.undone(), one.notUndoneBecause());
     }
 
     private static <T, R> List<R> first(List<T> all, int limit, Function<T, R> record) {

@@ -7,6 +7,7 @@ import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.GrayReleaseRequest;
 import dev.roster.api.config.GrayStep;
 import dev.roster.api.config.GrayWarning;
+import dev.roster.api.rollout.RolloutAnalysis;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
@@ -29,7 +30,7 @@ public final class GrayRecords {
 
     /** Returns a gray release with its current adoption and warnings. */
     public static GrayRelease release(Caller caller, dev.roster.server.config.gray.GrayRelease release, Count count,
-            GrayWarnings warnings) {
+            GrayWarnings warnings, @Nullable RolloutAnalysis analysis) {
         GrayPlan plan = release.plan();
         return new GrayRelease(release.item().namespace().value(), release.item().name().value(), release.version(),
                 release.baseVersion(), release.number(), GrayRelease.Status.valueOf(release.status().name()),
@@ -38,7 +39,8 @@ public final class GrayRecords {
                 plan.maxErrorPercentage(), plan.maxUnhealthyPercentage(), adopted(count),
                 release.timeline().stream().map(GrayRecords::event).toList(),
                 warnings.of(caller, release, count).stream().map(one -> new GrayWarning(one.code(), one.step(),
-                        one.message(), one.instances(), one.blocking())).toList());
+                        one.message(), one.instances(), one.blocking())).toList(),
+                analysis);
     }
 
     /** Returns the adoption counts of a version. */

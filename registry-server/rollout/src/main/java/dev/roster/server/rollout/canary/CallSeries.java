@@ -2,6 +2,7 @@ package dev.roster.server.rollout.canary;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.rollout.analysis.CallCounts;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.time.Duration;

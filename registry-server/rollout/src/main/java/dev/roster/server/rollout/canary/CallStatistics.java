@@ -11,6 +11,8 @@ import dev.roster.server.registry.MissingServices;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
+import dev.roster.server.rollout.analysis.CallCounts;
+import dev.roster.server.rollout.analysis.MemberQuery;
 import dev.roster.server.rollout.canary.CallSeries.Point;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
@@ -24,6 +26,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -119,14 +122,17 @@ public final class CallStatistics {
         List<Reported> withoutInstance = withoutInstance(application.namespace(), report.withoutInstance());
         ReadView view = store.view();
         Instant now = clock.instant();
+        Map<ServiceKey, Map<String, CallCounts>> called = new HashMap<>();
         for (Reported one : entries.stream().map(entry -> validate(application.namespace(), entry)).toList()) {
             if (one.counts().calls() > 0 && caller.may(Role.READER, one.service().place())
                     && !view.read(RegistryChanges.range(one.service()), 1).keys().isEmpty()) {
                 byVersion.add(one.service(), one.version(), now, one.counts());
                 byCaller.add(one.service(), application.name().value(), now, one.counts().withoutLatencies());
-                samples.add(one.service(), one.version(), one.counts());
+                called.computeIfAbsent(one.service(), _ -> new HashMap<>()).merge(one.version(), one.counts(),
+                        CallCounts::plus);
             }
         }
+        called.forEach(samples::add);
         // No version has failed in these, so they count for no canary.
         for (Reported one : withoutInstance) {
             if (caller.may(Role.READER, one.service().place())) {
@@ -170,7 +176,8 @@ public final class CallStatistics {
                     "at most " + MAX_VERSION_CHARACTERS + " characters");
         }
         return new Reported(new ServiceKey(namespace, new ServiceName(service)), version,
-                CallCounts.of(Objects.requireNonNullElse(entry.errors(), 0), entry.latencies()));
+                CallCounts.of("calls.", Objects.requireNonNullElse(entry.errors(), 0),
+                        Objects.requireNonNullElse(entry.clientErrors(), 0), 0, entry.latencies()));
     }
 
     /** Returns the calls of a service in the last 15 minutes, by version. */

@@ -5,6 +5,7 @@ import dev.roster.api.canary.CanaryActionRequest;
 import dev.roster.api.canary.CanaryActionRequest.CanaryAction;
 import dev.roster.api.canary.CanaryReason;
 import dev.roster.api.canary.CanaryStatus;
+import dev.roster.api.rollout.RolloutAnalysis;
 import dev.roster.routing.CanaryPlan;
 import dev.roster.routing.RoutingRules;
 import dev.roster.server.argument.InvalidArgumentException;
@@ -43,12 +44,12 @@ import org.jspecify.annotations.Nullable;
 /** Reads and changes the progress of canaries. Thread-safe; blocks on the store and on other members. */
 public final class Canaries {
     private final Store store;
-    private final StepSamples samples;
+    private final StepJudge judge;
     private final InstantSource clock;
 
-    public Canaries(Store store, StepSamples samples, InstantSource clock) {
+    public Canaries(Store store, StepJudge judge, InstantSource clock) {
         this.store = store;
-        this.samples = samples;
+        this.judge = judge;
         this.clock = clock;
     }
 
@@ -60,20 +61,22 @@ public final class Canaries {
         CanaryState state = state(view, service, plan);
         CanaryState.Verdict verdict = state.verdict();
         if (verdict != null) {
-            return status(view, plan, state, verdict.reason(), verdict.canary(), verdict.baseline(), List.of());
+            return status(view, plan, state, verdict.reason(), verdict.canary(), verdict.baseline(), List.of(),
+                    RollbackCause.of(view, state).map(cause -> new RolloutAnalysis("failed", cause, null, null))
+                            .orElse(null));
         }
-        MemberQuery.Responses<StepSample> gathered = samples.gather(List.of(state));
-        StepSample sample = gathered.values().getFirst();
-        return status(view, plan, state, CanaryAnalysis.judge(plan, sample), sample.canary().summary(),
-                sample.baseline().summary(), gathered.unheard());
+        StepJudge.Judged judged = judge.judge(view, plan, state);
+        return status(view, plan, state, judged.reason(), judged.sample().canary().summary(),
+                judged.sample().baseline().summary(), judged.unheard(), judged.analysis());
     }
 
     private static CanaryStatus status(ReadView view, CanaryPlan plan, CanaryState state, CanaryReason reason,
             CallSummary canary,
-            CallSummary baseline, List<String> unheard) {
+            CallSummary baseline, List<String> unheard, @Nullable RolloutAnalysis analysis) {
         return new CanaryStatus(state.version(), state.baseline(), state.phase(), reason, state.share().percent(),
                 state.step(), plan.steps(), plan.interval(), plan.minCalls(), state.since(), state.by(), canary,
-                baseline, unheard, RoutingReports.percents(view, state.service()).getOrDefault(state.version(), 0.0));
+                baseline, unheard, RoutingReports.percents(view, state.service()).getOrDefault(state.version(), 0.0),
+                analysis);
     }
 
     /**
@@ -110,7 +113,7 @@ public final class Canaries {
             CanaryState next = action == CanaryAction.RESTART
                     ? CanaryState.atStep(service, plan, 1, clock.instant(), caller.name())
                     : state.end(action == CanaryAction.PROMOTE, CanaryReason.MANUAL,
-                            samples.gather(List.of(state)).values().getFirst(), clock.instant(), caller.name());
+                            judge.judge(view, plan, state).sample(), clock.instant(), caller.name());
             AuditContext.note("canary " + service, state.share().text(), next.share().text());
             List<Operation> writes = new ArrayList<>(
                     List.of(new Operation.PutKey(CanaryState.key(service), next.write())));
@@ -128,12 +131,14 @@ public final class Canaries {
      * Stores a state together with the history of versions, and the entries that callers read.
      *
      * @param next null to remove it
+     * @param cause why the analysis rolls it back; otherwise null
      * @return false if one of them has changed since the view
      */
-    boolean replace(ReadView view, ServiceKey service, @Nullable CanaryState next) {
+    boolean replace(ReadView view, ServiceKey service, @Nullable CanaryState next, @Nullable String cause) {
         Key key = CanaryState.key(service);
         return commit(view, service, next, Set.of(),
-                List.of(next == null ? new Operation.DeleteKeys(key) : new Operation.PutKey(key, next.write())));
+                List.of(next == null ? new Operation.DeleteKeys(key) : new Operation.PutKey(key, next.write()),
+                        RollbackCause.store(service, cause)));
     }
 
     /** Forgets retired versions, and writes again what was lost with the service's definition. */

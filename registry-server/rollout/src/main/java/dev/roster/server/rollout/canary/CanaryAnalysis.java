@@ -2,61 +2,112 @@ package dev.roster.server.rollout.canary;
 
 import dev.roster.api.canary.CanaryReason;
 import dev.roster.routing.CanaryPlan;
-import dev.roster.routing.LatencyBuckets;
+import dev.roster.server.rollout.analysis.Analysis;
+import dev.roster.server.rollout.analysis.Evidence;
+import dev.roster.server.rollout.analysis.Failure;
+import dev.roster.server.rollout.analysis.Judgement;
+import dev.roster.server.rollout.analysis.Judgement.Kind;
+import dev.roster.server.rollout.analysis.Limits;
+import dev.roster.server.rollout.analysis.Traffic;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * Judges a step. It fails when the confidence bounds show that the new version exceeds a limit of the plan, and passes
- * when the observed values are within the limits. In between it waits for more calls.
+ * Judges a step, by what callers report and by what the instances have served. Those are the same requests, so they are
+ * never added up. The step fails when either source surely exceeds a limit of the plan, and passes when one has enough
+ * requests within the limits and the other has no objection. In between it waits.
  */
 final class CanaryAnalysis {
-    /** A new JVM is slow at first, so latency fails a step only after this time or the step's interval. */
-    private static final Duration WARM_UP = Duration.ofMinutes(1);
-
-    /** A smaller increase never counts, however fast the baseline is. */
-    private static final double MIN_LATENCY_INCREASE_MILLIS = 20;
-
-    private static final Estimate OBSERVED = (hits, trials) -> (double) hits / trials;
+    private static final List<Failure> SEEN_BY_CALLERS = List.of(Failure.ERROR, Failure.CLIENT_ERROR);
 
     private CanaryAnalysis() {}
 
-    private interface Estimate {
-        double share(long hits, long trials);
+    /** @param sample the source that has decided */
+    record Result(CanaryReason reason, Judgement judgement, StepSample sample) {}
+
+    /** @param servedFor for how long the new version has served requests in this step */
+    static Result judge(CanaryPlan plan, StepSample called, Evidence evidence, Duration servedFor) {
+        Traffic candidate = evidence.candidate();
+        Judgement served = Analysis.of(Limits.of(plan), evidence);
+        StepSample own = new StepSample(candidate.total(),
+                evidence.baseline().since(servedFor.toMillis())
+                        .total(),
+                servedFor, candidate.last() < StepSamples.IDLE.toMillis());
+        if (served.failed()) {
+            return new Result(served.kind() == Kind.SLOW ? CanaryReason.LATENCY : CanaryReason.ERRORS, served, own);
+        }
+        // The callers' latencies include the way to the instance's zone, so the instances know better.
+        boolean byLatency = !Analysis.comparesLatency(Limits.of(plan), evidence);
+        Result result = judge(plan, called, byLatency);
+        if (result.reason == CanaryReason.TOO_FEW_CALLS && own.canary().calls() > called.canary().calls()) {
+            result = new Result(progress(plan, own, isWorse(plan, own, byLatency)), served, own);
+        }
+        return new Result(result.reason == CanaryReason.PASSED && served.kind() == Kind.SUSPECT
+                ? CanaryReason.INCONCLUSIVE
+                : result.reason, result.judgement.orWorse(served), result.sample);
     }
 
-    static CanaryReason judge(CanaryPlan plan, StepSample sample) {
-        if (hasMoreErrors(plan, sample, ConfidenceSequence::lower, ConfidenceSequence::upper)) {
-            return CanaryReason.ERRORS;
+    /** Judges what callers report. One report has both sides, so they cover the same time. */
+    static Result judge(CanaryPlan plan, StepSample sample, boolean byLatency) {
+        Limits limits = Limits.of(plan);
+        for (Failure failure : SEEN_BY_CALLERS) {
+            if (limits.isSurelyExceeded(failure, sample.canary(), sample.baseline())) {
+                return new Result(CanaryReason.ERRORS, new Judgement(Kind.FAILING, describe(failure, sample)), sample);
+            }
         }
-        if (!sample.active() || Math.min(sample.canary().calls(), sample.baseline().calls()) < plan.minCalls()) {
+        if (byLatency && hasEnoughCalls(plan, sample) && sample.age().compareTo(limits.warmUp().multipliedBy(2)) >= 0
+                && limits.isSurelySlower(sample.timed(), sample.baseline())) {
+            return new Result(CanaryReason.LATENCY, new Judgement(Kind.SLOW,
+                    Analysis.describeLatency(sample.timed(), sample.baseline()) + " on the other instances"), sample);
+        }
+        boolean worse = isWorse(plan, sample, byLatency);
+        CanaryReason reason = progress(plan, sample, worse);
+        Judgement judgement;
+        if (reason == CanaryReason.TOO_FEW_CALLS) {
+            judgement = sample.canary().calls() == 0
+                    ? Judgement.NO_REQUESTS
+                    : new Judgement(Kind.NOT_JUDGED, "Too few recent requests: " + sample.canary().calls() + ", and "
+                            + sample.baseline().calls() + " to compare with");
+        } else {
+            judgement = new Judgement(worse ? Kind.SUSPECT : Kind.HEALTHY, describeWorst(limits, sample, worse));
+        }
+        return new Result(reason, judgement, sample);
+    }
+
+    private static CanaryReason progress(CanaryPlan plan, StepSample sample, boolean worse) {
+        if (!hasEnoughCalls(plan, sample)) {
             return CanaryReason.TOO_FEW_CALLS;
         }
-        boolean due = sample.age().compareTo(plan.interval()) >= 0;
-        if ((due || sample.age().compareTo(WARM_UP) >= 0)
-                && isSlower(plan, sample, ConfidenceSequence::lower, ConfidenceSequence::upper)) {
-            return CanaryReason.LATENCY;
-        }
-        if (!due) {
+        if (sample.age().compareTo(plan.interval()) < 0) {
             return CanaryReason.INTERVAL;
         }
-        return hasMoreErrors(plan, sample, OBSERVED, OBSERVED) || isSlower(plan, sample, OBSERVED, OBSERVED)
-                ? CanaryReason.INCONCLUSIVE
-                : CanaryReason.PASSED;
+        return worse ? CanaryReason.INCONCLUSIVE : CanaryReason.PASSED;
     }
 
-    private static boolean hasMoreErrors(CanaryPlan plan, StepSample sample, Estimate canary, Estimate baseline) {
-        return canary.share(sample.canary().errors(), sample.canary().calls())
-                - baseline.share(sample.baseline().errors(), sample.baseline().calls()) > plan.maxErrorIncrease() / 100;
+    private static boolean hasEnoughCalls(CanaryPlan plan, StepSample sample) {
+        return sample.active() && Math.min(sample.canary().calls(), sample.baseline().calls()) >= plan.minCalls();
     }
 
-    private static boolean isSlower(CanaryPlan plan, StepSample sample, Estimate canary, Estimate baseline) {
-        int bucket = 0;
-        while (bucket < LatencyBuckets.COUNT - 1
-                && baseline.share(sample.baseline().slowerThan(bucket), sample.baseline().calls()) > CallCounts.TAIL) {
-            bucket++;
-        }
-        double p95 = LatencyBuckets.upperMillis(bucket);
-        int allowed = LatencyBuckets.of(Math.max(p95 * plan.maxLatencyRatio(), p95 + MIN_LATENCY_INCREASE_MILLIS));
-        return canary.share(sample.canary().slowerThan(allowed), sample.canary().calls()) > CallCounts.TAIL;
+    private static boolean isWorse(CanaryPlan plan, StepSample sample, boolean byLatency) {
+        Limits limits = Limits.of(plan);
+        return exceeded(limits, sample).isPresent()
+                || (byLatency && limits.isApparentlySlower(sample.timed(), sample.baseline()));
+    }
+
+    private static Optional<Failure> exceeded(Limits limits, StepSample sample) {
+        return SEEN_BY_CALLERS.stream()
+                .filter(failure -> limits.isApparentlyExceeded(failure, sample.canary(), sample.baseline()))
+                .findFirst();
+    }
+
+    private static String describeWorst(Limits limits, StepSample sample, boolean worse) {
+        return exceeded(limits, sample).map(failure -> describe(failure, sample)).orElseGet(() -> worse
+                ? Analysis.describeLatency(sample.timed(), sample.baseline()) + " on the other instances"
+                : describe(Failure.ERROR, sample));
+    }
+
+    private static String describe(Failure failure, StepSample sample) {
+        return failure.describe(sample.canary(), sample.baseline()) + " on the other instances";
     }
 }

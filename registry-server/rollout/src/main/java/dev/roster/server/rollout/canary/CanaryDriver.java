@@ -7,6 +7,8 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigChanges;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.rollout.analysis.Stalls;
+import dev.roster.server.rollout.canary.StepJudge.Running;
 import dev.roster.server.rollout.routing.CanaryKeys;
 import dev.roster.server.rollout.routing.RoutingItems;
 import dev.roster.server.security.AuditContext;
@@ -32,6 +34,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,14 +46,15 @@ import org.slf4j.LoggerFactory;
  */
 public final class CanaryDriver {
     /** Canaries whose samples fit one message between members. */
-    private static final int BATCH = 500;
+    private static final int BATCH = 100;
 
     private static final Caller SELF = new Caller("(canary)", Role.EDITOR, Caller.Means.NONE, "(canary)", null);
     private static final Logger log = LoggerFactory.getLogger(CanaryDriver.class);
 
     private final Store store;
     private final Canaries canaries;
-    private final StepSamples samples;
+    private final StepJudge steps;
+    private final Stalls stalls;
     private final InstantSource clock;
     private final AuditLog audit;
     private final Map<Transition, Counter> counters = new EnumMap<>(Transition.class);
@@ -65,13 +69,13 @@ public final class CanaryDriver {
     /** A routing item at a revision. Its rules are null if it is invalid. */
     private record Parsed(long revision, @Nullable RoutingRules rules) {}
 
-    private record Running(CanaryPlan plan, CanaryState state) {}
-
-    public CanaryDriver(Store store, Canaries canaries, StepSamples samples, InstantSource clock, AuditLog audit,
+    public CanaryDriver(Store store, Canaries canaries, StepJudge steps, Stalls stalls, InstantSource clock,
+            AuditLog audit,
             MeterRegistry meters) {
         this.store = store;
         this.canaries = canaries;
-        this.samples = samples;
+        this.steps = steps;
+        this.stalls = stalls;
         this.clock = clock;
         this.audit = audit;
         for (Transition transition : Transition.values()) {
@@ -95,11 +99,10 @@ public final class CanaryDriver {
         List<Running> running = new ArrayList<>();
         services.forEach(service -> isolated(service, () -> reconcile(view, service).ifPresent(running::add)));
         running.stream().gather(Gatherers.windowFixed(BATCH)).forEach(batch -> {
-            Iterator<StepSample> gathered = samples.gather(batch.stream().map(Running::state).toList()).values()
-                    .iterator();
+            Iterator<Supplier<StepJudge.Judged>> gathered = steps.gather(view, batch).iterator();
             for (Running one : batch) {
-                StepSample sample = gathered.next();
-                isolated(one.state().service(), () -> judge(view, one.plan(), one.state(), sample));
+                Supplier<StepJudge.Judged> judged = gathered.next();
+                isolated(one.state().service(), () -> act(view, one.plan(), one.state(), judged.get()));
             }
         });
         // Last, so that neither its writes nor its failures delay a verdict.
@@ -134,7 +137,7 @@ public final class CanaryDriver {
         if (plan == null) {
             // Callers keep their last good rules while the item is invalid, so the state stays too.
             if (state != null && rules != null) {
-                canaries.replace(view, service, null);
+                canaries.replace(view, service, null, null);
             }
         } else if (state == null || !state.belongsTo(plan)) {
             CanaryState next = Canaries.history(view, service).endingOf(plan.version())
@@ -143,29 +146,34 @@ public final class CanaryDriver {
                 case RUNNING -> Transition.STARTED;
                 case PROMOTED -> Transition.PROMOTED;
                 case ROLLED_BACK -> Transition.ROLLED_BACK;
-            }, next);
+            }, next, null);
         } else {
             return Optional.of(new Running(plan, state)).filter(_ -> state.isRunning());
         }
         return Optional.empty();
     }
 
-    private void judge(ReadView view, CanaryPlan plan, CanaryState state, StepSample sample) {
-        CanaryReason reason = CanaryAnalysis.judge(plan, sample);
+    private void act(ReadView view, CanaryPlan plan, CanaryState state, StepJudge.Judged judged) {
+        CanaryReason reason = judged.reason();
         Instant now = clock.instant();
         if (reason == CanaryReason.ERRORS || reason == CanaryReason.LATENCY) {
-            move(view, Transition.ROLLED_BACK, state.end(false, reason, sample, now, null));
-        } else if (reason == CanaryReason.PASSED && state.step() == plan.steps().size()) {
-            move(view, Transition.PROMOTED, state.end(true, reason, sample, now, null));
-        } else if (reason == CanaryReason.PASSED) {
-            move(view, Transition.ADVANCED, CanaryState.atStep(state.service(), plan, state.step() + 1, now, null));
+            move(view, Transition.ROLLED_BACK, state.end(false, reason, judged.sample(), now, null),
+                    judged.analysis().message());
+        } else if (reason != CanaryReason.PASSED || judged.analysis().waitingFor() != null) {
+            stalls.offer(new Stalls.Stall(state.service().namespace(), true, state.service().name().value(),
+                    state.version(), state.step(), state.revision(), judged.analysis()));
+        } else if (state.step() == plan.steps().size()) {
+            move(view, Transition.PROMOTED, state.end(true, reason, judged.sample(), now, null), null);
+        } else {
+            move(view, Transition.ADVANCED, CanaryState.atStep(state.service(), plan, state.step() + 1, now, null),
+                    null);
         }
     }
 
-    private void move(ReadView view, Transition transition, CanaryState next) {
+    private void move(ReadView view, Transition transition, CanaryState next, @Nullable String cause) {
         ServiceKey service = next.service();
         String action = "canary." + transition.name().toLowerCase(Locale.ROOT).replace('_', '-');
-        if (!AuditContext.asStep(SELF, action, () -> canaries.replace(view, service, next))) {
+        if (!AuditContext.asStep(SELF, action, () -> canaries.replace(view, service, next, cause))) {
             return;
         }
         failing.remove(service);
@@ -175,9 +183,10 @@ public final class CanaryDriver {
                 Integer.toString(next.share().percent())));
         CanaryState.Verdict verdict = next.verdict();
         if (verdict != null) {
-            target.put("evidence", verdict.evidence());
+            String evidence = Objects.requireNonNullElse(cause, verdict.evidence());
+            target.put("evidence", evidence);
             if (!verdict.promoted()) {
-                log.warn("The canary of {} is rolled back: {}", service, verdict.evidence());
+                log.warn("The canary of {} is rolled back: {}", service, evidence);
             }
         }
         audit.record(SELF, action, target, AuditLog.DONE);

@@ -6,6 +6,7 @@ import dev.roster.api.canary.CanaryReason;
 import dev.roster.routing.CanaryPlan;
 import dev.roster.routing.CanaryShare;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.rollout.analysis.Change;
 import dev.roster.server.rollout.routing.CanaryKeys;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +67,19 @@ public record CanaryState(ServiceKey service, long revision, String version, @Nu
 
     boolean isRunning() {
         return verdict == null;
+    }
+
+    /** Returns whether a service has a canary that is running. */
+    public static boolean runs(ReadView view, ServiceKey service) {
+        return find(view, service).filter(CanaryState::isRunning).isPresent();
+    }
+
+    /** Older starters and rules may still call a rejected version, whose errors would excuse those of the canary. */
+    Change.Code change(ReadView view) {
+        return new Change.Code(service, version, baseline,
+                baseline == null
+                        ? VersionHistory.of(view, service).versions(VersionHistory.Standing.REJECTED)
+                        : Set.of());
     }
 
     CanaryPhase phase() {

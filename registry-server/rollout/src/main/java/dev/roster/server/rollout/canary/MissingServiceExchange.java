@@ -4,6 +4,7 @@ import dev.roster.server.cluster.Peers;
 import dev.roster.server.registry.MissingServices;
 import dev.roster.server.registry.MissingServices.Dependency;
 import dev.roster.server.registry.ServiceName;
+import dev.roster.server.rollout.analysis.MemberQuery;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

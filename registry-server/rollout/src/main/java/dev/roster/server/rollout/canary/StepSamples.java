@@ -1,7 +1,14 @@
 package dev.roster.server.rollout.canary;
 
+import dev.roster.routing.RoutingRules;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.rollout.analysis.CallCounts;
+import dev.roster.server.rollout.analysis.Change;
+import dev.roster.server.rollout.analysis.Limits;
+import dev.roster.server.rollout.analysis.MemberQuery;
+import dev.roster.server.rollout.routing.RoutingItems;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.Instant;
@@ -20,7 +27,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StepSamples {
     /** After so long without a report, the new version no longer counts as being called. */
-    private static final Duration IDLE = Duration.ofSeconds(15);
+    static final Duration IDLE = Duration.ofSeconds(15);
+
+    /** Callers report seldom while no canary runs, so their first report after a restart has calls of the last attempt. */
+    private static final Duration AFTER_RESTART = Duration.ofSeconds(2);
+
+    /** Callers report every second, so this keeps only the last report of each. */
+    private static final Duration BASELINE_BEFORE = Duration.ofMillis(900);
 
     private final Map<Step, Tally> tallies = new ConcurrentHashMap<>();
     private final Store store;
@@ -32,32 +45,36 @@ public final class StepSamples {
         this.store = store;
         this.clock = clock;
         this.query = new MemberQuery("canary-samples", peers, reachable, (request, response) -> {
-            for (int left = request.count("steps"); left > 0; left--) {
+            StepSample.write(IntStream.range(0, request.count("steps")).mapToObj(_ -> {
                 Tally tally = tallies.get(new Step(MemberQuery.readService(request), request.number("revision")));
-                (tally == null ? StepSample.EMPTY : tally.sample(clock.instant())).write(response);
-            }
+                return tally == null ? StepSample.EMPTY : tally.sample(clock.instant());
+            }).toList(), response);
         });
     }
 
     private record Step(ServiceKey service, long revision) {}
 
-    void add(ServiceKey service, String version, CallCounts counts) {
-        CanaryState.find(store.view(), service).filter(CanaryState::isRunning).ifPresent(state -> {
-            Tally tally = tallies.computeIfAbsent(new Step(service, state.revision()), _ -> new Tally());
-            if (version.equals(state.version())) {
-                tally.addCanary(counts, clock.instant());
-            } else if (isBaseline(state, version)) {
-                tally.addBaseline(counts, clock.instant());
-            }
-        });
-    }
-
-    /** Older starters and rules may still call a rejected version, whose errors would excuse those of the canary. */
-    private boolean isBaseline(CanaryState state, String version) {
-        return state.baseline() == null
-                ? !VersionHistory.of(store.view(), state.service()).versions(VersionHistory.Standing.REJECTED)
-                        .contains(version)
-                : version.equals(state.baseline());
+    /** Adds the calls of one report, by version. */
+    void add(ServiceKey service, Map<String, CallCounts> versions) {
+        ReadView view = store.view();
+        CanaryState.find(view, service).filter(CanaryState::isRunning)
+                .filter(state -> state.by() == null || clock.instant().isAfter(state.since().plus(AFTER_RESTART)))
+                .ifPresent(state -> {
+                    Tally tally = tallies.computeIfAbsent(new Step(service, state.revision()),
+                            _ -> new Tally(RoutingItems
+                                    .find(view, service).map(RoutingRules::canary).map(plan -> Limits.of(plan).warmUp())
+                                    .orElse(Duration.ZERO)));
+                    Change.Code change = state.change(view);
+                    versions.forEach((version, counts) -> {
+                        if (change.isBaseline(version)) {
+                            tally.addBaseline(counts, clock.instant());
+                        }
+                    });
+                    CallCounts canary = versions.get(state.version());
+                    if (canary != null) {
+                        tally.addCanary(canary, clock.instant());
+                    }
+                });
     }
 
     /** Returns one sample for each canary, in order. */
@@ -65,7 +82,7 @@ public final class StepSamples {
         MemberQuery.Responses<List<StepSample>> members = query.ask(request -> {
             request.count(canaries.size());
             canaries.forEach(one -> MemberQuery.writeService(request, one.service()).number(one.revision()));
-        }, response -> canaries.stream().map(_ -> StepSample.read(response)).toList());
+        }, response -> StepSample.read(canaries.size(), response));
         return new MemberQuery.Responses<>(IntStream.range(0, canaries.size())
                 .mapToObj(i -> members.values().stream().map(all -> all.get(i)).reduce(StepSample.EMPTY,
                         StepSample::plus))
@@ -78,21 +95,30 @@ public final class StepSamples {
     }
 
     private static final class Tally {
+        private final Duration warmUp;
         private CallCounts canary = CallCounts.NONE;
+        private CallCounts warm = CallCounts.NONE;
         private CallCounts baseline = CallCounts.NONE;
         private Instant baselineSince = Instant.EPOCH;
         private @Nullable Instant firstCanary;
         private Instant lastCanary = Instant.EPOCH;
 
+        Tally(Duration warmUp) {
+            this.warmUp = warmUp;
+        }
+
         synchronized void addCanary(CallCounts counts, Instant now) {
             canary = canary.plus(counts);
             firstCanary = Objects.requireNonNullElse(firstCanary, now);
             lastCanary = now;
+            if (!now.isBefore(firstCanary.plus(warmUp))) {
+                warm = warm.plus(counts);
+            }
         }
 
         /** A plan may be published long before the deployment, and both sides must cover the same time. */
         synchronized void addBaseline(CallCounts counts, Instant now) {
-            if (firstCanary == null && now.isAfter(baselineSince.plus(IDLE))) {
+            if (firstCanary == null && now.isAfter(baselineSince.plus(BASELINE_BEFORE))) {
                 baseline = CallCounts.NONE;
                 baselineSince = now;
             }
@@ -100,7 +126,8 @@ public final class StepSamples {
         }
 
         synchronized StepSample sample(Instant now) {
-            return new StepSample(canary, baseline, Duration.between(Objects.requireNonNullElse(firstCanary, now), now),
+            return new StepSample(canary, baseline, warm,
+                    Duration.between(Objects.requireNonNullElse(firstCanary, now), now),
                     now.isBefore(lastCanary.plus(IDLE)));
         }
     }

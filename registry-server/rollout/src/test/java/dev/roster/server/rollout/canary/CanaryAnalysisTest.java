@@ -1,16 +1,16 @@
 package dev.roster.server.rollout.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 import dev.roster.api.canary.CanaryReason;
 import dev.roster.routing.CanaryPlan;
-import dev.roster.routing.LatencyBuckets;
+import dev.roster.server.rollout.analysis.CallCounts;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +33,7 @@ class CanaryAnalysisTest {
             boolean significant = false;
             for (int look = 0; look < 100; look++) {
                 sample = sample.plus(second(errorRate, errorRate));
-                failed |= CanaryAnalysis.judge(plan(0), sample) == CanaryReason.ERRORS;
+                failed |= CanaryAnalysis.judge(plan(0), sample, true).reason() == CanaryReason.ERRORS;
                 double expected = sample.canary().calls() * errorRate;
                 significant |= sample.canary().errors() - expected > 1.645 * Math.sqrt(expected * (1 - errorRate));
             }
@@ -49,7 +49,8 @@ class CanaryAnalysisTest {
     void aVersionWith20PercentErrorsFailsFewCalls() {
         long[] failures = LongStream.range(0, 1000).map(_ -> {
             StepSample sample = StepSample.EMPTY;
-            while (CanaryAnalysis.judge(plan(1), sample) != CanaryReason.ERRORS && sample.canary().calls() < 1000) {
+            while (CanaryAnalysis.judge(plan(1), sample, true).reason() != CanaryReason.ERRORS
+                    && sample.canary().calls() < 1000) {
                 sample = sample.plus(second(0.2, 0));
             }
             return sample.canary().errors();
@@ -57,11 +58,6 @@ class CanaryAnalysisTest {
 
         assertThat(failures[500]).as("median, seed %d", SEED).isLessThanOrEqualTo(10);
         assertThat(failures[999]).as("maximum, seed %d", SEED).isLessThanOrEqualTo(20);
-    }
-
-    @Test
-    void theBoundWithoutHitsHasAClosedForm() {
-        assertThat(ConfidenceSequence.upper(0, 100)).isCloseTo(1 - Math.pow(0.00025 / 20, 0.01), within(1e-8));
     }
 
     @ParameterizedTest
@@ -75,7 +71,29 @@ class CanaryAnalysisTest {
         StepSample sample = new StepSample(counts(calls, errors, millis),
                 counts(baselineCalls, baselineErrors, baselineMillis), Duration.ofSeconds(seconds), true);
 
-        assertThat(CanaryAnalysis.judge(plan(1), sample)).isEqualTo(expected);
+        assertThat(CanaryAnalysis.judge(plan(1), sample, true).reason()).isEqualTo(expected);
+    }
+
+    @Test
+    void aLimitThatIsFinerThanTheBucketsStillHoldsASlowerVersion() {
+        CanaryPlan strict = new CanaryPlan("2", null, List.of(5), Duration.ofMinutes(5), null, 200, 1, 1.1);
+        StepSample sample = new StepSample(counts(200, 0, 1330), counts(200, 0, 730), Duration.ofMinutes(5), true);
+
+        assertThat(CanaryAnalysis.judge(strict, sample, true).reason()).isEqualTo(CanaryReason.INCONCLUSIVE);
+    }
+
+    @Test
+    void aSampleKeepsTheFormOfTheLastRelease() {
+        StepSample sample = new StepSample(counts(3, 1, 1), counts(4, 0, 1), Duration.ofSeconds(1), true);
+        ValueWriter released = new ValueWriter(1);
+        IntStream.range(0, 2).forEach(_ -> released.number(1).count(1).number(3).number(0).count(1).number(4)
+                .duration(Duration.ofSeconds(1)).flag(true));
+        ValueWriter today = new ValueWriter(1);
+        StepSample.write(List.of(sample, sample), today);
+
+        assertThat(today.toBytes()).startsWith(released.toBytes());
+        assertThat(StepSample.read(2, new ValueReader(released.toBytes(), 1))).extracting(one -> one.canary().errors())
+                .containsExactly(1L, 1L);
     }
 
     /** One second of 100 calls, 5 of them to the canary. */
@@ -88,9 +106,7 @@ class CanaryAnalysisTest {
     }
 
     private static CallCounts counts(int calls, int errors, int millis) {
-        List<Integer> latencies = new ArrayList<>(Collections.nCopies(LatencyBuckets.of(millis), 0));
-        latencies.add(calls);
-        return CallCounts.of(errors, latencies);
+        return CallCounts.of("", errors, 0, 0, TwoMembers.latencies(calls, millis));
     }
 
     private static CanaryPlan plan(double maxErrorIncrease) {

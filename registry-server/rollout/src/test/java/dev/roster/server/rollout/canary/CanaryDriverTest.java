@@ -120,7 +120,7 @@ class CanaryDriverTest extends TwoMembers {
         ReadView stale = local.store.view();
         act(CanaryAction.ROLL_BACK);
 
-        assertThat(b.canaries.replace(stale, ORDERS, CanaryState.find(stale, ORDERS).orElseThrow())).isFalse();
+        assertThat(b.canaries.replace(stale, ORDERS, CanaryState.find(stale, ORDERS).orElseThrow(), null)).isFalse();
     }
 
     @Test

@@ -2,8 +2,12 @@ package dev.roster.server.rollout.canary;
 
 import dev.roster.api.canary.CallReportRequest;
 import dev.roster.api.canary.CallReportRequest.CallCountRequest;
+import dev.roster.api.rollout.RequestReportRequest;
+import dev.roster.routing.LatencyBuckets;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.Peers;
+import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.registry.HealthSurvey;
@@ -14,11 +18,15 @@ import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
+import dev.roster.server.rollout.analysis.ServedRequests;
+import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,6 +48,7 @@ abstract class TwoMembers {
     private final Map<String, UnaryOperator<byte[]>> handlers = new HashMap<>();
 
     final LocalStore local = new LocalStore();
+    final Stalls stalls = new Stalls(local.clock);
     final Set<String> down = new HashSet<>();
     final Member a = new Member("a", "b");
     final Member b = new Member("b", "a");
@@ -56,10 +65,23 @@ abstract class TwoMembers {
         local.close();
     }
 
+    static List<Integer> latencies(int calls, int millis) {
+        List<Integer> latencies = new ArrayList<>(Collections.nCopies(LatencyBuckets.of(millis), 0));
+        latencies.add(calls);
+        return latencies;
+    }
+
+    void policy(int minRequests, boolean waitForCapacity, boolean manualPromotion) {
+        new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0,
+                new RolloutPolicy(false, minRequests, waitForCapacity, manualPromotion, Duration.ofMinutes(1), 0));
+    }
+
     final class Member {
         final CallStatistics statistics;
         final MissingServiceExchange exchange;
         final HealthSurvey survey;
+        final ServedRequests served;
+        final InstanceReturns returns;
         final Canaries canaries;
         final CanaryDriver driver;
 
@@ -71,9 +93,20 @@ abstract class TwoMembers {
             exchange = new MissingServiceExchange(missing, peers, id -> !down.contains(id));
             statistics = new CallStatistics(local.store, samples, exchange, peers, id -> !down.contains(id),
                     local.clock);
-            canaries = new Canaries(local.store, samples, local.clock);
-            driver = new CanaryDriver(local.store, canaries, samples, local.clock, new AuditLog(),
+            served = new ServedRequests(local.store, CanaryState::runs, peers, id -> !down.contains(id), local.clock);
+            returns = new InstanceReturns(local.store, local.clock);
+            StepJudge judge = new StepJudge(samples, served, returns, local.clock);
+            canaries = new Canaries(local.store, judge, local.clock);
+            driver = new CanaryDriver(local.store, canaries, judge, stalls, local.clock, new AuditLog(),
                     new SimpleMeterRegistry());
+        }
+
+        /** Reports one second of an instance of {@code orders}, which uses the item {@code orders}. */
+        void serve(String version, long itemVersion, int requests, int errors, int millis) {
+            served.report(Callers.of(Role.APPLICATION), ORDERS,
+                    new RequestReportRequest(version + "-" + itemVersion, null, version,
+                            Map.of("shop/orders", itemVersion), null, Duration.ofSeconds(1), errors, 0, 0, 0,
+                            latencies(requests, millis)));
         }
 
         void report(String version, int calls, int errors) {

@@ -58,6 +58,7 @@ class VersionHistoryTest extends Deployments {
         canary("4", 1, CanaryAction.RESTART);
         assertThat(traffic()).isEqualTo(Map.of("1", 50, "4", 50));
 
+        local.pass(Duration.ofSeconds(3));
         a.report("1", 1000, 0);
         a.report("2", 1000, 1000);
         a.report("4", 1000, 100);

@@ -7,6 +7,7 @@ import dev.roster.server.config.ConfigException.UndoConflictException;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.Emergency;
+import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemDifference;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
@@ -71,6 +72,36 @@ public final class Undos {
                             Collectors.mapping(PublishedDraft::version, Collectors.toList())))
                     .forEach((item, versions) -> plan.revert(new ItemKey(key.namespace(), item), versions));
         });
+    }
+
+    /**
+     * Reverts the current versions of items for the server itself, as a namespace's policy has chosen. Where review is
+     * required, the undo is reviewed afterwards.
+     *
+     * @param revision at which all of them were published
+     * @throws UndoConflictException if one has changed since, or cannot be reverted as a whole
+     */
+    public void revertAutomatically(Caller server, List<ItemKey> items, long revision, String reason) {
+        ReadView view = Outcome.await(store.linearizableView());
+        ConfigView config = new ConfigView(view);
+        UndoPlan plan = new UndoPlan(config, server, releases.judge(view, server),
+                new UndoOptions(false, revision, null, false, false, reason, null), reason);
+        items.forEach(item -> plan.revert(item, List.of(config.getRelease(item).entry().version())));
+        if (!plan.conflicts.isEmpty()) {
+            throw conflicting(plan.conflicts);
+        }
+        if (plan.changes.isEmpty()) {
+            throw new UndoConflictException("It changed only secrets or disabled flags, which an undo keeps");
+        }
+        if (plan.changes.stream().anyMatch(ItemChange.Delete.class::isInstance)) {
+            throw new UndoConflictException("It created an item, which an undo would delete");
+        }
+        ChangePlan changes = new ChangePlan(server.name(), plan.changes, List.of(), _ -> List.of(),
+                ChangePlan.Size.PARTS)
+                .reviewedAfterwards(NamespaceRules.read(view, items.getFirst().namespace()).reviewRequired()
+                        ? new Emergency(server.name(), reason, 0)
+                        : null);
+        var _ = releases.commit(_ -> changes);
     }
 
     /**

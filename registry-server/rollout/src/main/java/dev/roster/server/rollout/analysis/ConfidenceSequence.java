@@ -1,4 +1,4 @@
-package dev.roster.server.rollout.canary;
+package dev.roster.server.rollout.analysis;
 
 /**
  * Bounds of a proportion that hold at all sample sizes at once, so they may be checked after every report. An ordinary

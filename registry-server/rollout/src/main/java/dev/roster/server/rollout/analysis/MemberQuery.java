@@ -1,4 +1,4 @@
-package dev.roster.server.rollout.canary;
+package dev.roster.server.rollout.analysis;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.Peers;
@@ -22,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** A request to all members, this one included. Thread-safe; blocks for at most two seconds. */
-final class MemberQuery {
+public final class MemberQuery {
     private static final int VERSION = 1;
 
     private final String subject;
@@ -31,7 +31,7 @@ final class MemberQuery {
     private final BiConsumer<ValueReader, ValueWriter> handler;
 
     /** Registers the handler, which reads a request and writes the response. */
-    MemberQuery(String subject, Peers peers, Predicate<String> reachable,
+    public MemberQuery(String subject, Peers peers, Predicate<String> reachable,
             BiConsumer<ValueReader, ValueWriter> handler) {
         this.subject = subject;
         this.peers = peers;
@@ -41,9 +41,9 @@ final class MemberQuery {
     }
 
     /** The decoded responses, and the members that gave none. */
-    record Responses<T>(List<T> values, List<String> unheard) {}
+    public record Responses<T>(List<T> values, List<String> unheard) {}
 
-    <T> Responses<T> ask(Consumer<ValueWriter> encoder, Function<ValueReader, T> decoder) {
+    public <T> Responses<T> ask(Consumer<ValueWriter> encoder, Function<ValueReader, T> decoder) {
         ValueWriter writer = new ValueWriter(VERSION);
         encoder.accept(writer);
         byte[] request = writer.toBytes();
@@ -74,11 +74,11 @@ final class MemberQuery {
         return response.toBytes();
     }
 
-    static ValueWriter writeService(ValueWriter writer, ServiceKey service) {
+    public static ValueWriter writeService(ValueWriter writer, ServiceKey service) {
         return writer.text(service.namespace().value()).text(service.name().value());
     }
 
-    static ServiceKey readService(ValueReader reader) {
+    public static ServiceKey readService(ValueReader reader) {
         return new ServiceKey(new NamespaceName(reader.text("namespace")), new ServiceName(reader.text("service")));
     }
 }

@@ -1,0 +1,16 @@
+package dev.roster.api.rollout;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What real requests show about a gray release or a canary.
+ *
+ * @param verdict {@code not_judged}, {@code healthy}, {@code suspect} or {@code failed}; later releases may add others
+ * @param message the evidence, or what is missing, in English
+ * @param waitingFor {@code requests}, {@code capacity} or {@code approval} if the namespace's policy holds the step;
+ *     otherwise null
+ * @param deadline when the step counts as stalled, which sends a notification; null if it does not advance by itself
+ */
+public record RolloutAnalysis(String verdict, String message, @Nullable String waitingFor,
+        @Nullable Instant deadline) {}

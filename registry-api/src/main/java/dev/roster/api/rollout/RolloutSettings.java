@@ -1,0 +1,16 @@
+package dev.roster.api.rollout;
+
+import java.time.Duration;
+
+/**
+ * The rollout policy of a namespace.
+ *
+ * @param automaticUndo whether a publication is undone if the requests of its application fail right after it
+ * @param minRequests how many requests the new version of a gray release must serve in each step
+ * @param waitForCapacity whether a canary's step waits until its instances can carry the step's share
+ * @param manualPromotion whether gray releases and canaries stop after their last step, until a user promotes them
+ * @param deadline how long a step may be overdue before a notification is sent
+ * @param number 0 for the defaults, incremented on each update
+ */
+public record RolloutSettings(boolean automaticUndo, int minRequests, boolean waitForCapacity, boolean manualPromotion,
+        Duration deadline, long number) {}

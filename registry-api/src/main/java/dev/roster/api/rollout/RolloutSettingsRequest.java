@@ -1,0 +1,8 @@
+package dev.roster.api.rollout;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/** Replaces the {@linkplain RolloutSettings rollout policy} of a namespace. A null field gets its default. */
+public record RolloutSettingsRequest(@Nullable Boolean automaticUndo, @Nullable Integer minRequests,
+        @Nullable Boolean waitForCapacity, @Nullable Boolean manualPromotion, @Nullable Duration deadline) {}

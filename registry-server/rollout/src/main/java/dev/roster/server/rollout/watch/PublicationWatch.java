@@ -1,0 +1,133 @@
+package dev.roster.server.rollout.watch;
+
+import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.Release;
+import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.RolloutPolicy;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.rollout.analysis.Analysis;
+import dev.roster.server.rollout.analysis.Change;
+import dev.roster.server.rollout.analysis.Evidence;
+import dev.roster.server.rollout.analysis.Judgement;
+import dev.roster.server.rollout.analysis.Limits;
+import dev.roster.server.rollout.analysis.ServedRequests;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.StoreException;
+import dev.roster.server.store.Txn;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Records the publications after which requests fail. Call {@link #round} about once a second on the leader, from one thread. */
+public final class PublicationWatch {
+    /** How long a publication that was undone automatically needs attention. */
+    private static final Duration SHOWN_AFTER_UNDO = Duration.ofHours(1);
+
+    /** Without the time before, which members forget, a service that always has some failures never looks recovered. */
+    private static final Duration LONGEST = Duration.ofDays(1);
+
+    private static final Duration RECHECK = Duration.ofSeconds(30);
+    private static final int MAX_RECHECKED = 1000;
+    private static final Limits LIMITS = Limits.of(ServedRequests.WATCH_TIME);
+    private static final Logger log = LoggerFactory.getLogger(PublicationWatch.class);
+
+    private final Store store;
+    private final ServedRequests requests;
+    private final AutomaticUndo undo;
+    private final InstantSource clock;
+    private Instant nextRecheck = Instant.MIN;
+
+    public PublicationWatch(Store store, ServedRequests requests, AutomaticUndo undo, InstantSource clock) {
+        this.store = store;
+        this.requests = requests;
+        this.undo = undo;
+        this.clock = clock;
+    }
+
+    public void round() {
+        for (Change.Published change : requests.suspects()) {
+            try {
+                examine(change);
+            } catch (StoreException.StoreUnavailableException e) {
+                throw e;
+            } catch (RuntimeException e) {
+                log.warn("Version {} of {} will be examined again", change.version(), change.item(), e);
+            }
+        }
+        if (clock.instant().isAfter(nextRecheck)) {
+            nextRecheck = clock.instant().plus(RECHECK);
+            store.view().read(Regression.ALL, MAX_RECHECKED).keys().stream()
+                    .filter(stored -> isOver(Regression.read(stored)))
+                    .forEach(stored -> commit(Compare.modifiedAt(stored.key(), stored.modified()),
+                            new Operation.DeleteKeys(stored.key())));
+        }
+    }
+
+    private void examine(Change.Published change) {
+        ItemKey item = change.item();
+        ReadView view = store.view();
+        ReleaseEntry version = new ConfigView(view).findRelease(item).map(Release::entry).orElse(null);
+        if (version == null || version.version() != change.version()
+                || version.revision() < RestoreMark.read(view).revision()
+                || Regression.find(view, item).filter(known -> known.version() == change.version()).isPresent()) {
+            return;
+        }
+        requests.ofItem(change, item).services().entrySet().stream()
+                .filter(one -> one.getKey().namespace().equals(item.namespace()))
+                .map(one -> Map.entry(one.getKey(), Analysis.ofFailures(LIMITS, one.getValue())))
+                .filter(one -> one.getValue().failed()).max(Comparator.comparing(one -> one.getValue().kind()))
+                .ifPresent(worst -> record(view, item, version, worst.getKey(), worst.getValue()));
+    }
+
+    private void record(ReadView view, ItemKey item, ReleaseEntry version, ServiceKey service, Judgement judgement) {
+        boolean wanted = RolloutPolicy.of(view, item.namespace()).automaticUndo();
+        String obstacle = null;
+        if (wanted) {
+            obstacle = judgement.kind() == Judgement.Kind.FAILING_FROM_THE_START
+                    ? undo.attempt(view, item, version, service)
+                    : "The failures began some time after it, or are 4xx statuses, which may be intended";
+        }
+        Regression regression = new Regression(item, version.version(), service.name(), clock.instant(),
+                judgement.message(), wanted && obstacle == null, obstacle);
+        Key key = Regression.key(item);
+        commit(view.find(key).map(old -> Compare.modifiedAt(key, old.modified())).orElse(Compare.absent(key)),
+                new Operation.PutKey(key, regression.write()));
+        log.warn("Requests of {} fail after version {} of {}{}: {}", service, version.version(), item,
+                regression.undone() ? ", which is undone" : "", judgement.message());
+    }
+
+    /** One that is still current ends when a minute of its requests is no worse than the time before. */
+    private boolean isOver(Regression regression) {
+        Duration age = Duration.between(regression.at(), clock.instant());
+        if (regression.undone()) {
+            return age.compareTo(SHOWN_AFTER_UNDO) > 0;
+        }
+        if (!regression.isCurrent(store.view()) || age.compareTo(LONGEST) > 0) {
+            return true;
+        }
+        if (age.compareTo(ServedRequests.WATCH_TIME) < 0) {
+            return false;
+        }
+        Evidence evidence = requests.ofItem(new Change.Gray(regression.item(), regression.version()), regression.item())
+                .services().get(regression.serviceKey());
+        return evidence != null && Analysis.hasRecovered(LIMITS, evidence);
+    }
+
+    private void commit(Compare unchanged, Operation operation) {
+        var _ = AuditContext.asStep(AutomaticUndo.SELF, "config.regression",
+                () -> Outcome.await(store.commit(Txn.when(List.of(unchanged), operation))));
+    }
+}

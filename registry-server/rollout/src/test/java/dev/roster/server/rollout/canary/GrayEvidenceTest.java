@@ -1,0 +1,129 @@
+package dev.roster.server.rollout.canary;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.roster.api.rollout.RequestReportRequest;
+import dev.roster.api.rollout.RolloutAnalysis;
+import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.ItemChange.Expectation;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Publication;
+import dev.roster.server.config.changeset.ChangeSetPublisher;
+import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.gray.GrayDriver;
+import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.config.gray.GrayRelease.Status;
+import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.gray.GrayStep;
+import dev.roster.server.fixture.Callers;
+import dev.roster.server.rollout.analysis.GrayAnalysis;
+import dev.roster.server.security.AccessException;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.security.Role;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class GrayEvidenceTest extends TwoMembers {
+    private static final ItemKey ITEM = new ItemKey(SHOP, new ItemName("orders"));
+
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters);
+    private final DeliveryReports reports = new DeliveryReports(local.store, "a", local.clock, meters);
+    private final GrayReleases grays = new GrayReleases(local.store, releases,
+            new ChangeSetPublisher(local.store, releases, local.clock), reports, local.clock);
+    private final GrayAnalysis analysis = new GrayAnalysis(local.store, a.served, stalls, local.clock);
+    private final GrayDriver driver = new GrayDriver(grays, reports, analysis, local.clock, new AuditLog(), meters);
+
+    @BeforeEach
+    void start() {
+        releases.publish(EDITOR, ITEM, new Publication(DocumentFormat.YAML, "size: 10", null),
+                new Expectation.Absent());
+        grays.start(EDITOR, ITEM, 1L, new Publication(DocumentFormat.YAML, "size: 0", null), new GrayRelease.GrayPlan(
+                List.of(new GrayStep(Set.of(), List.of(), Map.of(), 50, Duration.ofSeconds(20))), true, 0, 0, 0));
+    }
+
+    @Test
+    void failingRequestsRollItBack() {
+        run(5, 25, 25);
+
+        assertThat(release().status()).isEqualTo(Status.ROLLED_BACK);
+        assertThat(release().timeline().getLast().detail())
+                .isEqualTo("100 of 100 requests failed, against 0 of 100 on the other instances (service orders)");
+    }
+
+    @Test
+    void aFailureAtTheEndOfTheBakeTimeHoldsIt() {
+        run(19, 25, 0);
+        assertThat(status().verdict()).isEqualTo("healthy");
+        run(10, 25, 25);
+
+        assertThat(release().status()).isEqualTo(Status.ROLLED_BACK);
+    }
+
+    @Test
+    void withoutRequestsItIsNotJudgedAndStillFinishes() {
+        run(10, 0, 0);
+        assertThat(status().verdict() + ": " + status().message()).isEqualTo("not_judged: No requests");
+        run(15, 0, 0);
+
+        assertThat(release().status()).isEqualTo(Status.PROMOTED);
+    }
+
+    @Test
+    void thePolicyWaitsForRequestsAndThenForAUser() {
+        policy(100, false, true);
+        run(90, 0, 0);
+        assertThat(stalls.current()).singleElement().extracting(one -> one.analysis().waitingFor())
+                .isEqualTo("requests");
+
+        run(5, 25, 0);
+        assertThat(status().waitingFor()).isEqualTo("approval");
+        assertThat(release().status()).isEqualTo(Status.RUNNING);
+    }
+
+    @Test
+    void aCrashLoopRollsItBack() {
+        for (String process : List.of("first", "first", "second", "third")) {
+            assertThat(release().status()).isEqualTo(Status.RUNNING);
+            b.served.report(EDITOR, ORDERS,
+                    new RequestReportRequest("one", process, null, Map.of("shop/orders", 2L), null,
+                            Duration.ofSeconds(1), 0, 0, 0, 0, List.of()));
+            run(9, 0, 0);
+        }
+
+        assertThat(release().timeline().getLast().detail()).startsWith("Instance one has started or recovered 3 times");
+    }
+
+    @Test
+    void aReaderCannotReport() {
+        assertThatThrownBy(() -> a.served.report(Callers.of(Role.READER), ORDERS,
+                new RequestReportRequest("one", null, null,
+                        null, null, Duration.ofSeconds(1), 0, 0, 0, 0, List.of(1))))
+                .isInstanceOf(AccessException.class);
+    }
+
+    private void run(int seconds, int requests, int errors) {
+        for (int second = 0; second < seconds; second++) {
+            local.pass(Duration.ofSeconds(1));
+            a.serve("1", 1, requests, 0, 1);
+            b.serve("1", 2, requests, errors, 1);
+            driver.round();
+        }
+    }
+
+    private GrayRelease release() {
+        return grays.get(EDITOR, ITEM, 2);
+    }
+
+    private RolloutAnalysis status() {
+        return analysis.of(EDITOR, release(), grays.count(release()), release().stepSince());
+    }
+}
