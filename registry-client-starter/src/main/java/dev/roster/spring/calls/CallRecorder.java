@@ -4,6 +4,7 @@ import dev.roster.spring.lane.MarkedInstance;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,8 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
 import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.RequestDataContext;
 import org.springframework.cloud.client.loadbalancer.Response;
 import org.springframework.cloud.client.loadbalancer.ResponseData;
 import org.springframework.http.client.ClientHttpResponse;
@@ -20,14 +23,24 @@ import org.springframework.web.servlet.function.ServerResponse;
 /**
  * Times each attempt of a load-balanced call. It has failed if it ends with an exception or a status of 500 or more.
  *
- * <p>Spring Cloud reports no end of a call that Reactor has cancelled, as {@code timeout()} does. So calls that stay
- * open are counted as slow; otherwise a version that hangs would look healthy.
+ * <p>A call that its caller gives up on has failed too. Where {@link CancelledCalls} cannot see that, the call stays open,
+ * and is counted as slow; otherwise a version that hangs would look healthy.
  */
 final class CallRecorder implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     static final Duration OVERDUE = Duration.ofSeconds(30);
 
+    /** The name of the request attribute that {@link CancelledCalls} sets. */
+    static final String ON_CANCEL = "dev.roster.spring.calls.onCancel";
+
+    /** A call that is cancelled sooner was probably no longer needed, as when another one of a {@code zip} has failed. */
+    private static final Duration MIN_TIMEOUT = Duration.ofMillis(250);
+
     /** Limit (Canaries): Open calls that an application times at once. */
     private static final int MAX_OPEN = 10_000;
+
+    /** The statuses of calls that have none. */
+    private static final int SUCCEEDED = 200;
+    private static final int FAILED = 500;
 
     private static final boolean WEB = isPresent("org.springframework.http.client.ClientHttpResponse");
     private static final boolean MVC = isPresent("org.springframework.web.servlet.function.ServerResponse");
@@ -79,6 +92,26 @@ final class CallRecorder implements LoadBalancerLifecycle<Object, Object, Servic
         CallTarget target = target(choice);
         if (target != null && open.size() < MAX_OPEN) {
             open.put(new Attempt(request), new OpenCall(target, nanoTime.getAsLong()));
+            if (WEB && request.getContext() instanceof RequestDataContext context) {
+                watchCancellation(new Attempt(request), context.getClientRequest());
+            }
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private void watchCancellation(Attempt attempt, @Nullable RequestData data) {
+        Map<String, Object> attributes = data == null ? null : data.getAttributes();
+        if (attributes != null && attributes.get(ON_CANCEL) instanceof AtomicReference<?> slot) {
+            ((AtomicReference<Runnable>) slot).set(() -> cancel(attempt));
+        }
+    }
+
+    private void cancel(Attempt attempt) {
+        OpenCall call = open.get(attempt);
+        long nanos = call == null ? 0 : nanoTime.getAsLong() - call.started();
+        if (call != null && nanos >= MIN_TIMEOUT.toNanos() && open.remove(attempt, call)) {
+            reporter.record(call.target(), FAILED, nanos);
+            outliers.record(call.target(), true);
         }
     }
 
@@ -88,15 +121,16 @@ final class CallRecorder implements LoadBalancerLifecycle<Object, Object, Servic
             // It does not name the service. DiscardedCalls counts it.
             return;
         }
-        boolean failed = completion.status() == CompletionContext.Status.FAILED
-                || (WEB && isFailure(completion.getClientResponse()));
+        int status = completion.status() == CompletionContext.Status.FAILED
+                ? FAILED
+                : WEB ? status(completion.getClientResponse()) : SUCCEEDED;
         OpenCall call = open.remove(new Attempt(completion.getLoadBalancerRequest()));
         if (call != null) {
-            reporter.record(call.target(), failed, nanoTime.getAsLong() - call.started());
+            reporter.record(call.target(), status, nanoTime.getAsLong() - call.started());
         }
         CallTarget target = call == null ? target(completion.getLoadBalancerResponse()) : call.target();
         if (target != null) {
-            outliers.record(target, failed);
+            outliers.record(target, status >= FAILED);
         }
     }
 
@@ -109,7 +143,7 @@ final class CallRecorder implements LoadBalancerLifecycle<Object, Object, Servic
         long now = nanoTime.getAsLong();
         open.forEach((attempt, call) -> {
             if (now - call.started() >= OVERDUE.toNanos() && open.remove(attempt, call)) {
-                reporter.record(call.target(), false, now - call.started());
+                reporter.record(call.target(), SUCCEEDED, now - call.started());
             }
         });
         outliers.prune();
@@ -122,15 +156,15 @@ final class CallRecorder implements LoadBalancerLifecycle<Object, Object, Servic
         return instance == null || instance instanceof MarkedInstance ? null : targets.apply(instance);
     }
 
-    private static boolean isFailure(@Nullable Object response) {
+    private static int status(@Nullable Object response) {
         if (response instanceof ResponseData data) {
-            return data.getHttpStatus() != null && data.getHttpStatus().is5xxServerError();
+            return data.getHttpStatus() == null ? SUCCEEDED : data.getHttpStatus().value();
         }
         if (MVC && response instanceof ServerResponse ofGateway) {
-            return ofGateway.statusCode().is5xxServerError();
+            return ofGateway.statusCode().value();
         }
         // The blocking client passes the raw response only if reading its status has failed.
-        return response instanceof ClientHttpResponse;
+        return response instanceof ClientHttpResponse ? FAILED : SUCCEEDED;
     }
 
     private static boolean isPresent(String name) {

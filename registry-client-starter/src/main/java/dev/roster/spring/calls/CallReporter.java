@@ -35,6 +35,7 @@ final class CallReporter {
 
     private int ticks;
     private int pausedTicks;
+    private int oldFormTicks;
     private int ticksUntilWithoutInstance;
     private boolean wasUrgent;
     private boolean logged;
@@ -46,6 +47,7 @@ final class CallReporter {
         final int[] latencies = new int[LatencyBuckets.COUNT];
         int usedBuckets;
         int errors;
+        int clientErrors;
     }
 
     CallReporter(Predicate<String> hasCanary, Consumer<CallReportRequest> server) {
@@ -53,13 +55,14 @@ final class CallReporter {
         this.server = server;
     }
 
-    void record(CallTarget target, boolean failed, long nanos) {
+    void record(CallTarget target, int status, long nanos) {
         int bucket = LatencyBuckets.of(nanos / 1e6);
         pending.compute(new Version(target.service(), target.version()), (key, known) -> {
             Counts counts = known == null ? new Counts() : known;
             counts.latencies[bucket]++;
             counts.usedBuckets = Math.max(counts.usedBuckets, bucket + 1);
-            counts.errors += failed ? 1 : 0;
+            counts.errors += status >= 500 ? 1 : 0;
+            counts.clientErrors += status / 100 == 4 ? 1 : 0;
             return counts;
         });
     }
@@ -75,6 +78,7 @@ final class CallReporter {
     void tick() {
         boolean urgent = pending.keySet().stream().map(Version::service).anyMatch(hasCanary);
         ticks++;
+        oldFormTicks = Math.max(0, oldFormTicks - 1);
         if (pausedTicks > 0) {
             pausedTicks--;
             pending.clear();
@@ -112,7 +116,8 @@ final class CallReporter {
         for (Version key : pending.keySet().stream().distinct().limit(CallReportRequest.MAX_ENTRIES).toList()) {
             Counts counts = Objects.requireNonNull(pending.remove(key));
             entries.add(new CallCountRequest(key.service(), key.version(), counts.errors,
-                    Arrays.stream(counts.latencies, 0, counts.usedBuckets).boxed().toList()));
+                    Arrays.stream(counts.latencies, 0, counts.usedBuckets).boxed().toList(),
+                    counts.clientErrors == 0 || oldFormTicks > 0 ? null : counts.clientErrors));
         }
         return new CallReportRequest(entries);
     }
@@ -121,6 +126,15 @@ final class CallReporter {
         try {
             server.accept(report);
         } catch (RosterRejectedException e) {
+            List<CallCountRequest> calls = Objects.requireNonNull(report.calls());
+            if (e.problem().status() == 400 && calls.stream().anyMatch(one -> one.clientErrors() != null)) {
+                // A server of 0.2.0 does not know that field.
+                oldFormTicks = TICKS_AFTER_REJECTION;
+                send(new CallReportRequest(calls.stream()
+                        .map(one -> new CallCountRequest(one.service(), one.version(), one.errors(), one.latencies()))
+                        .toList()));
+                return;
+            }
             LOG.atLevel(logged ? Level.DEBUG : Level.INFO).log(
                     "Roster does not accept call reports, so this application's calls count for no canary: {}",
                     e.getMessage());

@@ -24,8 +24,10 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.web.reactive.function.client.ClientRequest;
 
 /** Call reports and outlier ejection. The beans and their thread are created by the first load-balanced call. */
 @AutoConfiguration(after = RosterDiscoveryAutoConfiguration.class)
@@ -64,5 +66,14 @@ public final class RosterCallsAutoConfiguration {
                 reporter, outliers, System::nanoTime);
         Future<?> unused = thread.scheduleWithFixedDelay(recorder::tick, 1, 1, TimeUnit.SECONDS);
         return recorder;
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ClientRequest.class)
+    static class Reactive {
+        @Bean
+        static CancelledCalls rosterCancelledCalls() {
+            return new CancelledCalls();
+        }
     }
 }

@@ -8,7 +8,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Observation of load-balanced calls.
  *
- * @param report Whether to report calls, errors and latency by service and version. Canaries are judged by these reports.
+ * @param report Whether to report the calls that the application makes and the requests that it serves. Canaries, gray
+ *     releases and publications are judged by these reports.
  * @param ejectionFailures Number of consecutive failed calls after which an instance is ejected; zero disables ejection.
  * @param ejectionTime Duration of the first ejection. Each further one without a successful call in between lasts that much
  *     longer, up to ten times as long.

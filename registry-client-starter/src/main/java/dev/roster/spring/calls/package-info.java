@@ -1,4 +1,4 @@
-/** Observes load-balanced calls, to report them to the server and to eject instances that keep failing. */
+/** Observes served requests and load-balanced calls, to report them to the server and to eject instances that keep failing. */
 @NullMarked
 package dev.roster.spring.calls;
 

@@ -220,6 +220,10 @@ import dev.roster.api.registry.Subscriber;
 import dev.roster.api.registry.TcpProbe;
 import dev.roster.api.registry.UnhealthyRequest;
 import dev.roster.api.registry.WeightedInstance;
+import dev.roster.api.rollout.RequestReportRequest;
+import dev.roster.api.rollout.RequestReportResult;
+import dev.roster.api.rollout.RolloutSettings;
+import dev.roster.api.rollout.RolloutSettingsRequest;
 import dev.roster.api.security.AccessReport;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
@@ -313,6 +317,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ServiceRouting.class, RoutingRuleState.class, RoutingSubset.class,
             ServiceSummary.class,
             InstanceReport.class, InstanceReportRequest.class,
+            RequestReportRequest.class, RequestReportResult.class, RolloutSettings.class, RolloutSettingsRequest.class,
             CallReportRequest.class, ServiceCalls.class, CanaryStatus.class, CanaryActionRequest.class,
             StatusRequest.class, UnhealthyRequest.class, Subscriber.class, TcpProbe.class, WeightedInstance.class,
             ConsoleSessionRequest.class, ConsoleSessionState.class, Identity.class, IssuedToken.class, Token.class,

@@ -35,6 +35,7 @@ class CallRecorderTest {
     private final AtomicLong nanos = new AtomicLong();
     private boolean canary = true;
     private boolean unreachable;
+    private boolean released;
     private final CallRecorder recorder = new CallRecorder(instance -> new CallTarget("orders", "a", "2"),
             new CallReporter(service -> canary, this::receive),
             new OutlierDetector(new RosterCallsProperties(), service -> Set.of("a"), nanos::get), nanos::get);
@@ -51,7 +52,7 @@ class CallRecorderTest {
                 equalRequests.get(4), CHOICE));
         recorder.tick();
 
-        assertThat(sent).containsExactly(new CallCountRequest("orders", "2", 3, List.of(0, 0, 5)));
+        assertThat(sent).containsExactly(new CallCountRequest("orders", "2", 3, List.of(0, 0, 5), 1));
     }
 
     @Test
@@ -90,8 +91,20 @@ class CallRecorderTest {
         assertThat(sent).hasSize(30);
     }
 
+    @Test
+    void aServerThatRejectsClientErrorsStillGetsTheCalls() {
+        released = true;
+        for (int second = 0; second < 30; second++) {
+            complete(start(), response(HttpStatus.NOT_FOUND));
+            recorder.tick();
+        }
+
+        assertThat(rejected).hasSize(1);
+        assertThat(sent).hasSize(30).containsOnly(new CallCountRequest("orders", "2", 0, List.of(1)));
+    }
+
     private void receive(CallReportRequest report) {
-        if (report.withoutInstance() != null) {
+        if (report.withoutInstance() != null || (released && report.calls().get(0).clientErrors() != null)) {
             rejected.add(report);
             throw new RosterRejectedException(new Problem(URI.create("about:blank"), "", 400, "", "", "", null, null,
                     List.of(), null, null, null));

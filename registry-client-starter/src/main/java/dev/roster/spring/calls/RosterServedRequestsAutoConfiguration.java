@@ -1,0 +1,71 @@
+package dev.roster.spring.calls;
+
+import dev.roster.client.RosterClient;
+import dev.roster.spring.client.RosterClientAutoConfiguration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
+import org.springframework.util.StringUtils;
+
+/** Counts and reports the requests that a web application serves. Rollouts and publications are judged by them. */
+@AutoConfiguration(after = RosterClientAutoConfiguration.class)
+@ConditionalOnWebApplication
+@ConditionalOnBean(RosterClient.class)
+@ConditionalOnBooleanProperty(name = "roster.calls.report", matchIfMissing = true)
+public final class RosterServedRequestsAutoConfiguration {
+
+    @Bean
+    ServedCounter rosterServedCounter(Environment environment) {
+        String root = path(environment, "server.servlet.context-path", "")
+                + path(environment, "spring.mvc.servlet.path", "")
+                + path(environment, "spring.webflux.base-path", "");
+        String base = path(environment, "management.endpoints.web.base-path", "/actuator");
+        List<String> paths = Stream.concat(Stream.of("/livez", "/readyz"),
+                base.isEmpty() ? Stream.of("/health", "/prometheus") : Stream.of(base)).map(root::concat).toList();
+        return new ServedCounter(path -> isBelowAny(path, paths), System::nanoTime);
+    }
+
+    private static String path(Environment environment, String property, String otherwise) {
+        return StringUtils.trimTrailingCharacter(environment.getProperty(property, otherwise), '/');
+    }
+
+    private static boolean isBelowAny(String path, List<String> parents) {
+        for (String parent : parents) {
+            if (path.startsWith(parent) && (path.length() == parent.length() || path.charAt(parent.length()) == '/')) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Bean
+    ServedReports rosterServedReports(ServedCounter counter, ApplicationContext context) {
+        return new ServedReports(counter, context);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    static class Servlet {
+        @Bean
+        ServedServletFilter rosterServedServletFilter(ServedCounter counter) {
+            return new ServedServletFilter(counter);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+    static class Reactive {
+        @Bean
+        HttpHandlerDecoratorFactory rosterServedHandlerDecorator(ServedCounter counter) {
+            return handler -> new ServedHttpHandler(counter, handler);
+        }
+    }
+}
