@@ -7,12 +7,14 @@ import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.GrayRelease.Status;
 import dev.roster.api.config.GrayStep;
 import dev.roster.api.config.GrayWarning;
+import dev.roster.api.rollout.RolloutAnalysis;
 import dev.roster.console.delivery.StateCounts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -54,15 +56,36 @@ record ReleaseView(GrayRelease release) {
     public String verdict() {
         AdoptedVersion now = release.adoption();
         if (!active()) {
-            return release.status().name();
+            AdoptedVersion last = release.timeline().getLast().adoption();
+            return release.status() == Status.ROLLED_BACK && last.failed() + last.unhealthy() == 0
+                    ? "failed"
+                    : release.status().name();
         }
         if (now.failed() + now.unhealthy() > 0) {
             return "troubled";
         }
+        if (isSuspect()) {
+            return "suspect";
+        }
         if (tried() == 0) {
             return now.clients() == 0 ? "silent" : "untried";
         }
-        return states().in(ClientState.IN_EFFECT) == now.clients() ? "well" : "unproven";
+        if (states().in(ClientState.IN_EFFECT) != now.clients()) {
+            return "unproven";
+        }
+        return analysis().filter(one -> one.verdict().equals("healthy")).isPresent() ? "well" : "unjudged";
+    }
+
+    private Optional<RolloutAnalysis> analysis() {
+        return Optional.ofNullable(release.analysis());
+    }
+
+    private boolean isSuspect() {
+        return analysis().filter(one -> List.of("suspect", "failed").contains(one.verdict())).isPresent();
+    }
+
+    private boolean isHeld() {
+        return isSuspect() || analysis().map(RolloutAnalysis::waitingFor).isPresent();
     }
 
     /** The clients that have loaded its version, by state. */
@@ -95,6 +118,9 @@ record ReleaseView(GrayRelease release) {
         if (tried() < needed()) {
             return "few";
         }
+        if (isHeld()) {
+            return "held";
+        }
         return atLastStep() ? "all" : "step";
     }
 
@@ -106,9 +132,10 @@ record ReleaseView(GrayRelease release) {
     /** When everybody gets it at the earliest, null if that is up to a person. */
     public @Nullable Instant end() {
         return release.status() != Status.RUNNING || !release.automatic()
-                ? null
-                : baked().plus(release.steps().stream().skip(release.step()).map(ReleaseView::bake)
-                        .reduce(Duration.ZERO, Duration::plus));
+                || analysis().filter(one -> "approval".equals(one.waitingFor())).isPresent()
+                        ? null
+                        : baked().plus(release.steps().stream().skip(release.step()).map(ReleaseView::bake)
+                                .reduce(Duration.ZERO, Duration::plus));
     }
 
     /** The newest first. */

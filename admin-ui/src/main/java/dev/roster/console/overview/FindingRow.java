@@ -10,6 +10,9 @@ record FindingRow(Finding finding) {
     /** Whether callers of a service are affected, as opposed to a warning. */
     public boolean isDown() {
         ServiceConcern concern = finding.concern();
+        if (finding.regression() != null) {
+            return !finding.regression().undone();
+        }
         return concern != null
                 && (Boolean.TRUE.equals(concern.lost()) || concern.callers() != null
                         || concern.kind().compareTo(ConcernKind.DOWN) <= 0);

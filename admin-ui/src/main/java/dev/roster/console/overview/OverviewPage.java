@@ -7,7 +7,9 @@ import dev.roster.api.overview.Finding;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.OverviewCounts;
 import dev.roster.api.overview.RecentChange;
+import dev.roster.api.rollout.ChangeRegression;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +29,15 @@ record OverviewPage(Overview state, @Nullable String owner, long keys, List<Rece
         return owner == null && keys + counts.services() + counts.items() + counts.attention() + counts.underWay() == 0;
     }
 
-    /** What needs attention: services, items, change sets and locks, each the worst first. */
+    /** What needs attention: publications, services, items, change sets and locks, each the worst first. */
     public List<FindingRow> findings() {
         String ns = state.namespace();
         return Stream
-                .of(state.services().stream()
-                        .map(one -> Finding.of(ns, one.name(), one.concern()).withOriginalName(one.originalName())),
+                .of(Objects.requireNonNullElse(state.regressions(), List.<ChangeRegression>of()).stream()
+                        .map(one -> Finding.of(ns, one)),
+                        state.services().stream()
+                                .map(one -> Finding.of(ns, one.name(), one.concern())
+                                        .withOriginalName(one.originalName())),
                         Stream.concat(state.items().stream(), untried().stream()).map(item -> Finding.of(ns, item)),
                         failed().stream().map(set -> Finding.of(ns, set)), state.locks().stream().map(Finding::of))
                 .flatMap(Function.identity()).map(FindingRow::new).toList();

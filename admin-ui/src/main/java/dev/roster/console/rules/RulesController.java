@@ -6,6 +6,8 @@ import dev.roster.api.config.MasterKeyRotation;
 import dev.roster.api.config.PublishRules;
 import dev.roster.api.config.PublishRulesRequest;
 import dev.roster.api.config.SecretKeys;
+import dev.roster.api.rollout.RolloutSettings;
+import dev.roster.api.rollout.RolloutSettingsRequest;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
@@ -16,6 +18,7 @@ import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -32,11 +35,12 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class RulesController {
     private static final String REVIEW = "/namespaces/{namespace}/publish-rules";
     private static final String HISTORY = "/namespaces/{namespace}/history-policy";
+    private static final String ROLLOUTS = "/namespaces/{namespace}/rollout-policy";
     private static final String KEYS = "/namespaces/{namespace}/secret-keys";
 
     /** What can be changed. */
     enum Subject {
-        REVIEW, HISTORY, DATA_KEY, MASTER_KEY
+        REVIEW, HISTORY, ROLLOUTS, DATA_KEY, MASTER_KEY
     }
 
     /**
@@ -45,7 +49,15 @@ class RulesController {
      * @param number of the rules or the policy that the user has seen
      */
     record Wish(@Nullable Boolean required, @Nullable Integer approvals, @Nullable Boolean own,
-            @Nullable Integer versions, @Nullable Integer days, @Nullable Long number) {
+            @Nullable Integer versions, @Nullable Integer days, @Nullable Long number, @Nullable Boolean undo,
+            @Nullable Integer requests, @Nullable Boolean capacity, @Nullable Boolean manual,
+            @Nullable Integer deadline) {
+
+        RolloutSettings rollouts() {
+            return new RolloutSettings(Boolean.TRUE.equals(undo), Objects.requireNonNullElse(requests, 0),
+                    Boolean.TRUE.equals(capacity), Boolean.TRUE.equals(manual),
+                    Duration.ofSeconds(Objects.requireNonNullElse(deadline, 0)), seen());
+        }
 
         PublishRules rules() {
             return new PublishRules(Boolean.TRUE.equals(required), Objects.requireNonNullElse(approvals, 1),
@@ -70,9 +82,13 @@ class RulesController {
         model.addAttribute("rules", rules).addAttribute("history", history);
         model.addAttribute("wantedRules", change == Subject.REVIEW ? wish.rules() : rules);
         model.addAttribute("wantedHistory", change == Subject.HISTORY ? wish.history() : history);
+        Optional<RolloutSettings> rollouts = api.askIfSupported(ApiCall.get(ROLLOUTS, ns), RolloutSettings.class);
+        rollouts.ifPresent(policy -> model.addAttribute("rollouts", policy).addAttribute("wantedRollouts",
+                change == Subject.ROLLOUTS ? wish.rollouts() : policy));
         if (rights.may(Role.ADMIN, ns)) {
             model.addAttribute("keys", api.ask(ApiCall.get(KEYS, ns), SecretKeys.class));
-            if (change != null && (change != Subject.MASTER_KEY || rights.mayEverywhere(Role.ADMIN))) {
+            if (change != null && (change != Subject.ROLLOUTS || rollouts.isPresent())
+                    && (change != Subject.MASTER_KEY || rights.mayEverywhere(Role.ADMIN))) {
                 model.addAttribute("question", change.name());
             }
         }
@@ -93,6 +109,12 @@ class RulesController {
                 case HISTORY -> {
                     api.tell(ApiCall.put(HISTORY, ns).replacing(wish.seen())
                             .body(new ConfigHistoryPolicyRequest(wish.versions(), wish.history().maxAge())));
+                    Flash.done(redirect, "rules.saved");
+                }
+                case ROLLOUTS -> {
+                    api.tell(ApiCall.put(ROLLOUTS, ns).replacing(wish.seen())
+                            .body(new RolloutSettingsRequest(wish.undo(),
+                                    wish.requests(), wish.capacity(), wish.manual(), wish.rollouts().deadline())));
                     Flash.done(redirect, "rules.saved");
                 }
                 case DATA_KEY -> {

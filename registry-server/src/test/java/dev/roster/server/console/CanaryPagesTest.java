@@ -22,7 +22,7 @@ class CanaryPagesTest extends ConsoleTest {
     void showsOldBesideNewAndWhyTheCanaryWasRolledBack() {
         signInAsAdmin();
         assertThat(card("canary")).contains("Canary <b>2", "Step 1 of 3", ": 0% of requests", "The plan gives it 5%",
-                "Waiting for calls");
+                "Waiting for calls", "Not judged: No healthy instance has version <b>2.");
         assertThat(card("calls")).isEmpty();
         call("PUT", ORDERS + "/instances/b",
                 "{\"host\": \"127.0.0.1\", \"port\": 1, \"version\": \"<b>2\", \"ttl\": \"PT1H\"}");
@@ -34,6 +34,7 @@ class CanaryPagesTest extends ConsoleTest {
 
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertThat(card("canary"))
                 .contains("Rolled back at", ": 0% of requests", "error rate", "100 20 (20%) ≤ 4 ms",
+                        "Failed: 20 of 100 requests failed, against 0 of 1900",
                         "Other versions 1,900 0 (0%)"));
         assertThat(card("calls")).contains("Errors, 0 to 20%", "No version 1,900");
         assertThat(browser.page().select("#calls figure:eq(1) .series-0").attr("d")).contains(" 0.0");

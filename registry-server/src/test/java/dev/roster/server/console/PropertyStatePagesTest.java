@@ -96,7 +96,7 @@ class PropertyStatePagesTest extends CatalogTest {
 
         reportStates("orders", 81, 2, LIVE);
         open("/releases/orders/2");
-        assertThat(textOf(".verdict")).startsWith("Healthy:").contains("It is in effect in 1 client.");
+        assertThat(textOf(".verdict")).startsWith("Not judged:").contains("It is in effect in 1 client.");
     }
 
     private void reportStates(String service, int port, long version, String... properties) {

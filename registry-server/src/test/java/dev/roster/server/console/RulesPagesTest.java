@@ -25,6 +25,19 @@ class RulesPagesTest extends ChangesTest {
     }
 
     @Test
+    void setsTheRolloutPolicyAfterAsking() {
+        signInAsAdmin();
+        open("/rules");
+        push("Change policy…", Map.of("undo", "true", "requests", "200"));
+        assertThat(shown(".question")).contains("Current Automatic undo is off.", "New Automatic undo is on.",
+                "wait for 200 requests");
+
+        push("Change policy");
+
+        assertThat(stored("/rollout-policy")).contains("\"automaticUndo\":true,\"minRequests\":200", "\"PT30M\"");
+    }
+
+    @Test
     void overwritesNoRulesThatWereSetMeanwhile() {
         signInAsAdmin();
         open("/rules?change=REVIEW&required=true&approvals=1");
@@ -79,7 +92,7 @@ class RulesPagesTest extends ChangesTest {
                         "2 approvals needed"));
         open("/rules?change=DATA_KEY");
 
-        assertThat(shown("h2")).isEqualTo("Review History");
+        assertThat(shown("h2")).isEqualTo("Review History Rollouts");
         assertThat(offered()).isEmpty();
     }
 

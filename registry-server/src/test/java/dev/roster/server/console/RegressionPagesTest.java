@@ -1,0 +1,66 @@
+package dev.roster.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The test reports served requests as a starter would. */
+class RegressionPagesTest extends ConsoleTest {
+
+    @BeforeEach
+    void serveWithoutErrors() {
+        publish("orders", "size: 10");
+        signInAsAdmin();
+    }
+
+    @Test
+    void bothOverviewsNameThePublicationThatWasUndone() {
+        call("PUT", "/rollout-policy", "{\"automaticUndo\": true}");
+        report(1, 0);
+        change("PUT", "/configs/orders", "");
+
+        reportUntil("", "It was undone automatically.", false);
+
+        assertThat(browser.page().text()).contains("1 thing needs attention",
+                "Requests of orders began to fail after version 2 was published.", "against 0 of 500 before");
+        assertThat(send(here("/configs/orders")).body()).contains("size: 10", "\"version\":3");
+        assertThat(send(withToken(get("/api/v1/overview?contains=" + namespace), adminToken())).body())
+                .contains("\"undone\":true");
+    }
+
+    @Test
+    void aGrayReleaseIsNotJudgedWithoutRequestsAndSaysWhyItWasRolledBack() {
+        change("POST", "/configs/orders/gray-releases", ", \"steps\": [{\"percentage\": 50, \"bake\": \"PT1H\"}]");
+        open("/releases/orders/2");
+        assertThat(browser.page().select("#analysis").text()).isEqualTo("Not judged: No requests.");
+
+        reportUntil("/releases/orders/2", "it failed the analysis of its requests", true);
+
+        assertThat(browser.page().text()).contains("on the other instances (service orders)");
+    }
+
+    private void change(String method, String path, String more) {
+        assertThat(send(json(here(path).header("If-Match", "\"1\""), method,
+                "{\"format\": \"yaml\", \"content\": \"size: 0\"" + more + "}")).statusCode()).isLessThan(300);
+    }
+
+    private void reportUntil(String page, String text, boolean withOthers) {
+        await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(500)).untilAsserted(() -> {
+            if (withOthers) {
+                report(1, 0);
+            }
+            report(2, 500);
+            open(page);
+            assertThat(browser.page().text()).contains(text);
+        });
+    }
+
+    private void report(int version, int errors) {
+        call("POST", "/services/orders/request-reports", """
+                {"instance": "orders-%2$d", "items": {"%1$s/orders": %2$d}, "changed": ["%1$s/orders"], "period": "PT1S",
+                  "errors": %3$d, "latencies": [500]}""".formatted(namespace, version, errors));
+    }
+}
