@@ -104,7 +104,8 @@ final class CallChain implements AutoCloseable {
             default -> ".*(gateway|jdbc).*";
         };
         return line.jars(libraries).stream()
-                .filter(jar -> !jar.getFileName().toString().matches(unwanted)).toList();
+                .filter(jar -> !jar.getFileName().toString().matches(unwanted))
+                .filter(jar -> name.equals("kiosk") || !jar.toString().contains("openfeature")).toList();
     }
 
     /** Returns the instance of an application that was started first. */

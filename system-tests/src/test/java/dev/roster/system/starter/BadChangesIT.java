@@ -1,0 +1,223 @@
+package dev.roster.system.starter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.api.canary.CanaryActionRequest;
+import dev.roster.api.canary.CanaryActionRequest.CanaryAction;
+import dev.roster.api.canary.CanaryPhase;
+import dev.roster.api.canary.CanaryReason;
+import dev.roster.api.canary.CanaryStatus;
+import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.GrayRelease;
+import dev.roster.api.config.PublishRequest;
+import dev.roster.api.overview.Overview;
+import dev.roster.api.rollout.ChangeRegression;
+import dev.roster.api.rollout.RolloutSettingsRequest;
+import dev.roster.client.ApiCall;
+import dev.roster.test.RosterCluster;
+import dev.roster.test.RosterProcess;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A catalogue of bad changes to configuration, flags and code, on three members at 50 requests a second. It prints how long
+ * each lasted and how many requests failed. Good changes follow, which must all be promoted.
+ */
+@Tag("long")
+@Isolated
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class BadChangesIT {
+    private static final String CANARY = "/namespaces/default/services/kiosk/canary";
+
+    /** Long enough for the earlier case to leave the recent windows. */
+    private static final int CALM_REQUESTS = 300;
+
+    private RosterCluster cluster;
+    private Kiosks kiosks;
+    private Application first;
+    private Application second;
+    private Application next;
+    private Application visitor;
+    private long began;
+    private int failedBefore;
+
+    @BeforeAll
+    void start(@TempDir Path directory) throws Exception {
+        cluster = RosterCluster.start(3, builder -> {});
+        RosterProcess withPassword = cluster.members().stream()
+                .filter(member -> Files.exists(member.dataDirectory().resolve("admin-password"))).findFirst()
+                .orElseThrow();
+        kiosks = new Kiosks(withPassword, cluster.client(), BootLine.BOOT_4_2, directory);
+        first = kiosks.chain.add("kiosk", "1", atMember(0));
+        second = kiosks.chain.add("kiosk", "1", atMember(1));
+        visitor = kiosks.chain.add("visitor", "1", atMember(2));
+        kiosks.client.api().tell(ApiCall.put("/namespaces/default/rollout-policy")
+                .body(new RolloutSettingsRequest(true, null, null, null, null)));
+        kiosks.sendTo(1500, first, second);
+    }
+
+    private String atMember(int index) {
+        return "--roster.client.addresses=" + cluster.addresses().get(index);
+    }
+
+    @AfterAll
+    void stop() {
+        kiosks.close();
+        cluster.close();
+    }
+
+    @Order(1)
+    @ParameterizedTest
+    @CsvSource({"kiosk, throw", "kiosk, cut", "roster.flags.kiosk, 503"})
+    void aPlainPublicationIsUndone(String item, String fault) {
+        begin(first, second);
+        long version = kiosks.version(item);
+        kiosks.client.configs().publish(item, version, kiosks.document(item, fault));
+
+        ChangeRegression found = Kiosks.SOON
+                .until(() -> kiosks.client.api().ask(ApiCall.get("/namespaces/default/overview"), Overview.class)
+                        .regressions().getFirst(), one -> one.item().equals(item) && one.version() == version + 1);
+
+        assertThat(found.undone()).as("%s", found).isTrue();
+        end("publication", item + " " + fault, found.evidence(), first, second);
+    }
+
+    @Order(2)
+    @ParameterizedTest
+    @CsvSource({"kiosk, throw", "kiosk, third", "kiosk, 404", "kiosk, 401", "kiosk, 429", "kiosk, cut", "kiosk, hang",
+            "kiosk, slow", "roster.flags.kiosk, throw", "roster.flags.kiosk, 404", "roster.flags.kiosk, cut"})
+    void aGrayReleaseIsRolledBack(String item, String fault) {
+        begin(first, second);
+        assertRolledBack(kiosks.gray(item, fault, first, Duration.ofSeconds(20)), item + " " + fault, first, second);
+    }
+
+    @Order(3)
+    @Test
+    void aGrayReleaseIsRolledBackAlthoughItsInstanceIsEjected() {
+        begin(visitor);
+        assertRolledBack(kiosks.gray("kiosk", "throw", first, Duration.ofSeconds(20)), "kiosk throw, ejected", visitor);
+    }
+
+    @Order(4)
+    @ParameterizedTest
+    @ValueSource(strings = {"kiosk", "kiosk", "kiosk", "roster.flags.kiosk", "roster.flags.kiosk"})
+    void aGoodGrayReleaseIsPromoted(String item) {
+        begin(first, second);
+        GrayRelease release = Kiosks.ended(kiosks.gray(item, "none", first, Duration.ofSeconds(12)));
+
+        assertThat(release.status()).as("%s", release).isEqualTo(GrayRelease.Status.PROMOTED);
+    }
+
+    @Order(5)
+    @ParameterizedTest
+    @ValueSource(strings = {"throw", "third", "404", "401", "429", "cut", "hang", "slow"})
+    void aCanaryIsRolledBack(String fault) throws Exception {
+        startCanary(fault);
+
+        CanaryStatus status = endOfCanary();
+
+        assertThat(status.phase()).as("%s", status).isEqualTo(CanaryPhase.ROLLED_BACK);
+        assertThat(status.reason()).as("%s", status)
+                .isEqualTo(fault.equals("slow") ? CanaryReason.LATENCY : CanaryReason.ERRORS);
+        end("canary", fault, status.analysis().message(), visitor);
+    }
+
+    @Order(6)
+    @RepeatedTest(5)
+    void aGoodCanaryIsPromoted() throws Exception {
+        startCanary("none");
+
+        CanaryStatus status = endOfCanary();
+
+        assertThat(status.phase()).as("%s", status).isEqualTo(CanaryPhase.PROMOTED);
+    }
+
+    @Order(7)
+    @Test
+    void aCanaryThatKeepsCrashingIsRolledBack() throws Exception {
+        kiosks.sendTo(0);
+        plan("3", "10m");
+        began = System.nanoTime();
+        Application crashing = kiosks.chain.add("kiosk", "3", atMember(2));
+        for (int start = 1; start < 3; start++) {
+            Kiosks.SOON.pollDelay(Duration.ofSeconds(3)).until(() -> crashing.get("/fault").equals("none"));
+            crashing.start("--roster.discovery.metadata.version=3", atMember(start));
+        }
+
+        CanaryStatus status = endOfCanary();
+
+        assertThat(status.analysis().message()).endsWith("has started or recovered 3 times");
+        System.out.printf("| canary | crash loop | %.1f s | no requests | %s |%n", (System.nanoTime() - began) / 1e9,
+                status.analysis().message());
+    }
+
+    private void startCanary(String fault) throws Exception {
+        if (next == null) {
+            plan("2", "14s");
+            act(CanaryAction.ROLL_BACK);
+            next = kiosks.chain.add("kiosk", "2", atMember(2));
+        }
+        act(CanaryAction.ROLL_BACK);
+        begin(visitor);
+        assertThat(next.get("/break?fault=" + fault)).isEmpty();
+        act(CanaryAction.RESTART);
+    }
+
+    private void plan(String version, String interval) {
+        String item = "roster.routing.kiosk";
+        PublishRequest plan = new PublishRequest(ConfigFormat.YAML,
+                "canary: {version: '" + version + "', baseline: '1', steps: [50], interval: " + interval + "}", null);
+        kiosks.client.configs().find(item).ifPresentOrElse(
+                old -> kiosks.client.configs().publish(item, old.version(), plan),
+                () -> kiosks.client.configs().create(item, plan));
+        Kiosks.SOON.until(this::canary, one -> one.version().equals(version));
+    }
+
+    private void act(CanaryAction action) {
+        kiosks.client.api().tell(ApiCall.post(CANARY + "/actions").body(new CanaryActionRequest(action, "2")));
+    }
+
+    private CanaryStatus canary() {
+        return kiosks.client.api().ask(ApiCall.get(CANARY), CanaryStatus.class);
+    }
+
+    private CanaryStatus endOfCanary() {
+        return Kiosks.SOON.until(this::canary, one -> one.phase() != CanaryPhase.RUNNING);
+    }
+
+    private void assertRolledBack(Callable<GrayRelease> started, String change, Application... targets) {
+        GrayRelease release = Kiosks.ended(started);
+        assertThat(release.status()).as("%s", release).isEqualTo(GrayRelease.Status.ROLLED_BACK);
+        end("gray release", change, release.timeline().getLast().detail(), targets);
+    }
+
+    private void begin(Application... targets) {
+        kiosks.sendTo(CALM_REQUESTS, targets);
+        began = System.nanoTime();
+        failedBefore = kiosks.failed();
+    }
+
+    private void end(String kind, String change, String evidence, Application... targets) {
+        double seconds = (System.nanoTime() - began) / 1e9;
+        kiosks.sendTo(50, targets);
+        System.out.printf("| %s | %s | %.1f s | %d failed | %s |%n", kind, change, seconds,
+                kiosks.failed() - failedBefore, evidence);
+    }
+}
