@@ -60,6 +60,7 @@ nav:
           - guides/validation.md
           - guides/review.md
           - guides/gray-releases.md
+          - guides/rollout-analysis.md
           - guides/feature-flags.md
           - guides/secrets.md
           - guides/promotion.md
