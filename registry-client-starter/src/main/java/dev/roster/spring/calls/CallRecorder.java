@@ -4,7 +4,6 @@ import dev.roster.spring.lane.MarkedInstance;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -21,16 +20,14 @@ import org.springframework.util.ClassUtils;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * Times each attempt of a load-balanced call. It has failed if it ends with an exception or a status of 500 or more.
+ * Times each attempt of a load-balanced call, up to the response headers. It has failed if it ends with an exception or a
+ * status of 500 or more, or if its body is cut off before the call is {@link #OVERDUE}.
  *
- * <p>A call that its caller gives up on has failed too. Where {@link CancelledCalls} cannot see that, the call stays open,
+ * <p>A call that its caller gives up on has failed too. Where {@link WebClientCalls} cannot see that, the call stays open,
  * and is counted as slow; otherwise a version that hangs would look healthy.
  */
 final class CallRecorder implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
     static final Duration OVERDUE = Duration.ofSeconds(30);
-
-    /** The name of the request attribute that {@link CancelledCalls} sets. */
-    static final String ON_CANCEL = "dev.roster.spring.calls.onCancel";
 
     /** A call that is cancelled sooner was probably no longer needed, as when another one of a {@code zip} has failed. */
     private static final Duration MIN_TIMEOUT = Duration.ofMillis(250);
@@ -51,7 +48,13 @@ final class CallRecorder implements LoadBalancerLifecycle<Object, Object, Servic
     private final OutlierDetector outliers;
     private final LongSupplier nanoTime;
 
-    private record OpenCall(CallTarget target, long started) {}
+    /** @param latency null until the headers have arrived */
+    private record OpenCall(CallTarget target, long started, @Nullable CallWatch watch, @Nullable Long latency) {
+
+        long nanos(long now) {
+            return latency == null ? now - started : latency;
+        }
+    }
 
     /** Compares by identity, since concurrent requests can be equal. */
     private record Attempt(@Nullable Object request) {
@@ -91,27 +94,33 @@ final class CallRecorder implements LoadBalancerLifecycle<Object, Object, Servic
     public void onStartRequest(Request<Object> request, Response<ServiceInstance> choice) {
         CallTarget target = target(choice);
         if (target != null && open.size() < MAX_OPEN) {
-            open.put(new Attempt(request), new OpenCall(target, nanoTime.getAsLong()));
-            if (WEB && request.getContext() instanceof RequestDataContext context) {
-                watchCancellation(new Attempt(request), context.getClientRequest());
+            Attempt attempt = new Attempt(request);
+            CallWatch watch = WEB && request.getContext() instanceof RequestDataContext context
+                    ? watchOf(context.getClientRequest())
+                    : null;
+            open.put(attempt, new OpenCall(target, nanoTime.getAsLong(), watch, null));
+            if (watch != null) {
+                watch.onCancel(() -> cancel(attempt));
             }
         }
     }
 
-    @SuppressWarnings("unchecked")
-    private void watchCancellation(Attempt attempt, @Nullable RequestData data) {
+    private static @Nullable CallWatch watchOf(@Nullable RequestData data) {
         Map<String, Object> attributes = data == null ? null : data.getAttributes();
-        if (attributes != null && attributes.get(ON_CANCEL) instanceof AtomicReference<?> slot) {
-            ((AtomicReference<Runnable>) slot).set(() -> cancel(attempt));
-        }
+        return attributes != null && attributes.get(CallWatch.ATTRIBUTE) instanceof CallWatch watch ? watch : null;
     }
 
     private void cancel(Attempt attempt) {
         OpenCall call = open.get(attempt);
-        long nanos = call == null ? 0 : nanoTime.getAsLong() - call.started();
-        if (call != null && nanos >= MIN_TIMEOUT.toNanos() && open.remove(attempt, call)) {
-            reporter.record(call.target(), FAILED, nanos);
-            outliers.record(call.target(), true);
+        if (call != null && call.nanos(nanoTime.getAsLong()) >= MIN_TIMEOUT.toNanos()) {
+            finish(attempt, call, FAILED);
+        }
+    }
+
+    private void finish(Attempt attempt, OpenCall call, int status) {
+        if (open.remove(attempt, call)) {
+            reporter.record(call.target(), status, call.nanos(nanoTime.getAsLong()));
+            outliers.record(call.target(), status >= FAILED);
         }
     }
 
@@ -124,13 +133,23 @@ final class CallRecorder implements LoadBalancerLifecycle<Object, Object, Servic
         int status = completion.status() == CompletionContext.Status.FAILED
                 ? FAILED
                 : WEB ? status(completion.getClientResponse()) : SUCCEEDED;
-        OpenCall call = open.remove(new Attempt(completion.getLoadBalancerRequest()));
-        if (call != null) {
-            reporter.record(call.target(), status, nanoTime.getAsLong() - call.started());
+        Attempt attempt = new Attempt(completion.getLoadBalancerRequest());
+        OpenCall call = open.get(attempt);
+        CallWatch watch = null;
+        if (CallWatch.dependsOnBody(status)) {
+            watch = call == null || call.watch() == null ? CallWatch.take() : call.watch();
         }
-        CallTarget target = call == null ? target(completion.getLoadBalancerResponse()) : call.target();
-        if (target != null) {
-            outliers.record(target, status >= FAILED);
+        if (call == null) {
+            CallTarget target = target(completion.getLoadBalancerResponse());
+            if (target != null) {
+                outliers.record(target, status >= FAILED);
+            }
+        } else if (watch == null) {
+            finish(attempt, call, status);
+        } else {
+            OpenCall reading = new OpenCall(call.target(), call.started(), watch, call.nanos(nanoTime.getAsLong()));
+            open.replace(attempt, call, reading);
+            watch.onEnd(cutOff -> finish(attempt, reading, cutOff ? FAILED : status));
         }
     }
 
@@ -143,7 +162,10 @@ final class CallRecorder implements LoadBalancerLifecycle<Object, Object, Servic
         long now = nanoTime.getAsLong();
         open.forEach((attempt, call) -> {
             if (now - call.started() >= OVERDUE.toNanos() && open.remove(attempt, call)) {
-                reporter.record(call.target(), SUCCEEDED, now - call.started());
+                reporter.record(call.target(), SUCCEEDED, call.nanos(now));
+                if (call.latency() != null) {
+                    outliers.record(call.target(), false);
+                }
             }
         });
         outliers.prune();

@@ -10,23 +10,27 @@ import dev.roster.spring.client.ReadOnlyMode;
 import dev.roster.spring.discovery.RosterDiscoveryAutoConfiguration;
 import dev.roster.spring.discovery.RosterDiscoveryProperties;
 import dev.roster.spring.discovery.ServiceView;
+import feign.Capability;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClients;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.web.reactive.function.client.ClientRequest;
 
 /** Call reports and outlier ejection. The beans and their thread are created by the first load-balanced call. */
@@ -69,11 +73,29 @@ public final class RosterCallsAutoConfiguration {
     }
 
     @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(ClientHttpResponse.class)
+    static class Blocking {
+        @Bean
+        static BlockingCalls rosterBlockingCalls(ObjectProvider<LoadBalancerClient> loadBalancer) {
+            return new BlockingCalls(loadBalancer);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(Capability.class)
+    static class Feign {
+        @Bean
+        FeignCalls rosterFeignCalls() {
+            return new FeignCalls();
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
     @ConditionalOnClass(ClientRequest.class)
     static class Reactive {
         @Bean
-        static CancelledCalls rosterCancelledCalls() {
-            return new CancelledCalls();
+        static WebClientCalls rosterWebClientCalls() {
+            return new WebClientCalls();
         }
     }
 }

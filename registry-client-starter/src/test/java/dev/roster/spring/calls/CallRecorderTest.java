@@ -7,6 +7,7 @@ import dev.roster.api.canary.CallReportRequest;
 import dev.roster.api.canary.CallReportRequest.CallCountRequest;
 import dev.roster.client.RosterRejectedException;
 import dev.roster.routing.LatencyBuckets;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -36,9 +37,10 @@ class CallRecorderTest {
     private boolean canary = true;
     private boolean unreachable;
     private boolean released;
+    private final OutlierDetector outliers = new OutlierDetector(new RosterCallsProperties(),
+            service -> Set.of("a", "b"), nanos::get);
     private final CallRecorder recorder = new CallRecorder(instance -> new CallTarget("orders", "a", "2"),
-            new CallReporter(service -> canary, this::receive),
-            new OutlierDetector(new RosterCallsProperties(), service -> Set.of("a"), nanos::get), nanos::get);
+            new CallReporter(service -> canary, this::receive), outliers, nanos::get);
 
     @Test
     void serverErrorsAndExceptionsAreFailures() {
@@ -65,6 +67,29 @@ class CallRecorderTest {
         complete(request, response(HttpStatus.OK));
         recorder.tick();
         assertThat(sent).hasSize(1);
+    }
+
+    @Test
+    void aLongStreamCountsOnceWithTheLatencyOfItsHeaders() {
+        CallWatch watch = CallWatch.offer();
+        complete(start(), response(HttpStatus.OK));
+        nanos.set(CallRecorder.OVERDUE.toNanos());
+        recorder.tick();
+        watch.end(true);
+        recorder.tick();
+
+        assertThat(sent).containsExactly(new CallCountRequest("orders", "2", 0, List.of(1)));
+    }
+
+    @Test
+    void bodiesThatEndEarlyWithoutAnExceptionEjectTheirInstance() throws IOException {
+        for (int i = 0; i < 5; i++) {
+            WatchedBody body = new WatchedBody(CallWatch.offer(), "GET", 200, 100);
+            complete(start(), response(HttpStatus.OK));
+            assertThat(body.wrap(new ByteArrayInputStream(new byte[99])).readAllBytes()).hasSize(99);
+        }
+
+        assertThat(outliers.notEjected(List.of(CHOICE.getServer()))).isEmpty();
     }
 
     @Test
