@@ -46,7 +46,9 @@ public class RosterLoadBalancerClientConfiguration {
             RosterLoadBalancerProperties properties, RosterDiscoveryProperties discovery, RosterClient client,
             ServiceView view) {
         Environment environment = context.getEnvironment();
-        String zone = properties.preferZone() ? environment.getProperty(SHARED_ZONE, orEmpty(discovery.zone())) : "";
+        String zone = properties.preferZone() && !isWeighted(environment)
+                ? environment.getProperty(SHARED_ZONE, orEmpty(discovery.zone()))
+                : "";
         OutlierDetector outliers = context.getBeanProvider(OutlierDetector.class).getIfAvailable();
         RosterLaneProperties lanes = RosterLaneProperties.of(environment);
         ServiceInstanceListSupplierBuilder builder = ServiceInstanceListSupplier.builder();
@@ -84,17 +86,23 @@ public class RosterLoadBalancerClientConfiguration {
                 () -> ThreadLocalRandom.current().nextDouble());
     }
 
+    /** Spring's own supplier for this setting would ignore canaries. It prefers no zone, so this one does not either. */
+    private static boolean isWeighted(Environment environment) {
+        return LoadBalancerEnvironmentPropertyUtils.equalToForClientOrDefault(environment, "configurations",
+                "weighted");
+    }
+
     private static String orEmpty(@Nullable String text) {
         return text == null ? "" : text;
     }
 
-    /** Whether the application leaves the choice to the default, for this service or for all. */
+    /** Whether the application asks for the default or for weights, for this service or for all. */
     static final class NothingElseAskedFor implements Condition {
 
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
             return LoadBalancerEnvironmentPropertyUtils.equalToOrMissingForClientOrDefault(context.getEnvironment(),
-                    "configurations", "default");
+                    "configurations", "default") || isWeighted(context.getEnvironment());
         }
     }
 }

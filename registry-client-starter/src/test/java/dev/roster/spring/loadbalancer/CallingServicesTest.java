@@ -204,7 +204,20 @@ class CallingServicesTest {
     }
 
     @Test
-    void leavesTheChoiceToAnotherConfigurationOfLoadBalancer() throws IOException {
+    void theWeightedConfigurationAvoidsARolledBackVersion() throws IOException {
+        roster.define("stock", 0, "\"roster.canary-versions\": \"share=&rejected=2\"")
+                .publish("roster.routing.stock", "yaml", "canary: {version: '2'}");
+        serve("good", "z1", "\"version\": \"1\"");
+        serve("bad", "z1", "\"version\": \"2\"");
+
+        ConfigurableApplicationContext context = run(WebApplicationType.NONE, "--roster.discovery.lookup-timeout=60s",
+                "--spring.cloud.loadbalancer.configurations=weighted");
+
+        assertThat(chosen(context.getBean(LoadBalancerClient.class), 20)).containsExactly("good");
+    }
+
+    @Test
+    void theWeightedConfigurationPrefersNoZone() throws IOException {
         serve("near", "east", "");
         serve("far", "west", "");
 

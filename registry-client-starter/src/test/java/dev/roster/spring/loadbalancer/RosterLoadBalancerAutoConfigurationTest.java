@@ -75,7 +75,7 @@ class RosterLoadBalancerAutoConfigurationTest {
 
     @Test
     void leavesTheChoiceToAnotherConfigurationOfLoadBalancer() {
-        application().withPropertyValues("spring.cloud.loadbalancer.configurations=weighted")
+        application().withPropertyValues("spring.cloud.loadbalancer.configurations=zone-preference")
                 .run(context -> assertThat(balancer(context.getBean(LoadBalancerClientFactory.class)))
                         .isInstanceOf(RoundRobinLoadBalancer.class));
     }

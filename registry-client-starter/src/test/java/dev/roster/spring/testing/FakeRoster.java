@@ -240,12 +240,16 @@ public final class FakeRoster implements AutoCloseable {
     }
 
     /** Defines a service. */
-    public synchronized FakeRoster define(String service, double protectionThreshold) {
+    public FakeRoster define(String service, double protectionThreshold) {
+        return define(service, protectionThreshold, "");
+    }
+
+    public synchronized FakeRoster define(String service, double protectionThreshold, String metadata) {
         revision++;
         definitions.put(service, """
                 {"namespace": "default", "service": "%s", "protectionThreshold": %s, "persistent": false, "definedBy": "test",\
-                 "definedAt": "2026-01-02T03:04:05Z", "revision": %d}""".formatted(service, protectionThreshold,
-                revision));
+                 "metadata": {%s}, "definedAt": "2026-01-02T03:04:05Z", "revision": %d}""".formatted(service,
+                protectionThreshold, metadata, revision));
         return this;
     }
 
