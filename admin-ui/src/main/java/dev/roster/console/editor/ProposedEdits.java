@@ -11,13 +11,13 @@ public final class ProposedEdits {
     private ProposedEdits() {}
 
     /**
-     * Returns the editor with a JSON text. Nothing is published.
+     * Returns the editor with a text. Nothing is published.
      *
      * @param base the version that the text was made from; 0 for a new item
      */
-    public static ModelAndView review(Api api, String namespace, String item, long base, String json, String comment,
-            MessageSource messages) {
-        return new EditorPage(new Item(api, namespace, item), new EditForm(item, base, ConfigFormat.JSON, json),
+    public static ModelAndView review(Api api, String namespace, String item, long base, ConfigFormat format,
+            String text, String comment, MessageSource messages) {
+        return new EditorPage(new Item(api, namespace, item), new EditForm(item, base, format, text),
                 new NextStep(null, 0L, "", 0L, "", comment, ""), messages).checked(false);
     }
 }

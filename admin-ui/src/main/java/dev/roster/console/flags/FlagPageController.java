@@ -1,5 +1,6 @@
 package dev.roster.console.flags;
 
+import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.flags.FeatureFlag;
 import dev.roster.api.flags.FeatureFlags;
@@ -8,6 +9,7 @@ import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.client.flags.Flag;
+import dev.roster.client.flags.FlagDocument;
 import dev.roster.client.flags.FlagJson;
 import dev.roster.client.flags.FlagResult;
 import dev.roster.client.flags.FlagSet;
@@ -49,15 +51,19 @@ class FlagPageController {
     }
 
     /** A version of a set, or version 0 of a new one. */
-    private record Source(String ns, String set, long version, String content) {
+    private record Source(String ns, String set, long version, ConfigFormat format, String content) {
 
         /** @param version null for the current one */
         static Source read(Api api, String ns, String set, @Nullable Long version) {
             ApiCall call = ApiCall.get(ITEM + (version == null ? "" : "/versions/" + version), ns,
                     FlagSet.ITEM_PREFIX + set);
             return api.find(call.query("secrets", "cipher"), ConfigItem.class, "config-not-found")
-                    .map(item -> new Source(ns, set, item.version(), item.content()))
-                    .orElseGet(() -> new Source(ns, set, 0, NEW_SET));
+                    .map(item -> new Source(ns, set, item.version(), item.format(), item.content()))
+                    .orElseGet(() -> new Source(ns, set, 0, ConfigFormat.JSON, NEW_SET));
+        }
+
+        String with(@Nullable Object value, String... path) {
+            return FlagDocument.read(content).with(value, path);
         }
 
         Flag flag(String key) {
@@ -81,7 +87,7 @@ class FlagPageController {
         String set = fields.getOrDefault("flagSet", "").strip();
         String key = fields.getOrDefault("key", "").strip();
         return submit(page(set, key, FlagForm.read(fields)), key, fields, api, () -> {
-            if (!FlagSet.isName(set) || !FlagSet.isName(key)) {
+            if (!FlagSet.isName(set) || !FlagSet.isKey(key)) {
                 throw new FormException("flags.flaw.name", FlagSet.isName(set) ? key : set);
             }
             if (!rights.may(Role.EDITOR, ns, Kind.ITEMS, FlagSet.ITEM_PREFIX + set)) {
@@ -100,31 +106,34 @@ class FlagPageController {
     }
 
     @GetMapping("/{set}/{key}")
-    ModelAndView show(@PathVariable String ns, @PathVariable String set, @PathVariable String key, Api api) {
+    ModelAndView show(@PathVariable String ns, @PathVariable String set, @PathVariable("key") String segment, Api api) {
+        String key = FlagSet.fromSegment(segment);
         Source source = Source.read(api, ns, set, null);
         return page(source, key, FlagForm.of(source.flag(key)), api);
     }
 
     /** Edits the version that the form showed, so that the editor notices and merges what was published since. */
     @PostMapping("/{set}/{key}")
-    ModelAndView edit(@PathVariable String ns, @PathVariable String set, @PathVariable String key,
+    ModelAndView edit(@PathVariable String ns, @PathVariable String set, @PathVariable("key") String segment,
             @RequestParam long base, @RequestParam Map<String, String> fields, Rights rights, Api api) {
         if (!fields.containsKey("try")) {
             rights.require(Role.EDITOR, ns, Kind.ITEMS, FlagSet.ITEM_PREFIX + set);
         }
+        String key = FlagSet.fromSegment(segment);
         Source source = Source.read(api, ns, set, base);
         return fields.containsKey("remove")
-                ? review(source, FlagJson.with(source.content, null, "flags", source.flag(key).key()),
+                ? review(source, source.with(null, "flags", source.flag(key).key()),
                         "Remove flag " + key, api)
                 : submit(page(source, key, FlagForm.read(fields), api), key, fields, api, () -> source);
     }
 
     /** Where review is required, continues in the editor, which also offers admins an emergency publication. */
     @PostMapping("/{set}/{key}/state")
-    ModelAndView setState(@PathVariable String ns, @PathVariable String set, @PathVariable String key,
+    ModelAndView setState(@PathVariable String ns, @PathVariable String set, @PathVariable("key") String segment,
             @RequestParam boolean enabled, Api api, RedirectAttributes redirect) {
+        String key = FlagSet.fromSegment(segment);
         try {
-            api.tell(ApiCall.put("/namespaces/{namespace}/flag-sets/{set}/flags/{flag}/state", ns, set, key)
+            api.tell(ApiCall.put("/namespaces/{namespace}/flag-sets/{set}/flags/{flag}/state", ns, set, segment)
                     .body(new FlagStateRequest(enabled, null)));
         } catch (RefusedException e) {
             if (!e.is("review-required")) {
@@ -132,7 +141,7 @@ class FlagPageController {
             }
             Source source = Source.read(api, ns, set, null);
             String state = enabled ? "ENABLED" : "DISABLED";
-            return review(source, FlagJson.with(source.content, state, "flags", source.flag(key).key(), "state"),
+            return review(source, source.with(state, "flags", source.flag(key).key(), "state"),
                     (enabled ? "Enable flag " : "Disable flag ") + key, api);
         }
         Flash.done(redirect, enabled ? "flags.enabled.done" : "flags.disabled.done", key);
@@ -150,7 +159,7 @@ class FlagPageController {
             Source source = origin.get();
             Flag old = FlagSet.parse(source.content).flags().get(key);
             Object definition = FlagForm.read(fields).applyTo(FlagJson.fields(old == null ? null : old.definition()));
-            String content = FlagJson.with(source.content, definition, "flags", key);
+            String content = source.with(definition, "flags", key);
             FlagSet edited = FlagSet.parse(content);
             if (!edited.problems().isEmpty()) {
                 throw new FormException("flags.flaw.invalid", edited.problems().getFirst());
@@ -168,7 +177,8 @@ class FlagPageController {
     }
 
     private ModelAndView review(Source source, String content, String comment, Api api) {
-        return ProposedEdits.review(api, source.ns, FlagSet.ITEM_PREFIX + source.set, source.version, content, comment,
+        return ProposedEdits.review(api, source.ns, FlagSet.ITEM_PREFIX + source.set, source.version, source.format,
+                content, comment,
                 messages);
     }
 

@@ -87,6 +87,15 @@ class FeatureFlagsTest {
     }
 
     @Test
+    void readsAListOfFlagsInYaml() {
+        roster.publish(OWN, "yaml",
+                "flags: [{key: 'shop/cart:v2', state: ENABLED, variants: {a: 7}, defaultVariant: a}]");
+
+        assertThat(start("60s", "optional:roster:").getBean(Client.class).getIntegerValue("shop/cart:v2", 0))
+                .isEqualTo(7);
+    }
+
+    @Test
     void leavesAnotherDefaultProviderAlone() {
         OpenFeatureAPI api = OpenFeatureAPI.createIsolated();
         new ProviderRegistration(api, new InMemoryProvider(Map.of())).close();

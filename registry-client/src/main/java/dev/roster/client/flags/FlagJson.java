@@ -16,10 +16,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Reads and writes the JSON of flags as maps, lists and scalars. Edits keep the rest of a document's text. */
 public final class FlagJson {
+    static final int MAX_DEPTH = 50;
+
     private static final int WIDTH = 100;
     private static final JsonMapper MAPPER = JsonMapper
             .builder(JsonFactory.builder()
-                    .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(50).build()).build())
+                    .streamReadConstraints(StreamReadConstraints.builder().maxNestingDepth(MAX_DEPTH).build()).build())
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION).build();
 
     private FlagJson() {}
@@ -76,9 +78,9 @@ public final class FlagJson {
     /**
      * Adds, replaces or removes a field.
      *
-     * @param json valid JSON, in which the field's parent is an object
+     * @param json valid JSON, in which the field's parent is an object or a list
      * @param value null removes the field
-     * @param path the names that lead to the field
+     * @param path the names or indexes that lead to the field
      */
     public static String with(String json, @Nullable Object value, String... path) {
         try (JsonParser parser = MAPPER.createParser(json)) {
@@ -89,12 +91,13 @@ public final class FlagJson {
             }
             String indent = "  ".repeat(path.length);
             String before = json.substring(0, previousEnd);
-            boolean first = before.endsWith("{");
+            boolean first = before.endsWith("{") || before.endsWith("[");
             int start = (int) parser.currentTokenLocation().getCharOffset();
-            if (parser.hasToken(JsonToken.END_OBJECT)) {
+            if (parser.currentToken().isStructEnd()) {
+                String label = parser.hasToken(JsonToken.END_ARRAY) ? "" : compact(path[path.length - 1]) + ": ";
                 return value == null
                         ? json
-                        : before + (first ? "\n" : ",\n") + indent + compact(path[path.length - 1]) + ": "
+                        : before + (first ? "\n" : ",\n") + indent + label
                                 + pretty(value, indent) + "\n" + indent.substring(2) + json.substring(start);
             }
             String after = json.substring(skipValue(parser));
@@ -104,12 +107,18 @@ public final class FlagJson {
         }
     }
 
-    /** Moves to the value of a field, or to the end of the object. Returns where the preceding value or brace ends. */
+    /** Moves to the value of a field, or to the end of its parent. Returns where the preceding value or brace ends. */
     private static int seek(JsonParser parser, String name) {
+        int end = (int) parser.currentTokenLocation().getCharOffset() + 1;
+        if (parser.hasToken(JsonToken.START_ARRAY)) {
+            for (int left = Integer.parseInt(name); parser.nextToken() != JsonToken.END_ARRAY && left > 0; left--) {
+                end = skipValue(parser);
+            }
+            return end;
+        }
         if (!parser.hasToken(JsonToken.START_OBJECT)) {
             throw new IllegalArgumentException("the parent of " + name + " is no object");
         }
-        int end = (int) parser.currentTokenLocation().getCharOffset() + 1;
         while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
             boolean found = parser.currentName().equals(name);
             parser.nextToken();

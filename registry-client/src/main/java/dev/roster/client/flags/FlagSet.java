@@ -31,14 +31,25 @@ public record FlagSet(Map<String, Flag> flags, List<FlagProblem> problems, boole
             + "ending with a letter or a digit";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9]([\\w.-]{0,113}[A-Za-z0-9])?");
+    private static final Pattern DOT_SEGMENT = Pattern.compile("/\\.{0,2}/");
 
-    /** Reads any text; what is wrong with it is in {@link #problems}. */
-    public static FlagSet parse(String json) {
-        return FlagSetReader.read(json);
+    /** Reads JSON or YAML; what is wrong with it is in {@link #problems}. */
+    public static FlagSet parse(String text) {
+        return FlagSetReader.read(text);
     }
 
-    /** Returns whether a set or a flag may have this name. OFREP providers put both into URLs without encoding. */
+    /** Returns whether a set may have this name. OFREP providers put it into URLs without encoding. */
     public static boolean isName(String name) {
         return NAME.matcher(name).matches();
+    }
+
+    /** Returns whether a flag may have this key: names joined by slashes or colons, which a URL keeps as they are. */
+    public static boolean isKey(String key) {
+        return isName(key.replace('/', '-').replace(':', '-')) && !DOT_SEGMENT.matcher(key).find();
+    }
+
+    /** Returns the key in a path segment, where {@code ~} stands for a slash. The server rejects {@code %2F}. */
+    public static String fromSegment(String segment) {
+        return segment.replace('~', '/');
     }
 }

@@ -26,49 +26,51 @@ final class FlagSetReader {
 
     private FlagSetReader() {}
 
-    static FlagSet read(String json) {
-        Map<String, @Nullable Object> root;
+    static FlagSet read(String text) {
+        FlagDocument document;
         try {
-            root = FlagJson.fields(FlagJson.read(json));
+            document = FlagDocument.read(text);
         } catch (IllegalArgumentException e) {
-            return unreadable(new FlagProblem("", "found invalid JSON", "a JSON object with the field flags"));
+            return unreadable(new FlagProblem("", "found " + e.getMessage(), "one flag set in flagd's format"));
         }
+        Map<String, @Nullable Object> root = document.fields();
         if (!(root.get("flags") instanceof Map<?, ?> flags)) {
-            return unreadable(FlagProblem.found("flags", root.get("flags"), "an object with a field for each flag"));
+            return unreadable(FlagProblem.found("flags", root.get("flags"), "an object or a list of flags"));
         }
         return flags.size() > FlagSet.MAX_FLAGS
                 ? unreadable(
                         new FlagProblem("flags", "found " + flags.size() + " flags", "at most " + FlagSet.MAX_FLAGS))
-                : new FlagSetReader().set(root);
+                : new FlagSetReader().set(document);
     }
 
     private static FlagSet unreadable(FlagProblem problem) {
         return new FlagSet(Map.of(), List.of(problem), false);
     }
 
-    private FlagSet set(Map<String, @Nullable Object> root) {
+    private FlagSet set(FlagDocument document) {
+        Map<String, @Nullable Object> root = document.fields();
         checkFields("", root, List.of("$schema", "$evaluators", "flags", "metadata"));
         Map<String, Object> shared = metadata("metadata", root.get("metadata"));
-        long inherited = (long) shared.toString().length() * FlagJson.fields(root.get("flags")).size();
+        long inherited = (long) shared.toString().length() * document.flags().size();
         if (inherited > MAX_INHERITED_CHARACTERS) {
             problems.add(new FlagProblem("metadata", "found " + inherited + " characters, counted once for each flag",
                     "at most " + MAX_INHERITED_CHARACTERS));
         }
         RuleCompiler compiler = new RuleCompiler(object("$evaluators", root.get("$evaluators")), problems);
         Map<String, Flag> flags = new LinkedHashMap<>();
-        FlagJson.fields(root.get("flags")).forEach((key, value) -> {
-            if (FlagSet.isName(key)) {
-                flags.put(key, flag(key, object("flags." + key, value), shared, compiler));
+        document.flags().forEach((key, value) -> {
+            String path = document.pathOf(key);
+            if (FlagSet.isKey(key)) {
+                flags.put(key, flag(path + ".", key, object(path, value), shared, compiler));
             } else {
-                reject("flags." + key, key, "a key of " + FlagSet.NAME_FORM);
+                reject(path, key, "a key of " + FlagSet.NAME_FORM + "; / or : may separate its parts");
             }
         });
         return new FlagSet(Collections.unmodifiableMap(flags), problems.stream().limit(MAX_PROBLEMS).toList(), true);
     }
 
-    private Flag flag(String key, Map<String, @Nullable Object> fields, Map<String, Object> shared,
+    private Flag flag(String path, String key, Map<String, @Nullable Object> fields, Map<String, Object> shared,
             RuleCompiler compiler) {
-        String path = "flags." + key + ".";
         checkFields(path, fields,
                 List.of("state", "variants", "defaultVariant", "targeting", "metadata", "description"));
         Object description = fields.get("description");

@@ -5,8 +5,6 @@
  *
  * <p>flagd's Java evaluator is not used: it would add Jackson 2, Gson and a schema validator to each application, and
  * it does not bound the work of a rule, which a server must. {@code FeatureFlagsIT} compares the two.
- *
- * <p>Flag sets are JSON only, because YAML 1.1 reads the usual variant names {@code on} and {@code off} as booleans.
  */
 @NullMarked
 package dev.roster.client.flags;

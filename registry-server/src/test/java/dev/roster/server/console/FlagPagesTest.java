@@ -40,6 +40,31 @@ class FlagPagesTest extends ConsoleTest {
     }
 
     @Test
+    void editsAListInYamlAndKeepsItsComments() {
+        String yaml = """
+                flags:
+                  # The new cart
+                  - key: shop/cart:v2
+                    state: ENABLED
+                    variants: {'on': true, 'off': false}
+                    defaultVariant: 'off' # for now
+                """;
+        call("PUT", ITEM, FlagJson.compact(Map.of("format", "yaml", "content", yaml)));
+        signInAsAdmin();
+        open("/flags");
+        press("Disable", Map.of());
+        assertThat(text("h1")).contains("shop/cart:v2");
+        open("/flags");
+        browser.click("shop/cart:v2");
+
+        press("Review change…", Map.of("defaultVariant", "on"));
+        confirm();
+
+        assertThat(content().strip())
+                .isEqualTo(yaml.replace("ENABLED", "DISABLED").replace("'off' #", "'on' #").strip());
+    }
+
+    @Test
     void keepsWhatTheRowsCannotExpress() {
         openTheStaleFlag();
 

@@ -33,7 +33,7 @@ class HandlerRulesTest extends ServerTest {
             "/api/v1/namespaces/{namespace}/services/{service}/request-reports",
             "/api/v1/namespaces/{namespace}/flag-sets/{set}/uses",
             "/api/flags/{namespace}/{sets}/ofrep/v1/evaluate/flags",
-            "/api/flags/{namespace}/{sets}/ofrep/v1/evaluate/flags/{key}",
+            "/api/flags/{namespace}/{sets}/ofrep/v1/evaluate/flags/{*path}",
             "/api/v1/namespaces/{namespace}/config-metadata/{application}/supplied/forecast",
             "/api/v1/namespaces/{namespace}/configs/{item}/property-edits");
 

@@ -70,6 +70,22 @@ class StoppingApiTest extends NamespaceTest {
     }
 
     @Test
+    void theKillSwitchCommitsOneWordOfAYamlFile() {
+        String yaml = "# Orders\nflags:\n  a:\n    state: ENABLED # A\n    variants: {on: true}\n";
+        try (GitHost host = new GitHost()) {
+            follow(host, FLAGS + ".yaml", "commit");
+            push(host, FLAGS + ".yaml", yaml);
+
+            admin().ok("PUT", STATE, OFF);
+
+            assertThat(evaluated("a")).isEqualTo("DISABLED");
+            assertThat(host.read(FLAGS + ".yaml")).isEqualTo(yaml.replace("ENABLED", "DISABLED"));
+        } finally {
+            admin().call("DELETE", "/git", "");
+        }
+    }
+
+    @Test
     void theKillSwitchCommitsIfItCanAndWorksIfGitIsDown() {
         try (GitHost host = new GitHost()) {
             follow(host, FLAGS + ".json", "commit");

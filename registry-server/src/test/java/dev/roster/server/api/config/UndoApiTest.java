@@ -79,6 +79,30 @@ class UndoApiTest extends NamespaceTest {
     }
 
     @Test
+    void aRevertOfYamlFlagsKeepsCommentsAndALaterKillSwitch() {
+        String yaml = "flags:\n- key: a # A\n  state: ENABLED\n  variants: {x: 1}\n";
+        admin().publish(FLAGS, "yaml", yaml);
+        long set = publishSet(FLAGS, "yaml", yaml.replace('1', '2'));
+        admin().ok("PUT", "/flag-sets/orders/flags/a/state", "{'enabled': false}");
+
+        admin().ok("POST", UNDO, "{'changeSet': " + set + "}");
+
+        assertThat(admin().content(FLAGS)).isEqualTo(yaml.replace("ENABLED", "DISABLED"));
+    }
+
+    @Test
+    void aFlagStaysDisabledWhenItsSetReturnsToAnotherFormat() {
+        String yaml = "flags:\n  a: {state: ENABLED, variants: {x: 1}} # A\n";
+        admin().publish(FLAGS, "yaml", yaml);
+        String then = timeOf(FLAGS);
+        admin().publish(FLAGS, "json", flags("DISABLED", "ENABLED"));
+
+        admin().ok("POST", UNDO, "{'application': 'orders', 'at': '" + then + "'}");
+
+        assertThat(admin().content(FLAGS)).isEqualTo(yaml.replace("ENABLED", "DISABLED"));
+    }
+
+    @Test
     void restoresAnApplicationAtOneRevision() {
         User ann = user("ann", "editor", true);
         ann.publish("orders", "yaml", "# Good\na: 1\npassword: '{secret}old'\n");

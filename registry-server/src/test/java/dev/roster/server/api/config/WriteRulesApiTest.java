@@ -369,6 +369,20 @@ class WriteRulesApiTest extends NamespaceTest {
     }
 
     @Test
+    void aPromotionOfYamlKeepsAKilledFlagThatItLacks() {
+        String yaml = "flags:\n  - key: b # B\n    state: ENABLED\n    variants: {x: 1}\n";
+        admin().in(namespace + "-stage").publish("roster.flags.orders", "yaml", yaml);
+        admin().publish("roster.flags.application", "json", flags("ENABLED", "ENABLED"));
+        admin().publish("roster.flags.orders", "json", flags("DISABLED", "DISABLED"));
+
+        promote(admin(), "'items': ['roster.flags.orders']");
+
+        assertThat(List.of(evaluated("a"), evaluated("b"))).containsOnly("DISABLED");
+        assertThat(admin().content("roster.flags.orders"))
+                .startsWith(yaml.replace("ENABLED", "DISABLED") + "  - key: a\n");
+    }
+
+    @Test
     void promotedPropertiesKeepTheirComments() {
         admin().in(namespace + "-stage").publish("orders", "yaml",
                 "pool:\n  # Twice the cores\n  size: 8\n  idle: 1\n# Nearest first\nhosts:\n  - a\nnew:\n  x: 1\n  z: 2\n");

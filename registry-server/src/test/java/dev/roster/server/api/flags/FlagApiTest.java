@@ -7,12 +7,17 @@ import dev.roster.api.flags.FeatureFlags;
 import dev.roster.api.security.IssuedToken;
 import dev.roster.client.flags.FlagJson;
 import dev.roster.server.ServerTest;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +54,58 @@ class FlagApiTest extends ServerTest {
         }
         assertThat(read(send(asAdmin(here + "/flags?set=orders")), FeatureFlags.class).items().getFirst().lastUsedAt())
                 .isNotNull();
+    }
+
+    @Test
+    void servesAndSwitchesAYamlFlagWithASlashInItsKey() {
+        String yaml = """
+                # Shop
+                flags:
+                  shop/cart:v2:
+                    state: ENABLED # since May
+                    variants: {on: true, off: false}
+                    defaultVariant: on
+                """;
+        String item = "/configs/roster.flags.shop";
+        assertThat(call("POST", item + "/check", document("yaml", yaml)).body()).contains("found YAML",
+                "a key with / or :", "0.2.0");
+        assertThat(call("PUT", item, document("yaml", yaml)).statusCode()).isEqualTo(201);
+        assertThat(evaluate("shop", "/shop/cart:v2", "{}")).contains("\"value\":true,\"variant\":\"on\"");
+
+        for (boolean enabled : List.of(false, true)) {
+            call("PUT", "/flag-sets/shop/flags/shop~cart:v2/state", "{\"enabled\":" + enabled + "}");
+
+            assertThat(evaluate("shop", "/shop/cart%3Av2", "{}")).contains(enabled ? "STATIC" : "DISABLED");
+            assertThat(read(send(asAdmin(here + item)), ConfigItem.class).content())
+                    .isEqualTo(enabled ? yaml : yaml.replace("ENABLED", "DISABLED"));
+        }
+    }
+
+    @Test
+    void importsAYamlFile() throws IOException {
+        ByteArrayOutputStream zip = new ByteArrayOutputStream();
+        try (ZipOutputStream out = new ZipOutputStream(zip)) {
+            out.putNextEntry(new ZipEntry("roster.flags.shop.yml"));
+            out.write("flags: {a: {state: DISABLED, variants: {on: true}}}".getBytes(StandardCharsets.UTF_8));
+        }
+
+        HttpResponse<String> report = send(
+                asAdmin(here + "/config-imports").header("Content-Type", "application/octet-stream")
+                        .POST(HttpRequest.BodyPublishers.ofByteArray(zip.toByteArray())));
+
+        assertThat(evaluate("shop", "/a", "{}")).as(report.body()).contains("DISABLED");
+    }
+
+    @Test
+    void checksAListOfFlags() {
+        String list = """
+                {"flags": [{"key": "a", "state": "ENABLED", "variants": {"on": true}},
+                  {"key": "b", "state": "DISABLED", "variants": {"on": true}}]}""";
+        String item = "/configs/roster.flags.shop";
+
+        assertThat(call("POST", item + "/check", document("json", list)).body()).contains("a list of flags", "0.2.0");
+        assertThat(call("PUT", item, document("json", list.replace("DISABLED", "OFF"))).body())
+                .contains("\"line\":2", "ENABLED or DISABLED");
     }
 
     @Test
@@ -104,7 +161,7 @@ class FlagApiTest extends ServerTest {
 
         assertThat(call("PUT", item, document("json", SET.replace("\"on\", null", "\"onn\", null"))).body())
                 .contains("\"status\":400", "\"line\":3", "\"column\":42", "one of the variants on, off");
-        assertThat(call("PUT", item, document("yaml", "flags: {}")).body()).contains("JSON in flagd's format");
+        assertThat(call("PUT", item, document("text", "flags: {}")).body()).contains("JSON or YAML in flagd's format");
         assertThat(call("PUT", item, document("json", SET.replace("web", "{secret}x"))).statusCode()).isEqualTo(400);
         assertThat(call("POST", item + "/check", document("json", SET)).body()).contains("no instance of ordres");
         call("PUT", "/services/ordres/instances/a", "{\"host\":\"127.0.0.1\",\"port\":1}");

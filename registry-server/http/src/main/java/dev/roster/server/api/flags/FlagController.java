@@ -3,6 +3,7 @@ package dev.roster.server.api.flags;
 import dev.roster.api.flags.FeatureFlags;
 import dev.roster.api.flags.FlagStateRequest;
 import dev.roster.api.flags.FlagUsesRequest;
+import dev.roster.client.flags.FlagSet;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.rollout.flags.FlagCatalog;
@@ -62,7 +63,7 @@ final class FlagController {
     @Audited("flag.switch")
     ResponseEntity<Void> setState(Caller caller, @PathVariable String namespace, @PathVariable String set,
             @PathVariable String flag, @RequestBody FlagStateRequest request) {
-        long revision = states.set(caller, new NamespaceName(namespace), set, flag, request);
+        long revision = states.set(caller, new NamespaceName(namespace), set, FlagSet.fromSegment(flag), request);
         return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(revision)).build();
     }
 

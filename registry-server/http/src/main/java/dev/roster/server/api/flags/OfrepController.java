@@ -51,11 +51,12 @@ final class OfrepController {
         this.heavy = heavy;
     }
 
-    @PostMapping(path = "/{key}", consumes = MediaType.APPLICATION_JSON_VALUE)
+    @PostMapping(path = "/{*path}", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.READER)
     @NotAudited(because = "an evaluation is a read")
     ResponseEntity<Map<String, Object>> evaluate(Caller caller, @PathVariable String namespace,
-            @PathVariable List<String> sets, @PathVariable String key, HttpServletRequest request) throws IOException {
+            @PathVariable List<String> sets, @PathVariable String path, HttpServletRequest request) throws IOException {
+        String key = path.isEmpty() ? path : path.substring(1);
         Map<String, @Nullable Object> context = context(request);
         if (context == null) {
             return invalidContext(key);

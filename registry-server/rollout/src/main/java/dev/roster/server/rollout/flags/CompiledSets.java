@@ -2,6 +2,8 @@ package dev.roster.server.rollout.flags;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.client.flags.FlagDocument;
+import dev.roster.client.flags.FlagJson;
 import dev.roster.client.flags.FlagSet;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
@@ -10,6 +12,7 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.format.DocumentFormat;
 import java.util.List;
 
 /** Finds the items that are flag sets, and compiles each content once. Checks no access. Thread-safe. */
@@ -34,7 +37,11 @@ public final class CompiledSets {
     private static Cached compile(Release release) {
         FlagSet set = FlagSet.parse(release.content());
         int metadata = set.flags().values().stream().mapToInt(flag -> flag.metadata().size()).sum();
-        return new Cached(set, LEAST_WEIGHT + release.content().length() + metadata);
+        // Aliases make a set larger than its text.
+        String expanded = set.readable() && release.entry().format() == DocumentFormat.YAML
+                ? FlagJson.compact(FlagDocument.read(release.content()).fields())
+                : release.content();
+        return new Cached(set, LEAST_WEIGHT + expanded.length() + metadata);
     }
 
     static List<ConfigView.ItemPage.Entry> list(ConfigView view, NamespaceName namespace) {

@@ -1,5 +1,6 @@
 package dev.roster.server.rollout.flags;
 
+import dev.roster.client.flags.FlagDocument;
 import dev.roster.client.flags.FlagSet;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ItemKey;
@@ -29,8 +30,9 @@ public final class FlagSetKind implements ItemKind {
 
     @Override
     public List<CheckFinding> check(Document document) {
-        if (document.format() != DocumentFormat.JSON) {
-            return List.of(document.error("", "found a flag set in " + document.format(), "JSON in flagd's format"));
+        if (document.format() != DocumentFormat.JSON && document.format() != DocumentFormat.YAML) {
+            return List.of(
+                    document.error("", "found a flag set in " + document.format(), "JSON or YAML in flagd's format"));
         }
         if (SecretText.concerns(document.content())) {
             return List.of(document.error("", "found a secret in a flag set", "secrets in configuration items only"));
@@ -39,7 +41,9 @@ public final class FlagSetKind implements ItemKind {
         FlagSet.parse(document.content()).problems()
                 .forEach(one -> findings.add(document.error(one.path(), one.problem(), one.expected())));
         if (findings.isEmpty()) {
-            RuleWarnings.of(document.content())
+            FlagDocument flags = FlagDocument.read(document.content());
+            warnOfOlderReaders(document, flags, findings);
+            RuleWarnings.of(flags)
                     .forEach(one -> findings.add(document.warning(one.path(), one.problem(), one.expected())));
         }
         ItemKey item = new ItemKey(document.namespace(), new ItemName(document.item()));
@@ -61,6 +65,19 @@ public final class FlagSetKind implements ItemKind {
     @Override
     public Optional<String> revert(String before, String after, String current, Predicate<String> overwrites) {
         return FlagTexts.revert(before, after, current, overwrites);
+    }
+
+    private static void warnOfOlderReaders(Document document, FlagDocument set, List<CheckFinding> findings) {
+        String until = ", until all of them are upgraded";
+        if (set.isYaml() || set.isList()) {
+            findings.add(document.warning("flags", "found " + (set.isYaml() ? "YAML" : "a list of flags")
+                    + ", which starters and members of 0.2.0 cannot read, so the kill switch does not reach them",
+                    "JSON with flags as an object" + until));
+        }
+        set.flags().keySet().stream().filter(key -> !FlagSet.isName(key)).findFirst()
+                .ifPresent(key -> findings.add(document.warning(set.pathOf(key),
+                        "found a key with / or :, so starters and members of 0.2.0 skip the flag " + key,
+                        "a key without them" + until)));
     }
 
     private static boolean hasInstances(Document document, String name) {

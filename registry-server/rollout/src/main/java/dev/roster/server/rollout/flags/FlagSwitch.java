@@ -20,7 +20,6 @@ import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.WriteRules.Exemption;
-import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.gray.GrayException;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.security.Caller;
@@ -107,7 +106,7 @@ public final class FlagSwitch {
         if (enabled && new ConfigView(view).grayVersion(request.item).isEmpty()) {
             return current.entry().revision();
         }
-        Publication next = new Publication(DocumentFormat.JSON, FlagTexts.enable(current.content(), request.flag),
+        Publication next = new Publication(current.entry().format(), FlagTexts.enable(current.content(), request.flag),
                 "Enable flag " + request.flag);
         ItemChange change = new ItemChange.Publish(request.item, next,
                 new Expectation.Version(current.entry().version()));
@@ -139,7 +138,7 @@ public final class FlagSwitch {
         if (!publishes) {
             return OptionalLong.of(current.entry().revision());
         }
-        Publication next = new Publication(DocumentFormat.JSON,
+        Publication next = new Publication(current.entry().format(),
                 FlagTexts.INSTANCE.disable(current.content(), List.of(request.flag)), "Disable flag " + request.flag);
         ItemChange change = new ItemChange.Repair(request.item, next,
                 new Expectation.Version(current.entry().version()));

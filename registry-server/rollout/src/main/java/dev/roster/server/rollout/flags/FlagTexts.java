@@ -1,5 +1,6 @@
 package dev.roster.server.rollout.flags;
 
+import dev.roster.client.flags.FlagDocument;
 import dev.roster.client.flags.FlagJson;
 import dev.roster.client.flags.FlagSet;
 import dev.roster.server.config.check.KilledFlags;
@@ -23,9 +24,6 @@ enum FlagTexts implements KilledFlags {
     /** A flag's rules and variants only make sense as a whole, so a revert looks no deeper than its fields. */
     private static final int DEPTH = 3;
 
-    /** An edit in place parses the text. With more of them, it is written anew. */
-    private static final int MAX_EDITS_IN_PLACE = 10;
-
     private static final String DISABLED = "DISABLED";
     private static final String EVALUATORS = "$evaluators";
 
@@ -44,7 +42,7 @@ enum FlagTexts implements KilledFlags {
     public String disable(String content, Collection<String> flags) {
         Map<List<String>, Optional<Object>> edits = new LinkedHashMap<>();
         flags.forEach(flag -> edits.put(List.of("flags", flag, "state"), Optional.of(DISABLED)));
-        return edited(content, edits);
+        return edits.isEmpty() ? content : FlagDocument.read(content).with(edits);
     }
 
     @Override
@@ -62,25 +60,25 @@ enum FlagTexts implements KilledFlags {
             return disable(next, flags);
         }
         missing.forEach(flag -> all.put(flag, FlagJson.fields(from.get("flags")).get(flag)));
-        String text = FlagJson.with(to.isEmpty() ? "{}\n" : next, all, "flags");
+        String text = FlagDocument.read(to.isEmpty() ? "{}\n" : next).with(all, "flags");
         if (from.containsKey(EVALUATORS)
                 && missing.stream().anyMatch(flag -> FlagJson.compact(all.get(flag)).contains("$ref"))) {
             Map<String, @Nullable Object> evaluators = new LinkedHashMap<>(FlagJson.fields(from.get(EVALUATORS)));
             evaluators.putAll(FlagJson.fields(to.get(EVALUATORS)));
-            text = FlagJson.with(text, evaluators, EVALUATORS);
+            text = FlagDocument.read(text).with(evaluators, EVALUATORS);
         }
         return disable(text, flags);
     }
 
     static String enable(String content, String flag) {
-        return FlagJson.with(content, "ENABLED", "flags", flag, "state");
+        return FlagDocument.read(content).with("ENABLED", "flags", flag, "state");
     }
 
     static Optional<String> revert(String before, String after, String current, Predicate<String> overwrites) {
         Map<List<String>, Optional<Object>> edits = new LinkedHashMap<>();
         return read(before).flatMap(old -> read(after).flatMap(changed -> read(current).map(now -> {
             collect(List.of(), old, changed, now, overwrites, edits);
-            return edited(current, edits);
+            return FlagDocument.read(current).with(edits);
         })));
     }
 
@@ -102,28 +100,9 @@ enum FlagTexts implements KilledFlags {
         }
     }
 
-    private static String edited(String content, Map<List<String>, Optional<Object>> edits) {
-        if (edits.size() <= MAX_EDITS_IN_PLACE) {
-            String text = content;
-            for (var edit : edits.entrySet()) {
-                text = FlagJson.with(text, edit.getValue().orElse(null), edit.getKey().toArray(String[]::new));
-            }
-            return text;
-        }
-        Map<String, @Nullable Object> root = FlagJson.fields(FlagJson.read(content));
-        edits.forEach((path, value) -> {
-            Map<String, @Nullable Object> parent = root;
-            for (String key : path.subList(0, path.size() - 1)) {
-                parent = FlagJson.fields(parent.get(key));
-            }
-            parent.compute(path.getLast(), (_, _) -> value.orElse(null));
-        });
-        return FlagJson.pretty(root) + "\n";
-    }
-
     private static Optional<Map<String, @Nullable Object>> read(String content) {
         try {
-            return Optional.of(FlagJson.fields(FlagJson.read(content)));
+            return Optional.of(FlagDocument.read(content).fields());
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package dev.roster.server.rollout.flags;
 
+import dev.roster.client.flags.FlagDocument;
 import dev.roster.client.flags.FlagJson;
 import dev.roster.client.flags.FlagProblem;
 import java.util.ArrayList;
@@ -18,14 +19,13 @@ final class RuleWarnings {
 
     private RuleWarnings() {}
 
-    /** @param json a valid flag set */
-    static List<FlagProblem> of(String json) {
+    /** @param set a valid flag set */
+    static List<FlagProblem> of(FlagDocument set) {
         RuleWarnings warnings = new RuleWarnings();
-        Map<String, @Nullable Object> set = FlagJson.fields(FlagJson.read(json));
-        FlagJson.fields(set.get("$evaluators")).forEach(
+        FlagJson.fields(set.fields().get("$evaluators")).forEach(
                 (name, rule) -> warnings.visit("$evaluators." + name.substring(0, Math.min(name.length(), 128)), rule));
-        FlagJson.fields(set.get("flags")).forEach(
-                (key, flag) -> warnings.visit("flags." + key + ".targeting", FlagJson.fields(flag).get("targeting")));
+        set.flags().forEach(
+                (key, flag) -> warnings.visit(set.pathOf(key) + ".targeting", FlagJson.fields(flag).get("targeting")));
         return warnings.found;
     }
 

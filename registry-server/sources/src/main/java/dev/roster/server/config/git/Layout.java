@@ -34,7 +34,7 @@ final class Layout {
 
     /** Extensions of documents, highest precedence first. */
     private static final List<String> EXTENSIONS = List.of("properties", "yml", "yaml");
-    private static final Pattern RESERVED = Pattern.compile("(roster\\.(?:flags|routing)\\..+?)(\\.json)?");
+    private static final Pattern RESERVED = Pattern.compile("(roster\\.(?:flags|routing)\\..+?)(\\.json|\\.ya?ml)?");
     private static final NameForm ITEM_NAME = NameForm.of("._-", 128);
     private static final int MAX_READABLE_CHARACTERS = 100;
     private static final int HASH_CHARACTERS = 8;
@@ -85,9 +85,11 @@ final class Layout {
                 slots.put(claim.path, new Slot(new ItemName(claim.name), format(claim.path), claim.name));
             }
         }
-        for (String path : new TreeSet<>(paths)) {
+        // JSON comes first, so that a YAML file that 0.2.0 ignored does not replace a set.
+        for (String path : paths.stream().sorted().sorted(Comparator.comparing(Layout::isYaml)).toList()) {
+            DocumentFormat format = isYaml(path) ? DocumentFormat.YAML : DocumentFormat.JSON;
             reservedName(path).filter(_ -> !slots.containsKey(path) && isSearched(path)).filter(taken::add)
-                    .ifPresent(name -> slots.put(path, new Slot(new ItemName(name), DocumentFormat.JSON, null)));
+                    .ifPresent(name -> slots.put(path, new Slot(new ItemName(name), format, null)));
         }
         for (String path : new TreeSet<>(paths)) {
             slots.computeIfAbsent(path, _ -> new Slot(byPath(path, taken), format(path), wanted.get(path)));
@@ -95,13 +97,21 @@ final class Layout {
         return slots;
     }
 
-    /** Returns the flag set or routing item that a JSON file, or a flag set's file without an extension, is named after. */
+    /** Returns the flag set or routing item that a JSON file is named after. A flag set may be YAML, or have no extension. */
     static Optional<String> reservedName(String path) {
         Matcher name = RESERVED.matcher(path.substring(path.lastIndexOf('/') + 1));
-        boolean otherFormat = DocumentFile.of(path).filter(file -> file.format() != DocumentFormat.JSON).isPresent();
-        return name.matches() && !otherFormat && (name.group(2) != null || name.group(1).startsWith("roster.flags."))
+        if (!name.matches()) {
+            return Optional.empty();
+        }
+        boolean otherFormat = name.group(2) == null
+                && DocumentFile.of(path).filter(file -> file.format() != DocumentFormat.JSON).isPresent();
+        return ".json".equals(name.group(2)) || (!otherFormat && name.group(1).startsWith("roster.flags."))
                 ? Optional.of(name.group(1)).filter(ITEM_NAME::accepts)
                 : Optional.empty();
+    }
+
+    private static boolean isYaml(String path) {
+        return format(path) == DocumentFormat.YAML;
     }
 
     private boolean isSearched(String path) {

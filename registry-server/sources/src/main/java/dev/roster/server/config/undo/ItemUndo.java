@@ -239,7 +239,7 @@ final class ItemUndo {
         List<String> killed = options.enableFlags() ? List.of() : disabled.enabledBy(undone);
         if (last != null && !killed.isEmpty()) {
             killed.forEach(flag -> kept.add(new Note(item.name(), flag, Reason.DISABLED_FLAG)));
-            text = new Text(last.format,
+            text = new Text(text == null ? last.format : text.format,
                     KilledFlags.of(item.name().value()).keepDisabled(last.content, undone, killed));
         }
     }

@@ -51,6 +51,16 @@ class GitFormsTest {
     }
 
     @Test
+    void findsFlagSetsInYamlWhereItFindsThoseInJson() {
+        Map<String, String> expected = Map.of("orders/roster.flags.orders.yaml", "roster.flags.orders YAML",
+                "roster.flags.a.yml", "roster.flags.a YAML", "roster.flags.b.json", "roster.flags.b JSON",
+                "a/roster.flags.b.yml", "a.roster.flags.b.yml YAML");
+
+        assertThat(new Layout(LOCATION).of(expected.keySet())).allSatisfy(
+                (path, slot) -> assertThat(slot.item().value() + " " + slot.format()).isEqualTo(expected.get(path)));
+    }
+
+    @Test
     void givesEveryFileANameOfItsOwn() {
         List<String> paths = List.of("a/b", "a.b", "a.b.yml", "订单.yml", "库存.yml", "_", "x".repeat(300),
                 "x".repeat(301));
