@@ -18,6 +18,7 @@ public final class Analysis {
     /** By then the baseline has reported the same moment. */
     private static final long REPORT_LAG = 3_000;
 
+    private static final long REPORT_PERIOD = 1_000;
     private static final long SHORTEST_WINDOW = 6_000;
     private static final long TIME_BEFORE = 300_000;
     private static final long JUST_BEFORE = 10_000;
@@ -115,7 +116,8 @@ public final class Analysis {
             double allowed = failure.allowed(Math.max(reference.worstRate(failure), failure.rate(meanwhile)),
                     limits.errorIncrease());
             double halfway = (failure.rate(all) + allowed) / 2;
-            if (oldest >= REPORT_LAG && limits.isSurelyExceeded(failure, all, reference.all)
+            boolean settled = oldest >= REPORT_LAG || (failure == Failure.TIMEOUT && hangsAlone(oldest));
+            if (settled && limits.isSurelyExceeded(failure, all, reference.all)
                     && failure.lowerBound(all) > allowed
                     && halves.stream().allMatch(half -> failure.rate(half) >= halfway)) {
                 return new Judgement(failure == Failure.CLIENT_ERROR ? Kind.FAILING : ifFailing,
@@ -126,6 +128,16 @@ public final class Analysis {
             }
         }
         return worst;
+    }
+
+    /**
+     * Returns whether the candidate had stopped responding before its timeouts of that age, while the baseline still responds.
+     * A shared dependency would have silenced both by then, so there is no need to wait for the baseline's timeouts.
+     */
+    private boolean hangsAlone(long age) {
+        return age >= REPORT_PERIOD && candidate.first() > age + REPORT_LAG
+                && candidate.between(age + REPORT_LAG, age).calls() == 0
+                && baseline.since(age + REPORT_PERIOD).total().calls() >= MIN_REQUESTS;
     }
 
     /** An ordinary test at three standard deviations. It only delays a step, so an occasional false alarm is cheap. */

@@ -77,6 +77,40 @@ class AnalysisTest {
     }
 
     @Test
+    void stopsAVersionThatHangsSoonAfterItsFirstTimeouts() {
+        for (int run = 0; run < 50; run++) {
+            Outcome outcome = new SimulatedRollout(random, false).run(30, 1, second -> hanging(second - 1, 30, 25, 1),
+                    _ -> Behavior.healthy(25));
+
+            assertThat(outcome.second()).as("seed %d: %s", SEED, outcome).isBetween(6, 8);
+        }
+    }
+
+    @Test
+    void aDependencyThatHangsForBothSidesRollsNothingBack() {
+        for (int run = 0; run < ROLLOUTS; run++) {
+            int onset = random.nextInt(10);
+            int lag = random.nextInt(3);
+            int length = random.nextInt(1, 10);
+            double requests = pick(1, 25, 100);
+            double share = pick(0.5, 0.9, 1);
+            Outcome outcome = new SimulatedRollout(random, false).run(25, random.nextInt(1, 4),
+                    second -> hanging(second - onset, length, requests, share),
+                    second -> hanging(second - onset - lag, length, requests, share));
+
+            assertThat(outcome.judgement().failed()).as("seed %d, run %d: %s", SEED, run, outcome).isFalse();
+        }
+    }
+
+    /** From second 0, a share of the requests hangs. They are missing at first, and time out five seconds later. */
+    private static Behavior hanging(int second, int length, double requests, double share) {
+        double completed = second >= 0 && second < length ? 1 - share : 1;
+        double overdue = second >= 5 && second < length + 5 ? share : 0;
+        return new Behavior(requests * (completed + overdue), 0, 0, overdue == 0 ? 0 : overdue / (completed + overdue),
+                10);
+    }
+
+    @Test
     void silenceIsNotHealth() {
         assertThat(new SimulatedRollout(random, false).run(30, 1, _ -> Behavior.healthy(0), _ -> Behavior.healthy(25))
                 .judgement())
