@@ -45,9 +45,22 @@ public record Limits(double errorIncrease, double latencyRatio, Duration warmUp)
     }
 
     public boolean isSurelySlower(CallCounts candidate, CallCounts baseline) {
+        return isSurelySlower(candidate, baseline, CallCounts.TAIL);
+    }
+
+    /**
+     * Judges the sum of all calls after the warm-up, in a step of that age. A sum does not show whether the slowness is over, so
+     * it must have more slow calls than a warm-up that lasts half as long again would explain.
+     */
+    public boolean isSurelySlower(CallCounts candidate, CallCounts baseline, Duration age) {
+        return age.compareTo(warmUp.multipliedBy(2)) >= 0 && isSurelySlower(candidate, baseline,
+                CallCounts.TAIL + warmUp.toMillis() / 2.0 / age.minus(warmUp).toMillis());
+    }
+
+    private boolean isSurelySlower(CallCounts candidate, CallCounts baseline, double slowShare) {
         return isApparentlySlower(candidate, baseline) && ConfidenceSequence.lower(
                 candidate.slowerThan(LatencyBuckets.of(allowedMillis(baseline, ConfidenceSequence::upper))),
-                candidate.calls()) > CallCounts.TAIL;
+                candidate.calls()) > slowShare;
     }
 
     public boolean isApparentlySlower(CallCounts candidate, CallCounts baseline) {

@@ -56,8 +56,8 @@ final class CanaryAnalysis {
                 return new Result(CanaryReason.ERRORS, new Judgement(Kind.FAILING, describe(failure, sample)), sample);
             }
         }
-        if (byLatency && hasEnoughCalls(plan, sample) && sample.age().compareTo(limits.warmUp().multipliedBy(2)) >= 0
-                && limits.isSurelySlower(sample.timed(), sample.baseline())) {
+        if (byLatency && hasEnoughCalls(plan, sample)
+                && limits.isSurelySlower(sample.timed(), sample.baseline(), sample.age())) {
             return new Result(CanaryReason.LATENCY, new Judgement(Kind.SLOW,
                     Analysis.describeLatency(sample.timed(), sample.baseline()) + " on the other instances"), sample);
         }

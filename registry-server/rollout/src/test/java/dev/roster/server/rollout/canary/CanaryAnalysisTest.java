@@ -74,6 +74,15 @@ class CanaryAnalysisTest {
         assertThat(CanaryAnalysis.judge(plan(1), sample, true).reason()).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"60,INTERVAL", "180,LATENCY"})
+    void aSlowQuarterFailsAStepOnceNoWarmUpExplainsIt(int seconds, CanaryReason expected) {
+        StepSample sample = new StepSample(counts(750, 0, 8).plus(counts(250, 0, 300)), counts(4000, 0, 8),
+                Duration.ofSeconds(seconds), true);
+
+        assertThat(CanaryAnalysis.judge(plan(1), sample, true).reason()).isEqualTo(expected);
+    }
+
     @Test
     void aLimitThatIsFinerThanTheBucketsStillHoldsASlowerVersion() {
         CanaryPlan strict = new CanaryPlan("2", null, List.of(5), Duration.ofMinutes(5), null, 200, 1, 1.1);
