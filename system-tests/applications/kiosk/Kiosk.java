@@ -4,6 +4,7 @@ import dev.openfeature.sdk.Client;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -18,6 +19,7 @@ import org.springframework.web.bind.annotation.RestController;
 public class Kiosk {
     private final Environment environment;
     private final Client flags;
+    private final AtomicInteger requests = new AtomicInteger();
     private volatile String faultOfCode = "none";
 
     Kiosk(Environment environment, Client flags) {
@@ -31,6 +33,7 @@ public class Kiosk {
 
     @GetMapping("/buy")
     void buy(HttpServletResponse response) throws IOException, InterruptedException {
+        requests.incrementAndGet();
         String fault = fault();
         switch (fault) {
             case "none" -> response.getWriter().write("bought");
@@ -51,6 +54,11 @@ public class Kiosk {
     String fault() {
         return Stream.of(faultOfCode, environment.getProperty("kiosk.fault", "none"), flags.getStringValue("fault", "none"))
                 .filter(one -> !one.equals("none")).findFirst().orElse("none");
+    }
+
+    @GetMapping("/requests")
+    String requests() {
+        return requests.toString();
     }
 
     @GetMapping("/break")

@@ -39,6 +39,7 @@ final class Kiosks implements AutoCloseable {
     private final AtomicInteger failed = new AtomicInteger();
     private final AtomicInteger succeeded = new AtomicInteger();
     private volatile List<Application> targets = List.of();
+    private volatile long lastFailure = System.nanoTime();
     private int texts;
 
     Kiosks(RosterProcess server, RosterClient client, BootLine line, Path directory) {
@@ -57,9 +58,14 @@ final class Kiosks implements AutoCloseable {
             Future<?> unused = http
                     .sendAsync(HttpRequest.newBuilder(uri).timeout(Duration.ofSeconds(4)).build(),
                             HttpResponse.BodyHandlers.discarding())
-                    .whenComplete((response,
-                            failure) -> (failure == null && response.statusCode() == 200 ? succeeded : failed)
-                                    .incrementAndGet());
+                    .whenComplete((response, failure) -> {
+                        if (failure == null && response.statusCode() == 200) {
+                            succeeded.incrementAndGet();
+                        } else {
+                            lastFailure = System.nanoTime();
+                            failed.incrementAndGet();
+                        }
+                    });
         }
     }
 
@@ -74,6 +80,11 @@ final class Kiosks implements AutoCloseable {
             }
             return succeeded.get() >= requests;
         });
+    }
+
+    /** Returns the {@link System#nanoTime} of the last failed request. */
+    long lastFailure() {
+        return lastFailure;
     }
 
     int failed() {
