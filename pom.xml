@@ -1125,6 +1125,7 @@
                 <module>benchmarks/flags</module>
                 <module>benchmarks/startup</module>
                 <module>benchmarks/routing</module>
+                <module>benchmarks/counting</module>
             </modules>
         </profile>
         <!-- Each of these runs its tier instead of core. They can be combined: -Pcompat,faults. -->
