@@ -53,6 +53,7 @@ nav:
           - guides/kubernetes-sync.md
           - guides/routing.md
           - guides/canary.md
+          - guides/canary-on-kubernetes.md
           - guides/lanes.md
           - guides/log-levels.md
       - Configuration:

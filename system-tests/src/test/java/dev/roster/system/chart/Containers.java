@@ -134,6 +134,7 @@ final class Containers {
             case "status.podIP" -> pod.text("status.podIP");
             case "metadata.labels['controller-revision-hash']" ->
                 String.valueOf(pod.map("metadata.labels").get("controller-revision-hash"));
+            case "metadata.labels['version']" -> pod.text("metadata.labels.version");
             default -> variable.text("value");
         };
     }

@@ -15,12 +15,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * The samples' chart beside Roster's, installed as config-samples/README.md says, but in one namespace and with one pod
@@ -51,9 +53,9 @@ class SampleChartIT {
         }
     }
 
-    /** One story, because starts of applications are expensive. */
-    @Test
-    void applicationsSignInAsTheirServiceAccountsAndARolloutLosesNoRequest() throws Exception {
+    @BeforeEach
+    @Timeout(1800)
+    void install() throws Exception {
         Tools.require("curl");
         cluster = new HelmCluster(KubernetesVersion.NEWEST, directory);
         accounts = new ServiceAccounts(cluster);
@@ -63,6 +65,11 @@ class SampleChartIT {
                         TestBed.dnsName(0)),
                 "--set=applications.orders.replicas=1,applications.inventory.replicas=1",
                 "--set=" + System.getProperty("roster.sample.values", ""));
+    }
+
+    /** One story, because starts of applications are expensive. */
+    @Test
+    void applicationsSignInAsTheirServiceAccountsAndARolloutLosesNoRequest() throws Exception {
         assertThat(get(pods("orders").getFirst(), "/greeting").body()).isEqualTo("Hello from Roster");
 
         onlyTheRightAccountGetsIn();
@@ -70,6 +77,48 @@ class SampleChartIT {
         Pod inventory = pods("inventory").getFirst();
         readinessFollowsTheTokenInTheVolume(inventory);
         aCrashLosesRequestsButRecoversWithoutRoster(inventory);
+    }
+
+    @Test
+    void theCanaryRecipeLosesNoRequest() throws Exception {
+        CanaryRecipe recipe = new CanaryRecipe(cluster, directory);
+        recipe.run("Set up once", "1.0");
+        ServiceLoad load = loadOnOrders();
+        try (load) {
+            recipe.run("Start the canary", "2.0", "[5, 25, 50]",
+                    "[50], interval: 10s, min-calls: 50, max-latency-ratio: 1000");
+            assertThat(recipe.run("Promote", "2.0")).contains("\"reason\":\"passed\"");
+            awaitOnlyVersion("2.0");
+
+            recipe.run("Start the canary", "3.0", "[5, 25, 50]", "[50], interval: 1h");
+            recipe.run("Roll back", "3.0");
+            awaitRequests(load);
+            // It stays registered for its TTL, so any request to it would fail.
+            pods("inventory-canary").getLast().crash();
+            awaitRequests(load);
+            recipe.run("Promote", "3.0");
+            awaitOnlyVersion("2.0");
+
+            recipe.run("Deploy without a canary", "2.1");
+            awaitOnlyVersion("2.1");
+            awaitRequests(load);
+        }
+        System.out.printf("Canary recipe: %d requests succeeded, %d failed%n", load.succeeded(),
+                load.failures().size());
+        assertThat(load.failures()).isEmpty();
+    }
+
+    private void awaitOnlyVersion(String version) {
+        String token = accounts.token("orders", "roster");
+        eventually().untilAsserted(() -> assertThat(JsonMapper.shared()
+                .readTree(callRoster(token, "GET /api/v1/namespaces/default/services/inventory", "").body())
+                .path("instances").values()).extracting(one -> one.at("/metadata/version").asString(""))
+                .containsExactly(version));
+    }
+
+    private static void awaitRequests(ServiceLoad load) {
+        int soFar = load.succeeded() + load.failures().size();
+        eventually().until(() -> load.succeeded() + load.failures().size() > soFar + 100);
     }
 
     private void installRoster() throws IOException, InterruptedException {
@@ -113,8 +162,7 @@ class SampleChartIT {
             cluster.helm("upgrade", "samples", SampleChartTest.FOLDER.toString(), "--reuse-values", "--force-conflicts",
                     "--set=image.tag=next", WAIT, TIMEOUT);
             eventually().until(() -> before.stream().noneMatch(pod -> pod.sandbox().isOpen()));
-            int soFar = load.succeeded() + load.failures().size();
-            eventually().until(() -> load.succeeded() + load.failures().size() > soFar + 100);
+            awaitRequests(load);
         }
         cluster.bed().log("Rollout of %d pods: %d requests succeeded, %d failed; by pod: %s".formatted(before.size(),
                 load.succeeded(), load.failures().size(), load.successes()));
