@@ -1,12 +1,12 @@
 package dev.roster.server.console;
 
-import org.awaitility.Awaitility;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +18,20 @@ class ChangeSetPagesTest extends ChangesTest {
         publish("orders", "timeout: 5s\n");
         call("POST", "/change-sets", "{\"title\":\"Longer time-outs\"}");
         draft("orders", 1, "timeout: 8s");
+    }
+
+    @Test
+    void aUserWhoIsNewerThanTheRequestCanApprove() {
+        requireApprovals(1);
+        signInAsAdmin();
+        open("/changes/1");
+        push("Ask for review");
+
+        signInAsEditorOf("orders");
+        open("/changes/1");
+        push("Approve 1 item");
+
+        assertThat(offered()).contains("Publish 1 item");
     }
 
     @Test

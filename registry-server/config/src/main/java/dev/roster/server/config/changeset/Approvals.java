@@ -45,8 +45,10 @@ final class Approvals {
     /** Counts approvals, without those of deleted users, and of authors unless the rules allow them. */
     static long count(ReadView view, ChangeSet set, ReviewRules rules) {
         Set<String> authors = rules.ownApproval() ? Set.of() : authors(view, set);
+        // The approval that is being added may be by a user who is newer than the stored change set.
+        List<?> stored = view.find(ChangeSetKeys.set(set.key())).map(ChangeSetRecord::read).orElse(set).verdicts();
         return set.verdicts().stream().filter(verdict -> verdict.approved() && !authors.contains(verdict.reviewer())
-                && !isDeleted(view, set, verdict.reviewer(), verdict.at())).count();
+                && !(stored.contains(verdict) && isDeleted(view, set, verdict.reviewer(), verdict.at()))).count();
     }
 
     /** Returns whether a set has the approvals that it needs to be published. */
