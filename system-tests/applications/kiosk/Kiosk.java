@@ -25,6 +25,9 @@ public class Kiosk {
     Kiosk(Environment environment, Client flags) {
         this.environment = environment;
         this.flags = flags;
+        if ("no-start".equals(environment.getProperty("kiosk.fault"))) {
+            throw new IllegalStateException("The kiosk cannot open");
+        }
     }
 
     public static void main(String[] arguments) {

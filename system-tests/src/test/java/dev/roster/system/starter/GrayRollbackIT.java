@@ -6,6 +6,7 @@ import dev.roster.api.config.GrayRelease;
 import dev.roster.test.RosterProcess;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class GrayRollbackIT {
 
     @Test
-    void aValueThatFailsEveryRequestIsRolledBack(@TempDir Path directory) throws Exception {
+    void aValueThatFailsEveryRequestOrTheStartIsRolledBack(@TempDir Path directory) throws Exception {
         try (RosterProcess server = RosterProcess.builder().build();
                 Kiosks kiosks = new Kiosks(server.start().awaitReady(), server.client(), BootLine.BOOT_3_5,
                         directory)) {
@@ -28,6 +29,12 @@ class GrayRollbackIT {
             assertThat(release.status()).isEqualTo(GrayRelease.Status.ROLLED_BACK);
             assertThat(release.timeline().getLast().detail()).contains("requests failed, against 0 of");
             kiosks.sendTo(50, first, second);
+
+            kiosks.sendTo(0);
+            first.close();
+            Callable<GrayRelease> next = kiosks.gray("kiosk", "no-start", first, Duration.ofMinutes(5));
+            first.launch("--roster.config.instance-id=" + first.id());
+            assertThat(Kiosks.ended(next).timeline().getLast().detail()).contains("failed to start with this version");
         }
     }
 }

@@ -78,6 +78,7 @@ final class ConfigStartup {
     private boolean importing;
     private boolean finished;
     private boolean promoted;
+    private volatile boolean started;
 
     private ConfigStartup(ConfigurableBootstrapContext bootstrap) {
         this.importer = new ItemImporter(bootstrap, places);
@@ -314,6 +315,7 @@ final class ConfigStartup {
             @Override
             public void onApplicationEvent(ContextRefreshedEvent refreshed) {
                 if (refreshed.getApplicationContext() == context) {
+                    started = true;
                     items.started();
                 }
             }
@@ -327,7 +329,13 @@ final class ConfigStartup {
         beans.registerSingleton("rosterConfigSource", new RosterConfigSource(items));
         beans.registerSingleton("rosterClient", items.client());
         if (beans instanceof DefaultSingletonBeanRegistry registry) {
-            registry.registerDisposableBean("rosterClient", open::close);
+            registry.registerDisposableBean("rosterClient", () -> {
+                if (!started && items.isFromServer() && !open.settings.client().readOnly()
+                        && context.getEnvironment().getProperty("roster.config.reports.enabled", Boolean.class, true)) {
+                    FailedStartReport.send(items);
+                }
+                open.close();
+            });
         }
     }
 }
