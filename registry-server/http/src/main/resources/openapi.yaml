@@ -3170,7 +3170,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/namespace'
         - {name: set, in: path, required: true, description: 'The flag set, which is the item `roster.flags.<set>`', schema: {type: string}, example: orders}
-        - {name: flag, in: path, required: true, description: The key of the flag, schema: {type: string}, example: new-checkout}
+        - {name: flag, in: path, required: true, description: 'The key of the flag, with `~` for each `/`', schema: {type: string}, example: new-checkout}
       requestBody:
         required: true
         content:
@@ -3179,8 +3179,10 @@ paths:
             example: {enabled: false}
       responses:
         '204':
-          description: The flag has that state
-          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          description: The flag has that state, or the default plan is enabling it in steps
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+            Roster-Gray-Release: {description: The version of that gray release; otherwise absent, schema: {type: integer, format: int64}}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -3359,6 +3361,37 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/rollouts:
+    get:
+      operationId: listRollouts
+      tags: [configuration]
+      summary: List gray releases and canaries
+      description: |
+        The active ones first, then those that ended last. Only those that the caller may read are listed. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: limit, in: query, description: The maximum number of rollouts, schema: {type: integer, format: int32, minimum: 1, maximum: 100, default: 20}}
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The rollouts
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RolloutList'}
+              example:
+                active: 1
+                items:
+                  - {kind: canary, name: orders, version: '2.0', status: running, step: 1, steps: 3, actualPercent: 5.0, since: '2026-05-04T09:30:00Z', analysis: {verdict: not_judged, message: No requests}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/rollout-policy:
     get:
       operationId: getRolloutPolicy
@@ -3379,7 +3412,7 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/RolloutSettings'}
               example:
-                {automaticUndo: true, minRequests: 200, waitForCapacity: false, manualPromotion: false, deadline: PT30M, number: 2}
+                {automaticUndo: true, minRequests: 200, waitForCapacity: false, manualPromotion: false, deadline: PT30M, defaultSteps: [], number: 2}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -3411,7 +3444,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/RolloutSettings'}
-              example: {automaticUndo: true, minRequests: 200, waitForCapacity: false, manualPromotion: false, deadline: PT30M, number: 2}
+              example: {automaticUndo: true, minRequests: 200, waitForCapacity: false, manualPromotion: false, deadline: PT30M, defaultSteps: [], number: 2}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -9367,17 +9400,19 @@ components:
       properties:
         verdict: {type: string, description: 'not_judged, healthy, suspect or failed; later releases may add others'}
         message: {type: string, description: 'The evidence, or what is missing, in English'}
-        waitingFor: {type: string, description: 'requests, capacity or approval, if the rollout policy holds the step'}
+        waitingFor: {type: string, description: 'requests, capacity, metrics or approval, if the rollout policy holds the step; resume for a paused canary; other_items if another item of the change is not ready'}
         deadline: {type: string, format: date-time, description: When the step counts as stalled; absent if it does not advance by itself}
     RolloutSettings:
       type: object
-      required: [automaticUndo, minRequests, waitForCapacity, manualPromotion, deadline, number]
+      required: [automaticUndo, minRequests, waitForCapacity, manualPromotion, deadline, defaultSteps, number]
       properties:
         automaticUndo: {type: boolean}
         minRequests: {type: integer, format: int32}
         waitForCapacity: {type: boolean}
         manualPromotion: {type: boolean}
         deadline: {type: string, format: duration}
+        defaultSteps: {type: array, items: {$ref: '#/components/schemas/RolloutStep'}}
+        query: {type: string}
         number: {type: integer, format: int64, description: '0 for the defaults, incremented on each update'}
     RolloutSettingsRequest:
       type: object
@@ -9388,6 +9423,32 @@ components:
         waitForCapacity: {type: boolean, default: false, description: Whether a step of a canary waits until its instances can carry its share}
         manualPromotion: {type: boolean, default: false, description: 'Whether gray releases and canaries stop after their last step, until a user promotes them'}
         deadline: {type: string, format: duration, default: PT30M, description: How long a step may be overdue before a notification is sent}
+        defaultSteps: {type: array, maxItems: 10, items: {$ref: '#/components/schemas/RolloutStep'}, description: The steps in which every change is released}
+        query: {type: string, maxLength: 2000, description: The PromQL expression that fails a rollout by returning a series}
+    RolloutStep:
+      type: object
+      properties:
+        percentage: {type: integer, format: int32, minimum: 1, maximum: 100, description: Required. The share of the instances of each application}
+        bake: {type: string, format: duration, default: PT5M, description: How long they are watched}
+    RolloutList:
+      type: object
+      required: [active, items]
+      properties:
+        active: {type: integer, format: int32, description: 'How many are running or paused, including those beyond the limit'}
+        items: {type: array, items: {$ref: '#/components/schemas/Rollout'}}
+    Rollout:
+      type: object
+      required: [kind, name, version, status, step, steps, since]
+      properties:
+        kind: {type: string, description: gray_release or canary}
+        name: {type: string, description: The item or the service}
+        version: {type: string}
+        status: {type: string, description: 'running, paused, promoted, aborted by a user or another change, or rolled_back by the analysis'}
+        step: {type: integer, format: int32}
+        steps: {type: integer, format: int32}
+        actualPercent: {type: number, format: double, description: 'Its share of the reporting clients, or of the requests for a canary'}
+        since: {type: string, format: date-time, description: When the step began or the rollout ended}
+        analysis: {$ref: '#/components/schemas/RolloutAnalysis'}
     ChangeRegression:
       type: object
       description: A publication after which the requests of a service began to fail
@@ -9453,7 +9514,7 @@ components:
         analysis: {$ref: '#/components/schemas/RolloutAnalysis'}
     CanaryAction:
       type: string
-      enum: [promote, roll_back, restart]
+      enum: [promote, roll_back, restart, pause, resume, advance]
     CanaryActionRequest:
       type: object
       additionalProperties: false
@@ -10120,6 +10181,7 @@ components:
         publishedBy: {type: string}
         revision: {type: integer, format: int64, description: Store revision of this version}
         hints: {type: array, items: {$ref: '#/components/schemas/ConfigHint'}, description: Text that Spring applications may interpret unexpectedly; absent if there is none}
+        staged: {type: boolean, description: 'True if the default plan releases it in steps, as the gray release of this version; otherwise absent'}
     ConfigSummary:
       type: object
       required: [namespace, name, format, version, contentHash, publishedAt, publishedBy]
@@ -10695,6 +10757,14 @@ components:
         allOrNothing: {type: boolean, description: 'Whether any broken file rejects its whole commit'}
         tagsAndCommits: {type: boolean, description: 'Whether Config clients may name any tag or commit as their label'}
         overrides: {type: array, items: {$ref: '#/components/schemas/GitOverride'}, description: Flags that are disabled although the repository enables them; left out if there are none}
+        rollouts: {type: array, items: {$ref: '#/components/schemas/GitRollout'}, description: Changes that the default plan has not put into effect for all clients; left out if there are none}
+    GitRollout:
+      type: object
+      required: [item, version, running]
+      properties:
+        item: {type: string}
+        version: {type: integer, format: int64, description: The version of its gray release}
+        running: {type: boolean, description: False if that was rolled back or aborted}
     GitCommit:
       type: object
       required: [id, author, subject]
@@ -11272,6 +11342,7 @@ components:
         timeline: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/GrayEvent'}}
         warnings: {type: array, items: {$ref: '#/components/schemas/GrayWarning'}, description: Empty once it has ended}
         analysis: {$ref: '#/components/schemas/RolloutAnalysis'}
+        together: {type: array, items: {type: string}, description: The other items whose running releases advance and end with this one}
     GrayWarning:
       type: object
       required: [code, step, message, instances, blocking]

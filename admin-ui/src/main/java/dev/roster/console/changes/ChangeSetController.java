@@ -4,7 +4,6 @@ import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetActionRequest;
 import dev.roster.api.config.ChangeSetActionRequest.Action;
 import dev.roster.api.config.GrayRelease;
-import dev.roster.api.config.PublishedDraft;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
@@ -34,6 +33,8 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @Controller
 @RequestMapping("/console/ns/{ns}/changes/{id}")
 class ChangeSetController {
+    private static final int MAX_RELEASE_LOOKUPS = 10;
+
     private static final String SET = "/namespaces/{namespace}/change-sets/{id}";
 
     private static final Map<String, Action> ACTIONS = Map.of("ask", Action.REQUEST_REVIEW, "approve", Action.APPROVE,
@@ -64,13 +65,18 @@ class ChangeSetController {
                 rights.may(Role.ADMIN, ns));
         model.addAttribute("set", set).addAttribute("progress", progress).addAttribute("views", views);
         model.addAttribute("question", progress.offers(step, item) ? step : null).addAttribute("item", item);
-        if (set.drafts().isEmpty() && set.published().size() == 1) {
-            PublishedDraft only = set.published().getFirst();
-            model.addAttribute("release",
-                    api.find(ApiCall.get(ReleaseController.RELEASE, ns, only.name(), only.version()),
-                            GrayRelease.class, "gray-release-not-found").orElse(null));
+        if (set.drafts().isEmpty()) {
+            model.addAttribute("release", release(ns, set, api).orElse(null));
         }
         return "console/changes/set";
+    }
+
+    /** The releases of one change end together, so one stands for all. Routing rules and some new items have none. */
+    private static Optional<GrayRelease> release(String ns, ChangeSet set, Api api) {
+        return set.published().stream().filter(one -> one.version() > 1).limit(MAX_RELEASE_LOOKUPS)
+                .flatMap(one -> api.find(ApiCall.get(ReleaseController.RELEASE, ns, one.name(), one.version()),
+                        GrayRelease.class, "gray-release-not-found").stream())
+                .findFirst();
     }
 
     @PostMapping

@@ -6,6 +6,7 @@ import dev.roster.api.config.ChangeSet.Status;
 import dev.roster.api.config.ChangeSetRequest;
 import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.overview.Overview;
+import dev.roster.api.rollout.RolloutList;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -87,8 +88,8 @@ class ChangesController {
         model.addAttribute("failed", all.stream().filter(set -> set.failure() != null).count());
         Overview overview = api.ask(ApiCall.get("/namespaces/{namespace}/overview", ns).query("limit", Slice.ROWS),
                 Overview.class);
-        model.addAttribute("releases", new Slice<>(overview.grayReleases().stream().map(ReleaseView::new).toList(), 0,
-                overview.counts().grayReleases()));
+        RolloutList rollouts = RolloutRow.read(ns, overview, api);
+        model.addAttribute("rollouts", RolloutRow.of(rollouts, overview)).addAttribute("active", rollouts.active());
         model.addAttribute("unreviewed", overview.counts().emergencies());
         model.addAttribute("rules", Progress.rules(ns, api));
         return "console/changes/list";

@@ -10,6 +10,7 @@ import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.PublishRules;
+import dev.roster.api.rollout.RolloutSettings;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
@@ -28,9 +29,11 @@ import org.jspecify.annotations.Nullable;
  * @param set the change set whose draft is edited; null if there is none, or it has ended
  * @param pending the other change sets of the namespace that have not ended
  * @param git the repository that the namespace follows, null if there is none
+ * @param planned whether the namespace has a default plan
  */
 record Situation(String name, @Nullable ConfigItem current, PublishRules rules, @Nullable GrayRelease release,
-        ItemClients clients, @Nullable ChangeSet set, List<ChangeSetSummary> pending, @Nullable GitStatus git) {
+        ItemClients clients, @Nullable ChangeSet set, List<ChangeSetSummary> pending, @Nullable GitStatus git,
+        boolean planned) {
     /** As many as a namespace may have that have not ended. */
     private static final int MAX_SETS = 200;
     private static final int MAX_APPLICATIONS = 5;
@@ -63,7 +66,10 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
                 api.ask(ApiCall.get("/namespaces/{namespace}/publish-rules", item.namespace()), PublishRules.class),
                 release, clients, pending.stream().anyMatch(each -> each.id() == setId) ? item.getSet(setId) : null,
                 pending.stream().filter(each -> each.id() != setId).toList(),
-                findGit(item));
+                findGit(item),
+                api.askIfSupported(ApiCall.get("/namespaces/{namespace}/rollout-policy", item.namespace()),
+                        RolloutSettings.class)
+                        .filter(policy -> !policy.defaultSteps().isEmpty()).isPresent());
     }
 
     /** An older server does not know the path, and says so with another code. */
@@ -154,8 +160,11 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
             String obstacle = obstacle(way);
             boolean afterReview = rules.reviewRequired() && (way == Way.SCHEDULE || way == Way.GRAY);
             String key = "way." + way + (afterReview ? ".reviewed" : "");
+            String hint = planned && way == Way.PUBLISH && action == Action.PUBLISH && current != null
+                    ? "way.PUBLISH.planned"
+                    : key + ".hint";
             return new Offer(way, obstacle == null, way == chosen,
-                    obstacle == null ? key + ".hint" : obstacle,
+                    obstacle == null ? hint : obstacle,
                     way == Way.PUBLISH ? "way.now." + action : key + ".button");
         }).toList();
     }

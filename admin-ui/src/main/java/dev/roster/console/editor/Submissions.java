@@ -10,6 +10,7 @@ import dev.roster.api.config.ConfigChanges;
 import dev.roster.api.config.ConfigChangesRequest;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.DraftRequest;
+import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.api.config.RollbackRequest;
 import dev.roster.api.config.UndeleteRequest;
@@ -83,6 +84,13 @@ class Submissions {
             RedirectAttributes redirect) {
         if (urgent || step.way() == Way.PUBLISH) {
             long version = publish(item, change, urgent ? step.emergency() : null);
+            if (situation.planned() && version > 0
+                    && item.api()
+                            .find(item.get("/gray-releases/" + version), GrayRelease.class, "gray-release-not-found")
+                            .isPresent()) {
+                Flash.done(redirect, "changes.staged");
+                return item.redirect("/releases/{item}/" + version, redirect);
+            }
             String done = "way.done." + change.action();
             Flash.done(redirect, done, item.name(), version,
                     Objects.requireNonNullElse(change.toVersion(), 0L));

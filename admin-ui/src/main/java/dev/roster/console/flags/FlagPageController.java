@@ -2,6 +2,7 @@ package dev.roster.console.flags;
 
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.GrayRelease;
 import dev.roster.api.flags.FeatureFlag;
 import dev.roster.api.flags.FeatureFlags;
 import dev.roster.api.flags.FlagStateRequest;
@@ -143,6 +144,11 @@ class FlagPageController {
             String state = enabled ? "ENABLED" : "DISABLED";
             return review(source, source.with(state, "flags", source.flag(key).key(), "state"),
                     (enabled ? "Enable flag " : "Disable flag ") + key, api);
+        }
+        if (enabled && api.list(ApiCall.get(ITEM + "/gray-releases", ns, FlagSet.ITEM_PREFIX + set), GrayRelease.class)
+                .items().stream().anyMatch(one -> one.status() == GrayRelease.Status.RUNNING)) {
+            Flash.done(redirect, "changes.staged");
+            return new ModelAndView("redirect:/console/ns/{ns}/changes");
         }
         Flash.done(redirect, enabled ? "flags.enabled.done" : "flags.disabled.done", key);
         return new ModelAndView("redirect:/console/ns/{ns}/flags/{set}/{key}");

@@ -8,6 +8,7 @@ import dev.roster.api.config.PublishRulesRequest;
 import dev.roster.api.config.SecretKeys;
 import dev.roster.api.rollout.RolloutSettings;
 import dev.roster.api.rollout.RolloutSettingsRequest;
+import dev.roster.api.rollout.RolloutStep;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
@@ -17,6 +18,8 @@ import dev.roster.console.layout.Forms;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -51,12 +54,25 @@ class RulesController {
     record Wish(@Nullable Boolean required, @Nullable Integer approvals, @Nullable Boolean own,
             @Nullable Integer versions, @Nullable Integer days, @Nullable Long number, @Nullable Boolean undo,
             @Nullable Integer requests, @Nullable Boolean capacity, @Nullable Boolean manual,
-            @Nullable Integer deadline) {
+            @Nullable Integer deadline, @Nullable List<@Nullable Integer> percentage,
+            @Nullable List<@Nullable Integer> bake, @Nullable String query) {
 
         RolloutSettings rollouts() {
             return new RolloutSettings(Boolean.TRUE.equals(undo), Objects.requireNonNullElse(requests, 0),
                     Boolean.TRUE.equals(capacity), Boolean.TRUE.equals(manual),
-                    Duration.ofSeconds(Objects.requireNonNullElse(deadline, 0)), seen());
+                    Duration.ofSeconds(Objects.requireNonNullElse(deadline, 0)), steps(),
+                    query == null || query.isBlank() ? null : query, seen());
+        }
+
+        private List<RolloutStep> steps() {
+            List<RolloutStep> steps = new ArrayList<>();
+            for (int i = 0; percentage != null && bake != null && i < Math.min(percentage.size(), bake.size()); i++) {
+                if (percentage.get(i) != null) {
+                    steps.add(new RolloutStep(percentage.get(i),
+                            Duration.ofSeconds(Objects.requireNonNullElse(bake.get(i), 0))));
+                }
+            }
+            return steps;
         }
 
         PublishRules rules() {
@@ -114,7 +130,8 @@ class RulesController {
                 case ROLLOUTS -> {
                     api.tell(ApiCall.put(ROLLOUTS, ns).replacing(wish.seen())
                             .body(new RolloutSettingsRequest(wish.undo(),
-                                    wish.requests(), wish.capacity(), wish.manual(), wish.rollouts().deadline())));
+                                    wish.requests(), wish.capacity(), wish.manual(), wish.rollouts().deadline(),
+                                    wish.steps(), wish.query())));
                     Flash.done(redirect, "rules.saved");
                 }
                 case DATA_KEY -> {

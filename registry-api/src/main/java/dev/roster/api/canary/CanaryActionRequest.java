@@ -18,6 +18,6 @@ public record CanaryActionRequest(@Nullable CanaryAction action, @Nullable Strin
 
     /** What to do; on the wire in lower case. */
     public enum CanaryAction {
-        PROMOTE, ROLL_BACK, RESTART
+        PROMOTE, ROLL_BACK, RESTART, PAUSE, RESUME, ADVANCE
     }
 }

@@ -32,6 +32,7 @@ import org.jspecify.annotations.Nullable;
  * @param allOrNothing whether any broken file rejects its whole commit
  * @param tagsAndCommits whether Config clients may name any tag or commit as their label
  * @param overrides the flags that are disabled although the repository enables them; null if there are none
+ * @param rollouts the changes that are not in effect for all clients; null if there are none
  */
 public record GitStatus(String url, String branch, String folder, List<String> searchPaths, Duration pollInterval,
         Edits edits,
@@ -40,9 +41,9 @@ public record GitStatus(String url, String branch, String folder, List<String> s
         @Nullable GitCommit commit, @Nullable Instant publishedAt, long files, List<GitRemark> notes,
         @Nullable Instant fetchedAt,
         boolean pending, @Nullable GitFailure failure, List<String> include, List<String> exclude, Boolean allOrNothing,
-        Boolean tagsAndCommits, @Nullable List<GitOverride> overrides) {
+        Boolean tagsAndCommits, @Nullable List<GitOverride> overrides, @Nullable List<GitRollout> rollouts) {
 
-    /** Creates one without {@code overrides}. */
+    /** Creates one without {@code overrides} and {@code rollouts}. */
     public GitStatus(String url, String branch, String folder, List<String> searchPaths, Duration pollInterval,
             Edits edits, String username, boolean hasPassword, @Nullable String publicKey, List<String> hostKeys,
             boolean hasWebhook, long number, @Nullable GitCommit commit, @Nullable Instant publishedAt, long files,
@@ -50,7 +51,7 @@ public record GitStatus(String url, String branch, String folder, List<String> s
             List<String> include, List<String> exclude, Boolean allOrNothing, Boolean tagsAndCommits) {
         this(url, branch, folder, searchPaths, pollInterval, edits, username, hasPassword, publicKey, hostKeys,
                 hasWebhook, number, commit, publishedAt, files, notes, fetchedAt, pending, failure, include, exclude,
-                allOrNothing, tagsAndCommits, null);
+                allOrNothing, tagsAndCommits, null, null);
     }
 
     /** Without the fields that version 0.2.0 added. */

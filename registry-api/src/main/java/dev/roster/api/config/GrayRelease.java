@@ -27,11 +27,13 @@ import org.jspecify.annotations.Nullable;
  * @param timeline what happened, the first first
  * @param warnings reasons to doubt that it tests its version; empty once it has ended, null from an older server
  * @param analysis what the served requests show; null once it has ended, in an overview, and from an older server
+ * @param together the other items whose running releases advance and end with this one; null if there are none, and in an overview
  */
 public record GrayRelease(String namespace, String name, long version, long baseVersion, long number, Status status,
         String startedBy, Instant startedAt, int step, Instant stepSince, List<GrayStep> steps, boolean automatic,
         int minClients, int maxErrorPercentage, int maxUnhealthyPercentage, AdoptedVersion adoption,
-        List<GrayEvent> timeline, @Nullable List<GrayWarning> warnings, @Nullable RolloutAnalysis analysis) {
+        List<GrayEvent> timeline, @Nullable List<GrayWarning> warnings, @Nullable RolloutAnalysis analysis,
+        @Nullable List<String> together) {
 
     /** How a gray release stands; on the wire in lower case. */
     public enum Status {
@@ -50,7 +52,8 @@ public record GrayRelease(String namespace, String name, long version, long base
             int minClients, int maxErrorPercentage, int maxUnhealthyPercentage, AdoptedVersion adoption,
             List<GrayEvent> timeline, @Nullable List<GrayWarning> warnings) {
         this(namespace, name, version, baseVersion, number, status, startedBy, startedAt, step, stepSince, steps,
-                automatic, minClients, maxErrorPercentage, maxUnhealthyPercentage, adoption, timeline, warnings, null);
+                automatic, minClients, maxErrorPercentage, maxUnhealthyPercentage, adoption, timeline, warnings, null,
+                null);
     }
 
     /** Creates a gray release without warnings. */

@@ -18,12 +18,27 @@ import org.jspecify.annotations.Nullable;
  * @param publishedBy name of the user or token owner
  * @param revision store revision of this version
  * @param hints what Spring applications take otherwise than it looks, null if nothing is
+ * @param staged true if the namespace's default plan releases it in steps, as the gray release of this version; otherwise null
  */
 public record PublishedConfig(String namespace, String name, ConfigFormat format, String content, long version,
         String contentHash, @Nullable String comment, Instant publishedAt, String publishedBy, long revision,
-        @Nullable List<ConfigHint> hints) {
+        @Nullable List<ConfigHint> hints, @Nullable Boolean staged) {
     public PublishedConfig {
         hints = hints == null || hints.isEmpty() ? null : List.copyOf(hints);
+    }
+
+    /** Creates one that all clients get at once. */
+    public PublishedConfig(String namespace, String name, ConfigFormat format, String content, long version,
+            String contentHash, @Nullable String comment, Instant publishedAt, String publishedBy, long revision,
+            @Nullable List<ConfigHint> hints) {
+        this(namespace, name, format, content, version, contentHash, comment, publishedAt, publishedBy, revision, hints,
+                null);
+    }
+
+    /** Returns it as the version of a gray release. */
+    public PublishedConfig asStaged() {
+        return new PublishedConfig(namespace, name, format, content, version, contentHash, comment, publishedAt,
+                publishedBy, revision, hints, true);
     }
 
     /** Adds hints to a version. */

@@ -1,6 +1,8 @@
 package dev.roster.api.rollout;
 
 import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rollout policy of a namespace.
@@ -10,7 +12,9 @@ import java.time.Duration;
  * @param waitForCapacity whether a canary's step waits until its instances can carry the step's share
  * @param manualPromotion whether gray releases and canaries stop after their last step, until a user promotes them
  * @param deadline how long a step may be overdue before a notification is sent
+ * @param defaultSteps the steps in which every change is released; empty if changes reach all clients at once
+ * @param query the PromQL expression that fails a rollout by returning a series; null for none
  * @param number 0 for the defaults, incremented on each update
  */
 public record RolloutSettings(boolean automaticUndo, int minRequests, boolean waitForCapacity, boolean manualPromotion,
-        Duration deadline, long number) {}
+        Duration deadline, List<RolloutStep> defaultSteps, @Nullable String query, long number) {}

@@ -74,6 +74,7 @@ import dev.roster.api.config.ForecastRequest;
 import dev.roster.api.config.GitCommit;
 import dev.roster.api.config.GitFailure;
 import dev.roster.api.config.GitRemark;
+import dev.roster.api.config.GitRollout;
 import dev.roster.api.config.GitSourceRequest;
 import dev.roster.api.config.GitStatus;
 import dev.roster.api.config.GrayActionRequest;
@@ -222,8 +223,11 @@ import dev.roster.api.registry.UnhealthyRequest;
 import dev.roster.api.registry.WeightedInstance;
 import dev.roster.api.rollout.RequestReportRequest;
 import dev.roster.api.rollout.RequestReportResult;
+import dev.roster.api.rollout.Rollout;
+import dev.roster.api.rollout.RolloutList;
 import dev.roster.api.rollout.RolloutSettings;
 import dev.roster.api.rollout.RolloutSettingsRequest;
+import dev.roster.api.rollout.RolloutStep;
 import dev.roster.api.security.AccessReport;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
@@ -317,7 +321,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             ServiceRouting.class, RoutingRuleState.class, RoutingSubset.class,
             ServiceSummary.class,
             InstanceReport.class, InstanceReportRequest.class,
-            RequestReportRequest.class, RequestReportResult.class, RolloutSettings.class, RolloutSettingsRequest.class,
+            RequestReportRequest.class, RequestReportResult.class, Rollout.class, RolloutList.class, RolloutStep.class,
+            GitRollout.class, RolloutSettings.class, RolloutSettingsRequest.class,
             CallReportRequest.class, ServiceCalls.class, CanaryStatus.class, CanaryActionRequest.class,
             StatusRequest.class, UnhealthyRequest.class, Subscriber.class, TcpProbe.class, WeightedInstance.class,
             ConsoleSessionRequest.class, ConsoleSessionState.class, Identity.class, IssuedToken.class, Token.class,

@@ -6,6 +6,8 @@ import dev.roster.server.config.undo.Undos;
 import dev.roster.server.job.Job;
 import dev.roster.server.registry.MissingServices;
 import dev.roster.server.rollout.analysis.GrayAnalysis;
+import dev.roster.server.rollout.analysis.MetricQueries;
+import dev.roster.server.rollout.analysis.PrometheusClient;
 import dev.roster.server.rollout.analysis.ServedRequests;
 import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.rollout.canary.CallStatistics;
@@ -19,10 +21,15 @@ import dev.roster.server.rollout.canary.StepSamples;
 import dev.roster.server.rollout.watch.AutomaticUndo;
 import dev.roster.server.rollout.watch.PublicationWatch;
 import dev.roster.server.security.AuditLog;
+import dev.roster.server.settings.PrometheusProperties;
 import dev.roster.server.store.Store;
+import java.net.URI;
+import java.net.http.HttpClient;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.function.Predicate;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -31,7 +38,27 @@ import org.springframework.context.annotation.Import;
 @Configuration(proxyBeanMethods = false)
 @Import({Canaries.class, CanaryDriver.class, StepJudge.class, InstanceReturns.class, Stalls.class, GrayAnalysis.class,
         PublicationWatch.class})
+@EnableConfigurationProperties(PrometheusProperties.class)
 class CanaryConfiguration {
+
+    @Bean
+    MetricQueries.Source prometheus(PrometheusProperties properties, SslBundles bundles) {
+        String url = properties.url();
+        if (url == null) {
+            return MetricQueries.NO_SOURCE;
+        }
+        HttpClient.Builder client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+        String bundle = properties.sslBundle();
+        if (bundle != null) {
+            client.sslContext(bundles.getBundle(bundle).createSslContext());
+        }
+        return new PrometheusClient(client.build(), URI.create(url), properties::authorization);
+    }
+
+    @Bean
+    MetricQueries metricQueries(MetricQueries.Source source, InstantSource clock) {
+        return new MetricQueries(source, clock, query -> Thread.ofVirtual().name("prometheus-query").start(query));
+    }
 
     @Bean
     StepSamples stepSamples(Store store, Peers peers, ClusterView cluster, InstantSource clock) {

@@ -18,9 +18,11 @@ import dev.roster.server.config.changeset.ScheduledPublications;
 import dev.roster.server.config.check.ApplicationMetadatas;
 import dev.roster.server.config.check.ItemSchemas;
 import dev.roster.server.config.check.MetadataSupply;
+import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.effective.ApplicationVersions;
 import dev.roster.server.config.effective.ConfigSearch;
 import dev.roster.server.config.effective.EffectiveConfigs;
+import dev.roster.server.config.gray.PlannedGrayReleases;
 import dev.roster.server.config.promotion.Promotions;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.specific.SpecificProperties;
@@ -53,10 +55,12 @@ import org.springframework.context.annotation.Import;
 class ConfigCenterConfiguration {
 
     @Bean
-    ConfigReleases configReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault,
+    ConfigReleases configReleases(Store store, DeliveryReports reports, InstantSource clock, MeterRegistry meters,
+            SecretVault vault,
             Upstream upstream, AuditStamp stamp, SecureRandom random) {
         return new ConfigReleases(store, clock, meters, vault, upstream,
-                new LargeChanges(new LargeTxn(store, random::nextLong, LargeChanges.PARTS), stamp));
+                new LargeChanges(new LargeTxn(store, random::nextLong, LargeChanges.PARTS), stamp),
+                new PlannedGrayReleases(reports));
     }
 
     @Bean

@@ -12,6 +12,7 @@ import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.store.Store;
+import java.util.Optional;
 import java.util.Set;
 
 /** Looks up a reporting client's health in the local registry replica. */
@@ -28,14 +29,24 @@ final class RegisteredHealth implements ClientHealth {
 
     @Override
     public boolean isWell(NamespaceName namespace, String service, String instance) {
+        return find(namespace, service, instance).map(RegisteredHealth::isWell).orElse(true);
+    }
+
+    @Override
+    public boolean isServing(NamespaceName namespace, String service, String instance) {
+        return find(namespace, service, instance)
+                .map(one -> isWell(one) && one.status().isHealthy() && one.weight() > 0).orElse(true);
+    }
+
+    private Optional<RegisteredInstance> find(NamespaceName namespace, String service, String instance) {
         InstanceKey key;
         try {
             key = new InstanceKey(new ServiceKey(namespace, new ServiceName(service)), new InstanceId(instance));
         } catch (InvalidArgumentException e) {
             // A name that no service or instance can have.
-            return true;
+            return Optional.empty();
         }
-        return RegistryView.withUnhealthy(store.view()).findInstance(key).map(RegisteredHealth::isWell).orElse(true);
+        return RegistryView.withUnhealthy(store.view()).findInstance(key);
     }
 
     private static boolean isWell(RegisteredInstance instance) {

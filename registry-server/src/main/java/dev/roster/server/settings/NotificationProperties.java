@@ -9,7 +9,6 @@ import dev.roster.server.notification.Receiver;
 import dev.roster.server.notification.SigningSecret;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,7 +48,7 @@ public record NotificationProperties(@DefaultValue Map<String, ReceiverPropertie
      * @param url Where messages are posted.
      * @param urlFile File that holds the URL.
      * @param format How messages are written.
-     * @param events What it is told; by default everything.
+     * @param events What it is told; by default everything but {@code rollout.progressed}.
      * @param namespaces Of which namespaces; by default all.
      * @param secret What messages are signed with.
      * @param secretFile File that holds the secret, or several, one a line.
@@ -144,7 +143,7 @@ public record NotificationProperties(@DefaultValue Map<String, ReceiverPropertie
 
     private static Set<EventType> events(String at, List<String> labels) {
         return labels.isEmpty()
-                ? EnumSet.allOf(EventType.class)
+                ? EventType.defaults()
                 : labels.stream().map(label -> EventType.find(label).orElseThrow(
                         () -> new IllegalArgumentException(at + "events has '" + label + "', expected some of "
                                 + Stream.of(EventType.values()).map(EventType::label).toList())))

@@ -30,7 +30,8 @@ final class PropertyNames {
     private static final List<Class<?>> RECORDS = List.of(AgentProperties.class, BackupProperties.class,
             CertificateProperties.class, ConsoleProperties.class, DeploymentProperties.class, DiscoveryProperties.class,
             FederationProperties.class, GitProperties.class, HttpProperties.class, KubernetesProperties.class,
-            LdapProperties.class, NotificationProperties.class, OidcProperties.class, ProtocolProperties.class,
+            LdapProperties.class, NotificationProperties.class, OidcProperties.class, PrometheusProperties.class,
+            ProtocolProperties.class,
             ProviderProperties.class, RosterProperties.class, TracingProperties.class);
     private static final SortedMap<String, Class<?>> TYPES = collectTypes();
 

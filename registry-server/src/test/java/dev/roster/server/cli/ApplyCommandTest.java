@@ -118,6 +118,23 @@ class ApplyCommandTest extends ServerTest {
     }
 
     @Test
+    void managesTheRolloutPolicy() throws IOException {
+        String manifest = SHOP.replace("    applications:\n", """
+                    rolloutPolicy:
+                      minRequests: 200
+                      defaultSteps:
+                        - percentage: 10
+                          bake: 2m
+                    applications:
+                """);
+        apply(0, manifest);
+        assertThat(export()).isEqualTo(manifest).contains("rolloutPolicy");
+
+        apply(0, SHOP, "--prune");
+        assertThat(byHand("GET", "/namespaces/NS/rollout-policy", "")).contains("\"defaultSteps\":[]");
+    }
+
+    @Test
     void previewsAppliesAndReportsDrift() throws IOException {
         assertThat(apply(0, SHOP, "--preview")).contains("create application NS/orders", "Preview: 8 changes");
         assertThat(export()).contains("expected one that exists");

@@ -37,7 +37,7 @@ class RegressionPagesTest extends ConsoleTest {
         open("/releases/orders/2");
         assertThat(browser.page().select("#analysis").text()).isEqualTo("Not judged: No requests.");
 
-        reportUntil("/releases/orders/2", "it failed the analysis of its requests", true);
+        reportUntil("/releases/orders/2", "it failed the analysis", true);
 
         assertThat(browser.page().text()).contains("on the other instances (service orders)");
     }

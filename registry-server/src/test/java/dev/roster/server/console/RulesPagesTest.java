@@ -28,9 +28,9 @@ class RulesPagesTest extends ChangesTest {
     void setsTheRolloutPolicyAfterAsking() {
         signInAsAdmin();
         open("/rules");
-        push("Change policy…", Map.of("undo", "true", "requests", "200"));
+        push("Change policy…", Map.of("undo", "true", "requests", "200", "percentage", "10"));
         assertThat(shown(".question")).contains("Current Automatic undo is off.", "New Automatic undo is on.",
-                "wait for 200 requests");
+                "wait for 200 requests", "Default plan: 10% for 5");
 
         push("Change policy");
 

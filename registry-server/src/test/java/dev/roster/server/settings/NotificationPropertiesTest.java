@@ -74,7 +74,8 @@ class NotificationPropertiesTest {
         Files.writeString(url, "https://example.org/new\n");
 
         assertThat(receiver.url().get()).hasPath("/new");
-        assertThat(receiver.events()).containsExactlyInAnyOrder(EventType.values());
+        assertThat(receiver.events()).hasSize(EventType.values().length - 1)
+                .doesNotContain(EventType.ROLLOUT_PROGRESSED);
     }
 
     @ParameterizedTest

@@ -57,6 +57,10 @@ final class Prometheus implements AutoCloseable {
         }
     }
 
+    URI address() {
+        return address;
+    }
+
     static String instance(RosterProcess member) {
         return member.address().getAuthority();
     }

@@ -26,25 +26,29 @@ import org.jspecify.annotations.Nullable;
  *
  * @param state the item as it was
  * @param entry the new version
+ * @param requested the action that was asked for, which the default plan may have staged instead
  * @param content its document with secrets encrypted, empty for a deletion
  * @param compares preconditions in addition to the item being unchanged
  * @param forgotten operations that delete versions beyond the retention policy
  */
-record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<Compare> compares,
+record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, String content, List<Compare> compares,
         List<Operation> forgotten) {
 
     /**
      * Decides a change.
      *
      * @param author user name recorded as the author
+     * @param rollout null for a change that is only validated
      * @throws ConfigException if the item's state does not match the change's expectation
      */
-    static ChangeDecision of(ReadView view, ItemChange change, String author, Instant now, SecretVault vault) {
+    static ChangeDecision of(ReadView view, ItemChange change, String author, Instant now, SecretVault vault,
+            @Nullable DefaultPlan rollout) {
         ItemState state = ItemState.read(view, change.item());
-        if (state.hasGrayRelease() && !(change instanceof ItemChange.Promote)) {
+        if (state.hasGrayRelease() && !(change instanceof ItemChange.Promote)
+                && (rollout == null || !rollout.supersedes(change))) {
             throw new GrayReleaseRunningException(change.item());
         }
-        Next next = switch (change) {
+        Next requested = switch (change) {
             case ItemChange.Publish(var _, var document, var expected) -> publish(state, document, expected);
             case ItemChange.Repair(var _, var document, var expected) -> publish(state, document, expected);
             case ItemChange.RollBack rollBack -> rollBack(view, state, rollBack);
@@ -53,19 +57,22 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
             case ItemChange.Stage stage -> stage(state, stage);
             case ItemChange.Promote promote -> promote(view, state, promote);
         };
+        Next next = rollout != null && rollout.stages(change) ? staged(view, state.item(), requested) : requested;
         SecretPlace place = new SecretPlace(state.item().namespace(), state.item().name().value());
         boolean written = next.restored == null;
         SecretVault.Sealed sealed = written
                 ? vault.seal(view, place, next.format, next.content)
                 : vault.reseal(view, place, next.format, next.content);
         RestoreMark restore = RestoreMark.read(view);
-        ReleaseEntry entry = new ReleaseEntry(Math.max(state.lastVersion(), restore.versionFloor()) + 1, next.action,
+        ReleaseEntry entry = new ReleaseEntry(
+                Math.max(state.lastVersion(), restore.versionFloor()) + (state.needsBase(next.action) ? 2 : 1),
+                next.action,
                 next.format,
                 Sha256.hex(sealed.content()),
                 next.restored, next.comment, now, author, ReleaseEntry.NOT_YET);
         List<Compare> compares = new ArrayList<>(sealed.compares());
         compares.add(restore.unchanged());
-        return new ChangeDecision(state, entry, sealed.content(), compares,
+        return new ChangeDecision(state, entry, requested.action, sealed.content(), compares,
                 Pruning.operations(view, state, entry, restore));
     }
 
@@ -95,7 +102,16 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
         return new ChangeDecision(state,
                 new ReleaseEntry(entry.version(), entry.action(), entry.format(), entry.contentHash(),
                         entry.restoredVersion(), comment, entry.publishedAt(), entry.publishedBy(), entry.revision()),
-                content, compares, forgotten);
+                requested, content, compares, forgotten);
+    }
+
+    /** Returns the version as all clients get it in the end, for a preview and for Git. */
+    Release outcome() {
+        return new Release(state.item(),
+                new ReleaseEntry(entry.version(), requested, entry.format(), entry.contentHash(),
+                        entry.restoredVersion(), entry.comment(), entry.publishedAt(), entry.publishedBy(),
+                        entry.revision()),
+                requested == Action.DELETED ? "" : content);
     }
 
     private record Next(Action action, DocumentFormat format, String content, @Nullable Long restored,
@@ -143,9 +159,20 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, String content, List<
         return new Next(Action.STAGED, publication.format(), publication.content(), null, publication.comment());
     }
 
+    /** A deletion is tried as an empty document, where that has the same effect. Otherwise it only waits for its group. */
+    private static Next staged(ReadView view, ItemKey item, Next requested) {
+        String content = requested.action == Action.DELETED
+                ? DefaultPlan.emptyDocument(item, requested.format)
+                        .orElseGet(() -> new ConfigView(view).getRelease(item).content())
+                : requested.content;
+        return new Next(Action.STAGED, requested.format, content, null, requested.comment);
+    }
+
     private static Next promote(ReadView view, ItemState state, ItemChange.Promote change) {
-        checkExisting(change.expectedVersion(), state);
-        return restored(view, state.item(), change.staged(), Action.PROMOTED, change.comment());
+        ReleaseEntry current = checkExisting(change.expectedVersion(), state);
+        return PendingChange.find(view, state.item()).filter(PendingChange::deletes).isPresent()
+                ? new Next(Action.DELETED, current.format(), "", change.staged(), change.comment())
+                : restored(view, state.item(), change.staged(), Action.PROMOTED, change.comment());
     }
 
     private static Next restored(ReadView view, ItemKey item, long version, Action action, @Nullable String comment) {

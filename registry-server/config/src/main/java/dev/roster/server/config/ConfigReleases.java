@@ -94,25 +94,26 @@ public final class ConfigReleases {
     }
 
     /**
-     * Creates an instance without a Git upstream.
+     * Creates an instance without a Git upstream and without default plans.
      *
      * @param clock timestamps new versions
      * @param vault encrypts secrets before they are stored
      */
     public ConfigReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault) {
-        this(store, clock, meters, vault, Upstream.NONE, null);
+        this(store, clock, meters, vault, Upstream.NONE, null, null);
     }
 
     /**
      * Creates an instance that pushes changes in Git-backed namespaces upstream before storing them.
      *
      * @param large commits plans with more operations than one command takes; null rejects them
+     * @param planned null ignores default plans
      */
     public ConfigReleases(Store store, InstantSource clock, MeterRegistry meters, SecretVault vault,
-            Upstream upstream, @Nullable LargeChanges large) {
+            Upstream upstream, @Nullable LargeChanges large, @Nullable PlannedReleases planned) {
         this.large = large;
         this.upstream = upstream;
-        this.rules = new WriteRules(clock, vault);
+        this.rules = new WriteRules(clock, vault, planned);
         this.store = store;
         this.metrics = new ConfigMetrics(meters);
     }
@@ -141,6 +142,7 @@ public final class ConfigReleases {
         ReadView view = store.view();
         return view.find(GitMark.of(item.namespace())).isEmpty()
                 && NamespaceQuota.of(view, item.namespace()).items() == NamespaceQuota.NONE
+                && RolloutPolicy.of(view, item.namespace()).defaultSteps().isEmpty()
                 && !ConfigChecks.of(view).hasRulesFor(item.namespace(), item.name().value())
                 && ItemSecrets.areSmall(view, item, 2 * LIGHT_CHARACTERS);
     }
@@ -341,7 +343,8 @@ public final class ConfigReleases {
     /** If there is no repository, the proposal is made to depend on that. */
     private static boolean pushesToGit(ReadView view, Proposal proposal) {
         Exemption exemption = proposal.plan().exemption();
-        if (exemption == Exemption.GIT_COMMIT || exemption == Exemption.GIT_OVERRIDE) {
+        if (exemption == Exemption.GIT_COMMIT || exemption == Exemption.GIT_OVERRIDE
+                || exemption == Exemption.GRAY_PROMOTION) {
             return false;
         }
         List<NamespaceName> namespaces = proposal.namespaces();
@@ -482,7 +485,7 @@ public final class ConfigReleases {
     /**
      * The result of a publication.
      *
-     * @param release the version that is now current
+     * @param release the version that is now current, or that the default plan has staged
      * @param first whether the item was created, for the first time or after a deletion
      */
     public record Published(Release release, boolean first) {}

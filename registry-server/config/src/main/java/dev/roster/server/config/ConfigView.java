@@ -104,6 +104,16 @@ public final class ConfigView {
                 : OptionalLong.empty();
     }
 
+    /** Returns whether the default plan has started the item's running gray release, so that an undo aborts it. */
+    public boolean isRollingOut(ItemKey item) {
+        return PendingChange.find(view, item).filter(pending -> pending.isRollingOut(view)).isPresent();
+    }
+
+    /** Returns the version of such a gray release. */
+    public Optional<Release> rollingOut(ItemKey item) {
+        return isRollingOut(item) ? findVersion(item, grayVersion(item).orElseThrow()) : Optional.empty();
+    }
+
     /** Returns a version of an item, unless it never existed, was pruned or is a deletion. */
     public Optional<Release> findVersion(ItemKey item, long version) {
         return version < 1

@@ -69,7 +69,7 @@ public final class ItemHistory {
     /** Returns the version or deletion with this number, or the promotion of the gray release that staged it. */
     public Optional<ReleaseEntry> publicationOf(long version) {
         return states.stream().filter(entry -> entry.version() == version
-                || (entry.action() == Action.PROMOTED && Objects.equals(entry.restoredVersion(), version))).findFirst();
+                || (entry.isPromotion() && Objects.equals(entry.restoredVersion(), version))).findFirst();
     }
 
     /** Returns whether a version is older than all that the history still has. */

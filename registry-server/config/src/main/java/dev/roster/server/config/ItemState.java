@@ -1,6 +1,7 @@
 package dev.roster.server.config;
 
 import dev.roster.server.config.ReleaseEntry.Action;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
@@ -55,6 +56,11 @@ record ItemState(ItemKey item, @Nullable KeyValue head, @Nullable KeyValue delet
                 unchanged(ConfigKeys.staged(item), staged), unchanged(GrayMark.of(item), gray));
     }
 
+    /** Returns whether a version needs an empty one before it, which the clients outside its gray release get. */
+    boolean needsBase(Action action) {
+        return action == Action.STAGED && head == null;
+    }
+
     /** Returns the operations that store a new version. */
     List<Operation> next(ReleaseEntry entry, String content) {
         Key headKey = ConfigKeys.head(item);
@@ -66,6 +72,15 @@ record ItemState(ItemKey item, @Nullable KeyValue head, @Nullable KeyValue delet
             case PUBLISHED, ROLLED_BACK, PROMOTED -> headKey;
         }, ReleaseRecord.write(entry)));
         changes.add(new PutKey(ConfigKeys.version(item, entry.version()), ReleaseRecord.write(entry, content)));
+        if (needsBase(entry.action())) {
+            String empty = DefaultPlan.emptyDocument(item, entry.format()).orElseThrow();
+            changes.addAll(next(
+                    new ReleaseEntry(entry.version() - 1, Action.PUBLISHED, entry.format(), Sha256.hex(empty), null,
+                            "Empty until its gray release is promoted", entry.publishedAt(), entry.publishedBy(),
+                            entry.revision()),
+                    empty));
+            return changes;
+        }
         if (entry.version() > 1 && lastVersion() == 0) {
             changes.add(new PutKey(ConfigKeys.first(item), ReleaseRecord.write(entry)));
         }

@@ -60,7 +60,7 @@ final class Proposal {
     }
 
     List<Release> versions() {
-        return decisions.stream().map(one -> new Release(one.state().item(), one.entry(), one.content())).toList();
+        return decisions.stream().map(ChangeDecision::outcome).toList();
     }
 
     void require(Compare compare) {

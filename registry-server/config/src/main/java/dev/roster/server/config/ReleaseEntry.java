@@ -47,4 +47,9 @@ public record ReleaseEntry(long version, Action action, DocumentFormat format, S
                 publishedBy,
                 storeRevision);
     }
+
+    /** Returns whether it has ended a gray release, which may have tried a deletion. */
+    boolean isPromotion() {
+        return restoredVersion != null && action != Action.ROLLED_BACK;
+    }
 }

@@ -8,6 +8,11 @@ import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How the changes of a namespace are rolled out. It is stored in {@code config/rollout-policy/<namespace>}, which older
@@ -18,15 +23,35 @@ import java.time.Duration;
  * @param waitForCapacity whether a canary's step waits until its instances can carry the step's share
  * @param manualPromotion whether rollouts stop after their last step
  * @param deadline how long a step may be overdue before it counts as stalled
+ * @param defaultSteps the {@link DefaultPlan}; empty if changes reach all clients at once
+ * @param query the PromQL expression that fails a rollout by returning a series; null for none
  * @param number 0 for the defaults, incremented on each update
  */
 public record RolloutPolicy(boolean automaticUndo, int minRequests, boolean waitForCapacity, boolean manualPromotion,
-        Duration deadline, long number) {
+        Duration deadline, List<Step> defaultSteps, @Nullable String query, long number) {
 
-    public static final RolloutPolicy DEFAULT = new RolloutPolicy(false, 0, false, false, Duration.ofMinutes(30), 0);
+    public static final RolloutPolicy DEFAULT = new RolloutPolicy(false, 0, false, false, Duration.ofMinutes(30),
+            List.of(), null, 0);
 
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
     private static final int MAX_MIN_REQUESTS = 1_000_000;
+    private static final int MAX_STEPS = 10;
+    private static final int MAX_QUERY_CHARACTERS = 2000;
+    private static final Pattern UNKNOWN_VARIABLE = Pattern
+            .compile("\\$(?!(namespace|service|version|host)\\b)\\{?[A-Za-z_]\\w*}?");
+    private static final Pattern COMPARED_AS_TEXT = Pattern.compile("=\\s*[\"'`][^\"'`]*\\$(service|version|host)");
+
+    /** A step of the default plan: a share of the instances, and how long they are watched. */
+    public record Step(int percentage, Duration bake) {
+        public static final Duration DEFAULT_BAKE = Duration.ofMinutes(5);
+
+        public Step {
+            InvalidArgumentException.checkRange("defaultSteps.percentage", percentage, 1, 100);
+            if (bake.toSeconds() < 5 || bake.compareTo(Duration.ofDays(30)) > 0) {
+                throw new InvalidArgumentException("defaultSteps.bake", bake, "PT5S to P30D");
+            }
+        }
+    }
 
     /** Rejects values out of range with {@link InvalidArgumentException}. */
     public RolloutPolicy {
@@ -34,6 +59,30 @@ public record RolloutPolicy(boolean automaticUndo, int minRequests, boolean wait
         if (deadline.toSeconds() < 1 || deadline.compareTo(Duration.ofDays(30)) > 0) {
             throw new InvalidArgumentException("deadline", deadline, "PT1S to P30D");
         }
+        defaultSteps = List.copyOf(defaultSteps);
+        List<Integer> shares = defaultSteps.stream().map(Step::percentage).toList();
+        if (shares.size() > MAX_STEPS || !shares.equals(shares.stream().distinct().sorted().toList())) {
+            throw new InvalidArgumentException("defaultSteps", shares, "at most " + MAX_STEPS + " rising percentages");
+        }
+        query = query == null || query.isBlank() ? null : checked(query.strip());
+    }
+
+    /** A mistake with a variable would match no series, which looks like success. */
+    private static String checked(String query) {
+        if (query.length() > MAX_QUERY_CHARACTERS) {
+            throw new InvalidArgumentException("query", query.length() + " characters",
+                    "at most " + MAX_QUERY_CHARACTERS);
+        }
+        Matcher unknown = UNKNOWN_VARIABLE.matcher(query);
+        if (unknown.find()) {
+            throw new InvalidArgumentException("query", unknown.group(), "$namespace, $service, $version or $host");
+        }
+        Matcher text = COMPARED_AS_TEXT.matcher(query);
+        if (text.find()) {
+            throw new InvalidArgumentException("query", text.group(),
+                    "=~ or !~, since the variable is a regular expression");
+        }
+        return query;
     }
 
     /** Returns the policy of a namespace at a revision. */
@@ -46,25 +95,37 @@ public record RolloutPolicy(boolean automaticUndo, int minRequests, boolean wait
     }
 
     RolloutPolicy numbered(long next) {
-        return new RolloutPolicy(automaticUndo, minRequests, waitForCapacity, manualPromotion, deadline, next);
+        return new RolloutPolicy(automaticUndo, minRequests, waitForCapacity, manualPromotion, deadline, defaultSteps,
+                query, next);
     }
 
     Value write() {
-        return new ValueWriter(FORMAT).flag(automaticUndo).number(minRequests).flag(waitForCapacity)
-                .flag(manualPromotion).duration(deadline).number(number).toValue();
+        ValueWriter writer = new ValueWriter(FORMAT).flag(automaticUndo).number(minRequests).flag(waitForCapacity)
+                .flag(manualPromotion).duration(deadline).number(number).count(defaultSteps.size());
+        defaultSteps.forEach(step -> writer.octet(step.percentage).duration(step.bake));
+        return writer.optionalText(query).toValue();
     }
 
     static RolloutPolicy read(Value value) {
         ValueReader reader = new ValueReader(value, FORMAT);
-        RolloutPolicy policy = new RolloutPolicy(reader.flag("automaticUndo"), (int) reader.number("minRequests"),
-                reader.flag("waitForCapacity"), reader.flag("manualPromotion"), reader.duration("deadline"),
-                reader.number("number"));
+        boolean automaticUndo = reader.flag("automaticUndo");
+        int minRequests = (int) reader.number("minRequests");
+        boolean waitForCapacity = reader.flag("waitForCapacity");
+        boolean manualPromotion = reader.flag("manualPromotion");
+        Duration deadline = reader.duration("deadline");
+        long number = reader.number("number");
+        List<Step> steps = IntStream.range(0, reader.version() == 1 ? 0 : reader.count("defaultSteps"))
+                .mapToObj(_ -> new Step(reader.octet("percentage"), reader.duration("bake"))).toList();
+        String query = reader.version() == 1 ? null : reader.optionalText("query");
         reader.end();
-        return policy;
+        return new RolloutPolicy(automaticUndo, minRequests, waitForCapacity, manualPromotion, deadline, steps, query,
+                number);
     }
 
     String describe() {
-        return "automatic undo " + automaticUndo + ", min requests " + minRequests + ", wait for capacity "
-                + waitForCapacity + ", manual promotion " + manualPromotion + ", deadline " + deadline;
+        return "default steps " + defaultSteps.stream().map(step -> step.percentage + "% " + step.bake).toList()
+                + ", automatic undo " + automaticUndo + ", min requests " + minRequests + ", wait for capacity "
+                + waitForCapacity + ", manual promotion " + manualPromotion + ", deadline " + deadline
+                + (query == null ? "" : ", query " + query);
     }
 }

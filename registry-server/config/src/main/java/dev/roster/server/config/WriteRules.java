@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The one decision that every write of an item passes, whichever way it comes, and that a preview shows. It covers review,
- * secrets, schema, kind, quota and size. Thread-safe.
+ * secrets, schema, kind, quota, size and the {@link DefaultPlan}. Thread-safe.
  *
  * <p>These are all the exceptions:
  * <ul>
@@ -34,6 +34,7 @@ public final class WriteRules {
 
     private final InstantSource clock;
     private final SecretVault vault;
+    private final @Nullable PlannedReleases planned;
 
     /** Why a plan needs no review. */
     public enum Exemption {
@@ -49,14 +50,20 @@ public final class WriteRules {
         GIT_OVERRIDE
     }
 
+    /** Creates rules that ignore default plans. */
     public WriteRules(InstantSource clock, SecretVault vault) {
+        this(clock, vault, null);
+    }
+
+    WriteRules(InstantSource clock, SecretVault vault, @Nullable PlannedReleases planned) {
+        this.planned = planned;
         this.clock = clock;
         this.vault = vault;
     }
 
     /** Returns the same rules for a preview. These store no data key for a namespace's first secret. */
     public WriteRules previewing() {
-        return new WriteRules(clock, vault.previewing());
+        return new WriteRules(clock, vault.previewing(), planned);
     }
 
     /**
@@ -70,7 +77,9 @@ public final class WriteRules {
                 .toList();
         Emergency emergency = review(view, plan, namespaces);
         Judge judge = new Judge(view, caller, plan.exemption() != Exemption.GIT_COMMIT);
-        List<ChangeDecision> decisions = plan.changes().stream().map(change -> judge.decide(change, plan.author()))
+        DefaultPlan rollout = planned == null ? null : new DefaultPlan(view, plan, planned, judge.now);
+        List<ChangeDecision> decisions = plan.changes().stream()
+                .map(change -> judge.decide(change, plan.author(), rollout))
                 .toList();
         if (emergency != null && emergency.onCall()) {
             decisions.forEach(decision -> requireOnCallReach(view, decision));
@@ -82,6 +91,9 @@ public final class WriteRules {
         }
         Proposal proposal = new Proposal(plan, namespaces, decisions, emergency);
         RepairMark.of(view, plan.changes()).forEach(proposal::add);
+        if (rollout != null) {
+            rollout.complete(proposal);
+        }
         for (NamespaceName namespace : namespaces) {
             proposal.require(NamespaceRules.unchanged(view, namespace));
             requireRoom(view, namespace, proposal);
@@ -162,7 +174,7 @@ public final class WriteRules {
 
         /** Rejects a change as any plan with it would be rejected. */
         public void require(ItemChange change) {
-            var _ = decide(change, "");
+            var _ = decide(change, "", null);
         }
 
         /**
@@ -186,7 +198,7 @@ public final class WriteRules {
             return vault.seal(view, repair.item().secretPlace(), kept.format(), kept.content());
         }
 
-        private ChangeDecision decide(ItemChange change, String author) {
+        private ChangeDecision decide(ItemChange change, String author, @Nullable DefaultPlan rollout) {
             ItemChange allowed = switch (change) {
                 case ItemChange.Publish(var item, var document, var expected) ->
                     new ItemChange.Publish(item, allowed(item, document), expected);
@@ -196,7 +208,7 @@ public final class WriteRules {
                     new ItemChange.Repair(item, repaired(item, document), expected);
                 case ItemChange.RollBack _,ItemChange.Delete _,ItemChange.Undelete _,ItemChange.Promote _ -> change;
             };
-            return ChangeDecision.of(view, allowed, author, now, vault);
+            return ChangeDecision.of(view, allowed, author, now, vault, rollout);
         }
 
         private Publication allowed(ItemKey item, Publication document) {

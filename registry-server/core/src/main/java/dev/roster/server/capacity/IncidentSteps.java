@@ -16,7 +16,8 @@ final class IncidentSteps {
     private static final Set<String> OTHERS = Set.of(
             // Stopping and undoing
             "config.rollback", "config.undelete", "config.undo", "config.regression", "config.gray-release-action",
-            "config.gray-release-rolled-back", "config.publish-emergency", "canary.roll-back", "canary.rolled-back",
+            "config.gray-release-rolled-back", "config.publish-emergency", "canary.roll-back", "canary.pause",
+            "canary.rolled-back",
             // Traffic
             "instance.drain", "instance.override", "instance.release", "instance.bulk", "host.maintain", "host.release",
             // What applications do to free space

@@ -68,6 +68,7 @@ public final class Manifests {
             case QUOTA -> new NamespaceMappers.QuotaMapper(quotas);
             case PUBLISH_RULES -> new NamespaceMappers.RulesMapper(rules);
             case HISTORY_POLICY -> new NamespaceMappers.HistoryMapper(policies);
+            case ROLLOUT_POLICY -> new RolloutPolicyMapper(rules);
             case GIT -> new GitMapper(sources);
             case SERVICES -> new ServiceMapper(definitions, store);
         };

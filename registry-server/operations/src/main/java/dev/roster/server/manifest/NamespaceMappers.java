@@ -24,7 +24,7 @@ final class NamespaceMappers {
 
     private NamespaceMappers() {}
 
-    private static Optional<Object> unlessDefault(Object form) {
+    static Optional<Object> unlessDefault(Object form) {
         return Optional.of(form).filter(fields -> !fields.equals(Map.of()));
     }
 

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 final class Plan implements SectionMapper.Context {
 
     private static final Set<Section> SETTINGS = EnumSet.of(Section.QUOTA, Section.PUBLISH_RULES,
-            Section.HISTORY_POLICY);
+            Section.HISTORY_POLICY, Section.ROLLOUT_POLICY);
     private static final Set<Section> FOR_GLOBAL_ADMINS = EnumSet.of(Section.QUOTA, Section.GIT);
 
     private final Caller caller;

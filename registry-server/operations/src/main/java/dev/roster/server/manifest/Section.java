@@ -23,6 +23,8 @@ enum Section {
     PUBLISH_RULES("publishRules", "publish rules", "config/rules/{ns}", "config.set-rules", "config.set-rules"), //
     HISTORY_POLICY("historyPolicy", "history policy", "config/history/{ns}", "config.set-history-policy",
             "config.set-history-policy"), //
+    ROLLOUT_POLICY("rolloutPolicy", "rollout policy", "config/rollout-policy/{ns}", "config.set-rollout-policy",
+            "config.set-rollout-policy"), //
     GIT("git", "Git source", "config/git/source/{ns}", "config.follow-git", "config.unfollow-git"), //
     APPLICATIONS("applications", "application", "security/application/{ns}:{name}", "application.put",
             "application.delete"), //

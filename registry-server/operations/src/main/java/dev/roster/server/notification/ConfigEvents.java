@@ -28,9 +28,15 @@ final class ConfigEvents {
 
     static Optional<Event> decode(long revision, KeyEvent event) {
         return ReviewRequests.decode(event).map(set -> review(revision, set)).or(() -> GrayChanges.decodeEnd(event)
-                .filter(release -> release.status() != GrayRelease.Status.PROMOTED)
+                .filter(release -> release.status() != GrayRelease.Status.PROMOTED && !endsWithAnother(release))
                 .map(release -> rollback(revision, release)))
                 .or(() -> Emergencies.decode(event).map(one -> emergency(revision, one)));
+    }
+
+    /** One event for a change that fails is enough, however many items it has. */
+    private static boolean endsWithAnother(GrayRelease release) {
+        return release.status() == GrayRelease.Status.ABORTED
+                && release.timeline().getLast().by().equals(GrayEvent.AUTOMATIC);
     }
 
     private static Event emergency(long revision, Emergencies.Unreviewed one) {
@@ -74,7 +80,7 @@ final class ConfigEvents {
 
     private static String cause(GrayEvent end) {
         return end.count().failed() + end.count().unhealthy() == 0
-                ? "it failed the analysis of its requests."
+                ? "it failed the analysis."
                 : "of " + end.count().fetched() + " applications that fetched it, " + end.count().failed()
                         + " reported errors and " + end.count().unhealthy() + " were not well.";
     }

@@ -1,5 +1,6 @@
 package dev.roster.server.notification;
 
+import dev.roster.server.config.GrayMark;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.rollout.canary.CanaryState;
@@ -22,7 +23,8 @@ import org.slf4j.LoggerFactory;
 /** Reads events from the history of this member's replica. For one thread, once the member has caught up. */
 final class EventReader {
     private static final List<KeyRange> RANGES = Stream
-            .concat(Stream.of(CanaryState.ALL, Regression.ALL), ConfigEvents.ranges().stream()).toList();
+            .concat(Stream.of(CanaryState.ALL, Regression.ALL, GrayMark.all()), ConfigEvents.ranges().stream())
+            .toList();
     private static final Logger log = LoggerFactory.getLogger(EventReader.class);
 
     private final Store store;
@@ -74,6 +76,7 @@ final class EventReader {
                 events.forEach(change -> ConfigEvents.decode(revision.value(), change)
                         .or(() -> CanaryEvents.decode(view, revision.value(), change))
                         .or(() -> RolloutEvents.regression(revision.value(), change))
+                        .or(() -> RolloutEvents.progress(revision.value(), change))
                         .filter(event -> !event.at().isBefore(started) && event.at().isAfter(stale)).ifPresent(sink));
                 return true;
             });

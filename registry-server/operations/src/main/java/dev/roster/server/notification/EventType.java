@@ -1,6 +1,8 @@
 package dev.roster.server.notification;
 
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The types of event that receivers can subscribe to. */
@@ -15,6 +17,8 @@ public enum EventType {
     CANARY_ROLLED_BACK("canary.rolled_back"),
     /** A step of a gray release or a canary is past its deadline. */
     ROLLOUT_STALLED("rollout.stalled"),
+    /** A gray release or a canary has begun a step, or has been promoted. Sent only to receivers that name it. */
+    ROLLOUT_PROGRESSED("rollout.progressed"),
     /** Requests began to fail after a publication. */
     CHANGE_REGRESSED("change.regressed"),
     /** A user requested the review of a change set. */
@@ -38,6 +42,11 @@ public enum EventType {
     /** Returns the name in settings and payloads. */
     public String label() {
         return label;
+    }
+
+    /** Returns the events of a receiver that names none: those that need attention. */
+    public static Set<EventType> defaults() {
+        return EnumSet.complementOf(EnumSet.of(ROLLOUT_PROGRESSED));
     }
 
     /** Returns the type of a {@link #label}. */

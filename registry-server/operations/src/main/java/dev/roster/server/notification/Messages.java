@@ -57,6 +57,7 @@ final class Messages {
             case SERVICE_RECOVERED -> "services that have one again: ";
             case CANARY_ROLLED_BACK -> "canaries that were rolled back: ";
             case GRAY_RELEASE_ROLLED_BACK -> "gray releases that went back: ";
+            case ROLLOUT_PROGRESSED -> "steps of rollouts: ";
             case ROLLOUT_STALLED -> "stalled rollouts: ";
             case CHANGE_REGRESSED -> "changes after which requests failed: ";
             case REVIEW_REQUESTED -> "requests for review: ";

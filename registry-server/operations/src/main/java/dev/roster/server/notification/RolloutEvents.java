@@ -1,11 +1,15 @@
 package dev.roster.server.notification;
 
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.gray.GrayChanges;
 import dev.roster.server.rollout.analysis.Stalls;
+import dev.roster.server.rollout.canary.CanaryState;
 import dev.roster.server.rollout.watch.Regression;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyValue;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Derives the events of failing publications and of stalled rollouts. Not thread-safe. */
+/** Derives the events of failing publications and those that both kinds of rollout have. Not thread-safe. */
 final class RolloutEvents {
     private final Stalls stalls;
     private Set<String> reported = Set.of();
@@ -40,6 +44,38 @@ final class RolloutEvents {
                         regression.service().value(), "undone", regression.undone())));
     }
 
+    static Optional<Event> progress(long revision, KeyEvent event) {
+        return Optional.ofNullable(event.current()).filter(_ -> CanaryState.ALL.contains(event.key()))
+                .map(CanaryState::read)
+                .filter(state -> state.verdict() == null || state.verdict().promoted())
+                .map(state -> new Subject(state.service().namespace(), true, state.service().name().value(),
+                        state.version())
+                        .progressed(revision, state.since(), state.step(), !state.isRunning()))
+                .or(() -> GrayChanges.decodeProgress(event)
+                        .map(gray -> new Subject(gray.item().namespace(), false, gray.item().name().value(),
+                                Long.toString(gray.version()))
+                                .progressed(revision, gray.timeline().getLast().at(), gray.step(), !gray.isActive())));
+    }
+
+    /** A canary or a gray release. */
+    private record Subject(NamespaceName namespace, boolean canary, String name, String version) {
+
+        Event progressed(long revision, Instant at, int step, boolean promoted) {
+            return event(EventType.ROLLOUT_PROGRESSED, revision, at,
+                    promoted ? "was promoted" : "has begun step " + step,
+                    Map.of("step", step, "promoted", promoted));
+        }
+
+        Event event(EventType type, long revision, Instant at, String predicate, Map<String, Object> further) {
+            Map<String, Object> facts = new HashMap<>(further);
+            facts.putAll(Map.of(canary ? "service" : "item", name, "version", version));
+            return new Event(type, namespace, name, revision, at,
+                    (canary ? "The canary " : "The gray release ") + version + " of " + name + " in " + namespace + " "
+                            + predicate + ".",
+                    canary ? "services/" + name : "releases/" + name + "/" + version, facts);
+        }
+    }
+
     /** Returns the steps that have passed their deadline since the last call. A new leader repeats them with the same ids. */
     List<Event> stalled(Instant now) {
         List<Stalls.Stall> current = stalls.current();
@@ -51,15 +87,11 @@ final class RolloutEvents {
 
     private static Event event(Stalls.Stall stall, Instant now) {
         String waitingFor = Objects.requireNonNullElse(stall.analysis().waitingFor(), "evidence");
-        return new Event(EventType.ROLLOUT_STALLED, stall.namespace(), stall.name(), stall.revision(), now,
-                (stall.canary() ? "The canary " : "The gray release ") + stall.version() + " of " + stall.name()
-                        + " in "
-                        + stall.namespace() + " is stalled at step " + stall.step() + ", waiting for " + waitingFor
-                        + ". "
-                        + stall.analysis().message() + ".",
-                stall.canary() ? "services/" + stall.name() : "releases/" + stall.name() + "/" + stall.version(),
-                Map.of(stall.canary() ? "service" : "item", stall.name(), "version", stall.version(), "step",
-                        stall.step(),
-                        "verdict", stall.analysis().verdict(), "waitingFor", waitingFor));
+        return new Subject(stall.namespace(), stall.canary(), stall.name(), stall.version()).event(
+                EventType.ROLLOUT_STALLED,
+                stall.revision(), now,
+                "is stalled at step " + stall.step() + ", waiting for " + waitingFor + ". "
+                        + stall.analysis().message(),
+                Map.of("step", stall.step(), "verdict", stall.analysis().verdict(), "waitingFor", waitingFor));
     }
 }

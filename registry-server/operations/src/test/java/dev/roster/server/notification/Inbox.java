@@ -7,7 +7,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -24,6 +23,7 @@ import tools.jackson.databind.json.JsonMapper;
  * of {@code stalling} and {@code endless} never end. Unlike a chat, it checks neither the message nor its signature.
  */
 final class Inbox implements AutoCloseable {
+    private Set<EventType> events = EventType.defaults();
     record Post(String path, String query, Map<String, List<String>> headers, String body) {
         JsonNode json() {
             return JsonMapper.shared().readTree(body);
@@ -69,10 +69,15 @@ final class Inbox implements AutoCloseable {
         server.start();
     }
 
+    /** Sets the events of the receivers that are created from now on. */
+    void subscribe(EventType type) {
+        events = Set.of(type);
+    }
+
     Receiver receiver(String name, Receiver.Format format, String... secrets) {
         URI url = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/" + name + "/t0ken?key=t0ken");
         boolean isBot = format == Receiver.Format.DINGTALK || format == Receiver.Format.FEISHU;
-        return new Receiver(name, format, EnumSet.allOf(EventType.class), Set.of(), () -> url,
+        return new Receiver(name, format, events, Set.of(), () -> url,
                 () -> Stream.of(secrets)
                         .map(one -> (isBot ? SigningSecret.parseOfBot(one) : SigningSecret.parse(one)).orElseThrow())
                         .toList(),

@@ -284,6 +284,21 @@ class NotifierTest {
     }
 
     @Test
+    void reportsProgressToAReceiverThatAsksForIt() {
+        inbox.subscribe(EventType.ROLLOUT_PROGRESSED);
+        members.values().forEach(Notifier::close);
+        start();
+        startGrayRelease();
+        grays.pause(ADMIN, ORDERS, 2, 1, null);
+        grays.promote(ADMIN, ORDERS, 2, 2, null);
+        pass(5);
+
+        assertThat(inbox.of("json")).extracting(one -> one.path("text").asString()).containsExactly(
+                "The gray release 2 of orders in default has begun step 1.",
+                "The gray release 2 of orders in default was promoted.");
+    }
+
+    @Test
     void tellsOfAnAbortButNotOfAPromotion() {
         startGrayRelease();
         grays.abort(ADMIN, ORDERS, 2, 1, null);

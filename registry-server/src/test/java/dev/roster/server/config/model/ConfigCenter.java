@@ -133,7 +133,8 @@ final class ConfigCenter implements AutoCloseable {
                 Thread.ofVirtual().factory());
         GitAccess access = new GitAccess(clones, vault, Duration.ofMinutes(1));
         GitMetrics metrics = new GitMetrics(meters);
-        releases = new ConfigReleases(store, local.clock, meters, vault, new GitEdits(store, access, metrics), null);
+        releases = new ConfigReleases(store, local.clock, meters, vault, new GitEdits(store, access, metrics), null,
+                null);
         publisher = new ChangeSetPublisher(store, releases, local.clock);
         schedule = new ScheduledPublications(publisher, Reauthorization.open(), new AuditLog(), meters);
         grays = new GrayReleases(store, releases, publisher, new DeliveryReports(store, "one", local.clock, meters),

@@ -118,4 +118,14 @@ public interface ItemKind {
             return best == null ? start : offset(best.value(), best.nameIn(name), path, best.start());
         }
     }
+
+    /** Returns whether a namespace's default plan releases these items in steps. */
+    default boolean followsDefaultPlan() {
+        return true;
+    }
+
+    /** Returns the document that has the same effect as no item, if there is one. */
+    default Optional<String> emptyDocument() {
+        return Optional.empty();
+    }
 }

@@ -17,4 +17,9 @@ public interface ClientHealth {
      * @param instance the registry id that it reports, or else its client name
      */
     boolean isWell(NamespaceName namespace, String service, String instance);
+
+    /** Returns true unless the instance is known to get no requests. */
+    default boolean isServing(NamespaceName namespace, String service, String instance) {
+        return isWell(namespace, service, instance);
+    }
 }

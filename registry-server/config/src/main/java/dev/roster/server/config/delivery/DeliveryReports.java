@@ -27,6 +27,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -238,6 +239,24 @@ public final class DeliveryReports {
     public Count count(ItemKey item, long version) {
         return summary(store.view(), item, version).versions().stream().filter(one -> one.version() == version)
                 .findFirst().orElse(Count.none(version));
+    }
+
+    /**
+     * The clients of an item on all members.
+     *
+     * @param healthy those that are known by name, unless the registry has them as unhealthy or out of service
+     * @param complete whether all are known by name
+     */
+    public record Subscribers(int count, List<Adoption.Client> healthy, boolean complete) {}
+
+    /** Returns the clients of an item. Checks no access. */
+    public Subscribers subscribers(ItemKey item) {
+        DeliverySummary all = summary(store.view(), item, Long.MAX_VALUE);
+        Set<ClientName> seen = new HashSet<>();
+        return new Subscribers(all.clients(), all.named().stream().filter(one -> seen.add(one.client())).filter(one -> {
+            String service = one.service();
+            return service == null || health.isServing(item.namespace(), service, one.id());
+        }).toList(), all.named().size() >= all.clients());
     }
 
     /** Returns a sample failure for a version of an item: a client and one error that it reports. */

@@ -38,7 +38,7 @@ public final class GrayChanges {
         GrayRelease now = read(item, event.current());
         boolean had = before != null && before.reaches(client);
         boolean has = now != null && now.reaches(client);
-        if (now != null && has && !had) {
+        if (now != null && has && (before == null || !had || before.version() != now.version())) {
             return status(item, now.version(), view);
         }
         return before != null && had && !has ? status(item, before.baseVersion(), view) : Optional.empty();
@@ -54,6 +54,14 @@ public final class GrayChanges {
         return event.previous() == null && ended().contains(event.key())
                 ? Optional.ofNullable(read(GrayReleases.GrayKeys.item(event.key()), event.current()))
                 : Optional.empty();
+    }
+
+    /** Returns the gray release that a change has started, advanced or promoted, empty for any other change. */
+    public static Optional<GrayRelease> decodeProgress(KeyEvent event) {
+        return item(event).map(item -> read(item, event.current())).filter(now -> {
+            GrayRelease before = read(now.item(), event.previous());
+            return before == null || before.version() != now.version() || before.step() != now.step();
+        }).or(() -> decodeEnd(event).filter(ended -> ended.status() == GrayRelease.Status.PROMOTED));
     }
 
     private static Optional<ItemStatus> status(ItemKey item, long version, Supplier<ReadView> view) {

@@ -1,6 +1,7 @@
 package dev.roster.server.config.gray;
 
 import dev.roster.server.config.ConfigException;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent;
@@ -19,9 +20,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +45,7 @@ public final class GrayDriver {
     /** How long a new leader waits before advancing. Clients report again within a second of reconnecting. */
     static final Duration SETTLE = Duration.ofSeconds(15);
 
-    /** Maximum gray releases evaluated per round. */
+    /** Maximum groups of gray releases evaluated per round. */
     private static final int MAX_OF_A_ROUND = 1_000;
 
     private static final int MAX_DETAIL_CHARACTERS = 500;
@@ -87,11 +93,13 @@ public final class GrayDriver {
             leadsSince = now;
         }
         boolean settled = !now.isBefore(since.plus(SETTLE));
-        List<GrayRelease> all = releases.running(MAX_OF_A_ROUND);
+        List<List<GrayRelease>> groups = releases.running(MAX_OF_A_ROUND);
+        List<GrayRelease> all = groups.stream().flatMap(List::stream).toList();
         running = all.size();
-        for (GrayRelease release : all) {
+        for (List<GrayRelease> group : groups) {
+            GrayRelease release = group.getFirst();
             try {
-                look(release, now, settled);
+                look(group, now, settled);
             } catch (GrayException | ConfigException | StoreException e) {
                 log.debug("Gray release {} of {} will be evaluated again", release.version(), release.item(), e);
             } catch (RuntimeException e) {
@@ -99,7 +107,7 @@ public final class GrayDriver {
                 log.error("Gray release {} of {} cannot be evaluated", release.version(), release.item(), e);
             }
         }
-        if (all.size() < MAX_OF_A_ROUND) {
+        if (groups.size() < MAX_OF_A_ROUND) {
             held.retain(all);
         }
     }
@@ -110,29 +118,48 @@ public final class GrayDriver {
         running = 0;
     }
 
-    private void look(GrayRelease release, Instant now, boolean settled) {
-        Count count = releases.count(release);
-        String fault = fault(release, count);
-        if (fault != null) {
-            act(release, Kind.ROLLED_BACK, fault);
+    private void look(List<GrayRelease> group, Instant now, boolean settled) {
+        boolean due = settled;
+        Set<ItemKey> idle = new HashSet<>();
+        Map<ItemKey, String> remarks = new HashMap<>();
+        Map<ItemKey, String> failures = new HashMap<>();
+        for (GrayRelease release : group) {
+            Count count = releases.count(release);
+            String fault = fault(release, count);
+            GrayJudge.Ruling ruling = fault == null
+                    ? judge.judge(release, held.baked(release))
+                    : new GrayJudge.Ruling(fault, true, false, null);
+            if (ruling.failure() != null) {
+                failures.put(release.item(), cut(ruling.failure()));
+            } else if (release.plan().automatic() && failures.isEmpty()) {
+                held.update(release, count, now);
+            }
+            if (ruling.idle()) {
+                idle.add(release.item());
+            }
+            GrayWarning.unreached(release, count, false).map(GrayWarning::message)
+                    .or(() -> Optional.ofNullable(ruling.verdict()))
+                    .ifPresent(remark -> remarks.put(release.item(), cut(remark)));
+            due &= !ruling.holds() && isDue(release, count, now);
+        }
+        if (!failures.isEmpty()) {
+            act(group.stream().filter(one -> failures.containsKey(one.item())).findFirst().orElseThrow(),
+                    Kind.ROLLED_BACK, failures);
             return;
         }
-        GrayJudge.Ruling ruling = judge.judge(release, held.baked(release));
-        if (ruling.failure() != null) {
-            act(release, Kind.ROLLED_BACK, cut(ruling.failure()));
-            return;
-        }
-        if (release.plan().automatic() && release.status() == Status.RUNNING && releases.isAsRestored(release)) {
+        GrayRelease first = group.getFirst();
+        if (first.plan().automatic() && first.status() == Status.RUNNING && releases.isAsRestored(first)) {
             // The backup may have been restored to undo this very release.
-            act(release, Kind.PAUSED, "A backup was restored");
+            act(first, Kind.PAUSED,
+                    group.stream().collect(Collectors.toMap(GrayRelease::item, _ -> "A backup was restored")));
             return;
         }
-        if (release.plan().automatic()) {
-            held.update(release, count, now);
-        }
-        if (settled && !ruling.holds() && isDue(release, count, now)) {
-            act(release, release.isAtLastStep() ? Kind.PROMOTED : Kind.ADVANCED,
-                    GrayWarning.unreached(release, count, false).map(GrayWarning::message).orElse(null));
+        List<GrayRelease> widened = settled ? AudienceChoice.next(group, idle, reports, now) : List.of();
+        if (!widened.isEmpty()) {
+            releases.replace(first, widened);
+        } else if (due) {
+            act(first, first.isAtLastStep() ? Kind.PROMOTED : Kind.ADVANCED,
+                    remarks);
         }
     }
 
@@ -168,21 +195,22 @@ public final class GrayDriver {
         return text.length() <= MAX_DETAIL_CHARACTERS ? text : text.substring(0, MAX_DETAIL_CHARACTERS);
     }
 
-    private void act(GrayRelease release, Kind kind, @Nullable String detail) {
+    private void act(GrayRelease release, Kind kind, Map<ItemKey, String> details) {
         var act = new AuditContext.Act(new Caller(release.startedBy(), Role.EDITOR, Caller.Means.NONE, ADDRESS, null),
                 "config.gray-release-" + kind.name().toLowerCase(Locale.ROOT).replace('_', '-'),
                 Map.of("namespace", release.item().namespace().value(), "item", release.item().name().value(),
                         "version", Long.toString(release.version())),
                 null);
         var _ = AuditContext.asStep(act.caller(), act.action(), () -> releases.apply(release.item(),
-                release.version(), release.number(), GrayEvent.AUTOMATIC, kind, detail));
+                release.version(), release.number(), GrayEvent.AUTOMATIC, kind, details));
         Counter counter = done.get(kind);
         if (counter != null) {
             counter.increment();
         }
         audit.record(act.caller(), act.action(), act.target(), "done");
         if (kind == Kind.ROLLED_BACK) {
-            log.warn("Gray release {} of {} is rolled back: {}", release.version(), release.item(), detail);
+            log.warn("Gray release {} of {} is rolled back: {}", release.version(), release.item(),
+                    details.get(release.item()));
         } else {
             log.info("Gray release {} of {} is {}", release.version(), release.item(),
                     kind.name().toLowerCase(Locale.ROOT));

@@ -8,15 +8,17 @@ import org.jspecify.annotations.Nullable;
 public interface GrayJudge {
 
     /** Has no objection to any release. */
-    GrayJudge NONE = (_, _) -> new Ruling(null, false);
+    GrayJudge NONE = (_, _) -> new Ruling(null, false, false, null);
 
     /**
      * What to do with a release.
      *
      * @param failure why it must be rolled back; null if it need not
      * @param holds whether it must not advance by itself yet
+     * @param idle whether its clients get no requests while others do
+     * @param verdict what is known, for the timeline
      */
-    record Ruling(@Nullable String failure, boolean holds) {}
+    record Ruling(@Nullable String failure, boolean holds, boolean idle, @Nullable String verdict) {}
 
     /** Judges a release whose current step has baked at a given time. */
     Ruling judge(GrayRelease release, Instant baked);

@@ -16,9 +16,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Encodes and decodes stored gray releases. Format version 1; a golden test guards the bytes. */
+/** Encodes and decodes stored gray releases. Only those with an audience have format 2. Golden tests guard the bytes. */
 final class GrayRecord {
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
 
     /** Stored for an absent percentage. */
     private static final int NOT_SAID = -1;
@@ -26,7 +26,9 @@ final class GrayRecord {
     private GrayRecord() {}
 
     static Value write(GrayRelease release) {
-        ValueWriter writer = new ValueWriter(VERSION).number(release.version()).number(release.baseVersion())
+        Audience audience = release.audience();
+        ValueWriter writer = new ValueWriter(audience == null ? 1 : VERSION).number(release.version())
+                .number(release.baseVersion())
                 .number(release.number()).choice(release.status()).text(release.startedBy())
                 .instant(release.startedAt()).number(release.step()).instant(release.stepSince());
         GrayPlan plan = release.plan();
@@ -45,6 +47,10 @@ final class GrayRecord {
                     .optionalText(event.detail()).number(count.clients()).number(count.applied())
                     .number(count.fetched()).number(count.failed()).number(count.unhealthy());
         }
+        if (audience != null) {
+            writer.text(audience.group()).octet(audience.step()).texts(new TreeSet<>(audience.clients()))
+                    .octet(audience.percentage()).number(audience.known());
+        }
         return writer.toValue();
     }
 
@@ -58,9 +64,15 @@ final class GrayRecord {
         long version = reader.number("version");
         GrayRelease release = new GrayRelease(item, version, reader.number("baseVersion"), reader.number("number"),
                 reader.choice("status", Status.class), reader.text("startedBy"), reader.instant("startedAt"),
-                (int) reader.number("step"), reader.instant("stepSince"), plan(reader), timeline(version, reader));
+                (int) reader.number("step"), reader.instant("stepSince"), plan(reader), timeline(version, reader),
+                reader.version() == 1 ? null : audience(reader));
         reader.end();
         return release;
+    }
+
+    private static Audience audience(ValueReader reader) {
+        return new Audience(reader.text("group"), reader.octet("step"), Set.copyOf(reader.texts("clients")),
+                reader.octet("percentage"), (int) reader.number("known"));
     }
 
     private static GrayPlan plan(ValueReader reader) {

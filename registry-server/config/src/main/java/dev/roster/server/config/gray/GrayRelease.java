@@ -2,6 +2,7 @@ package dev.roster.server.config.gray;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent.Kind;
 import java.time.Duration;
@@ -23,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  * @param stepSince when the current bake time began: at the step, or on resumption
  * @param plan its steps and thresholds
  * @param timeline its events, oldest first, at most {@value #MAX_EVENTS}
+ * @param audience the clients that it reaches if the default plan has started it; null if its steps select them
  */
 public record GrayRelease(ItemKey item, long version, long baseVersion, long number, Status status, String startedBy,
-        Instant startedAt, int step, Instant stepSince, GrayPlan plan, List<GrayEvent> timeline) {
+        Instant startedAt, int step, Instant stepSince, GrayPlan plan, List<GrayEvent> timeline,
+        @Nullable Audience audience) {
 
     /** Maximum events. Room for all steps and the end is reserved, however often the release is paused. */
     public static final int MAX_EVENTS = 100;
@@ -50,6 +53,32 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
         timeline = List.copyOf(timeline);
     }
 
+    static GrayRelease started(ItemKey item, ReleaseEntry staged, long baseVersion, GrayPlan plan,
+            @Nullable Audience audience) {
+        Instant now = staged.publishedAt();
+        GrayEvent start = new GrayEvent(now, staged.publishedBy(), Kind.STARTED, 1, staged.comment(),
+                Count.none(staged.version()));
+        return new GrayRelease(item, staged.version(), baseVersion, 1,
+                Status.RUNNING, staged.publishedBy(), now, 1, now, plan, List.of(start), audience);
+    }
+
+    /** Returns what it has in common with the releases that advance and end together with it. */
+    String group() {
+        return audience == null ? item + "/" + version : audience.group();
+    }
+
+    GrayRelease with(Audience next, Instant now) {
+        return new GrayRelease(item, version, baseVersion, number, status, startedBy, startedAt, step, now, plan,
+                timeline, next);
+    }
+
+    /** Returns it with steps that wait until a client has tried the version. */
+    GrayRelease needingClient() {
+        return new GrayRelease(item, version, baseVersion, number, status, startedBy, startedAt, step, stepSince,
+                new GrayPlan(plan.steps, plan.automatic, 1, plan.maxErrorPercentage, plan.maxUnhealthyPercentage),
+                timeline, audience);
+    }
+
     /** Returns whether the version is live for the selected clients. */
     public boolean isActive() {
         return status == Status.RUNNING || status == Status.PAUSED;
@@ -66,6 +95,11 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
 
     /** Returns whether any step so far selects a client. Steps are cumulative, so advancing never drops one. */
     boolean reaches(GrayClient client) {
+        if (audience != null) {
+            String instance = client.instance();
+            return isActive() && instance != null
+                    && (audience.includes(instance) || client.isAmong(audience.clients()));
+        }
         String salt = item + "/" + version;
         return isActive() && !client.equals(GrayClient.UNKNOWN)
                 && plan.steps().subList(0, step).stream().anyMatch(one -> one.adds(client, salt));
@@ -90,7 +124,7 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
         };
         boolean bakesAnew = event.kind() == Kind.ADVANCED || event.kind() == Kind.RESUMED;
         return new GrayRelease(item, version, baseVersion, number + 1, next, startedBy, startedAt, event.step(),
-                bakesAnew ? event.at() : stepSince, plan, events);
+                bakesAnew ? event.at() : stepSince, plan, events, audience);
     }
 
     /**

@@ -11,6 +11,7 @@ import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.PendingChange;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
@@ -37,6 +38,7 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.RestoreMark;
@@ -47,13 +49,17 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Starts, advances, ends and reads gray releases. Thread-safe; writes block on the store. Every change is one
- * transaction that fails if the gray release was changed concurrently.
+ * transaction that fails if the gray release was changed concurrently. The releases that a default plan has started
+ * together are always changed together.
  */
 public final class GrayReleases {
 
@@ -96,7 +102,7 @@ public final class GrayReleases {
         releases.commit(view -> {
             return new ChangePlan(caller.name(), List.of(new ItemChange.Stage(item, expectedVersion, publication)),
                     List.of(),
-                    versions -> begin(view, caller.name(), item, versions.getFirst(), plan, made));
+                    versions -> begin(view, item, versions.getFirst(), plan, made));
         });
         return made.getFirst();
     }
@@ -113,18 +119,15 @@ public final class GrayReleases {
             GrayPlan plan) {
         List<GrayRelease> made = new ArrayList<>();
         changeSets.stage(caller, changeSet, expectedVersion, item.name(),
-                (view, staged) -> begin(view, caller.name(), item, staged, plan, made));
+                (view, staged) -> begin(view, item, staged, plan, made));
         return made.getFirst();
     }
 
     /** Returns the operations that start a gray release, and replaces an earlier attempt's result in {@code made}. */
-    private List<Operation> begin(ReadView view, String author, ItemKey item, ReleaseEntry staged, GrayPlan plan,
+    private static List<Operation> begin(ReadView view, ItemKey item, ReleaseEntry staged, GrayPlan plan,
             List<GrayRelease> made) {
-        Instant now = clock.instant();
-        long version = staged.version();
-        GrayRelease release = new GrayRelease(item, version, new ConfigView(view).getRelease(item).entry().version(),
-                1, Status.RUNNING, author, now, 1, now, plan, List.of(
-                        new GrayEvent(now, author, Kind.STARTED, 1, staged.comment(), Count.none(version))));
+        GrayRelease release = GrayRelease.started(item, staged, new ConfigView(view).getRelease(item).entry().version(),
+                plan, null);
         made.clear();
         made.add(release);
         return List.of(new PutKey(GrayMark.of(item), GrayRecord.write(release)));
@@ -183,6 +186,29 @@ public final class GrayReleases {
                 .sorted(Comparator.comparingLong(stored -> -stored.modified().value()))
                 .filter(stored -> caller.may(Role.READER, GrayKeys.item(stored.key()).place())).limit(limit)
                 .map(stored -> GrayRecord.read(GrayKeys.item(stored.key()), stored)).toList();
+    }
+
+    /** Returns the other running releases of a release's group that the caller may read. */
+    public List<GrayRelease> together(Caller caller, GrayRelease release) {
+        return others(store.view(), release).stream().filter(one -> caller.may(Role.READER, one.item().place()))
+                .toList();
+    }
+
+    private static List<GrayRelease> others(ReadView view, GrayRelease release) {
+        return release.audience() == null
+                ? List.of()
+                : PendingChange.all(view, release.item().namespace()).stream()
+                        .filter(one -> one.group().equals(release.group()) && !one.item().equals(release.item()))
+                        .flatMap(one -> GrayView.active(view, one.item()).stream()).toList();
+    }
+
+    /** Replaces the releases of a group, unless it has changed since the given one was read. */
+    void replace(GrayRelease seen, List<GrayRelease> group) {
+        ReadView view = store.view();
+        if (GrayView.active(view, seen.item()).filter(seen::equals).isPresent()) {
+            Outcome.await(
+                    store.commit(new Txn(List.of(unchanged(view, seen.item())), operations(view, group), List.of())));
+        }
     }
 
     /** Returns whether a gray release has had no event since a backup brought it back. */
@@ -250,71 +276,97 @@ public final class GrayReleases {
         Publication.checkComment(comment);
         Emergency onCall = Emergency.toUndo(caller, item.namespace(), List.of(item.place()),
                 caller.may(Role.EDITOR, item.place()) ? null : comment, "comment");
-        return change(item, version, expectedNumber, caller.name(), Kind.ABORTED, comment, onCall);
+        return change(item, version, expectedNumber, caller.name(), Kind.ABORTED, details(item, comment), onCall);
     }
 
     private GrayRelease act(Caller caller, ItemKey item, long version, long expectedNumber, Kind kind,
             @Nullable String comment) {
         caller.require(Role.EDITOR, item.place());
         Publication.checkComment(comment);
-        return apply(item, version, expectedNumber, caller.name(), kind, comment);
+        if (kind != Kind.PAUSED) {
+            ReadView view = Outcome.await(store.linearizableView());
+            find(view, item, version).ifPresent(
+                    release -> others(view, release).forEach(one -> caller.require(Role.EDITOR, one.item().place())));
+        }
+        return apply(item, version, expectedNumber, caller.name(), kind, details(item, comment));
     }
 
-    /** Returns the active gray releases from the local replica. */
-    List<GrayRelease> running(int limit) {
-        return store.view().read(GrayMark.all(), limit).keys().stream()
-                .map(stored -> GrayRecord.read(GrayMark.item(stored.key()), stored)).toList();
+    private static Map<ItemKey, String> details(ItemKey item, @Nullable String comment) {
+        return comment == null ? Map.of() : Map.of(item, comment);
+    }
+
+    /** Returns the active gray releases from the local replica, in whole groups. */
+    List<List<GrayRelease>> running(int maxGroups) {
+        Map<String, List<GrayRelease>> groups = new LinkedHashMap<>();
+        store.view().scan(GrayMark.all(), stored -> {
+            GrayRelease release = GrayRecord.read(GrayMark.item(stored.key()), stored);
+            if (groups.size() < maxGroups || groups.containsKey(release.group())) {
+                groups.computeIfAbsent(release.group(), _ -> new ArrayList<>()).add(release);
+            }
+            return true;
+        });
+        return List.copyOf(groups.values());
     }
 
     /**
      * Applies an event to a gray release.
      *
      * @param author in whose name
+     * @param details for the timelines, by item, because one may quote a document that readers of the others may not read
      * @throws GrayException if it has another number, or its status does not allow the event
      * @throws ConfigException if it cannot be published
      */
     GrayRelease apply(ItemKey item, long version, long expectedNumber, String author, Kind kind,
-            @Nullable String detail) {
+            Map<ItemKey, String> details) {
         return kind == Kind.PROMOTED
-                ? publish(item, version, expectedNumber, author, detail)
-                : change(item, version, expectedNumber, author, kind, detail, null);
+                ? publish(item, version, expectedNumber, author, details)
+                : change(item, version, expectedNumber, author, kind, details, null);
     }
 
     private GrayRelease change(ItemKey item, long version, long expectedNumber, String author, Kind kind,
-            @Nullable String detail, @Nullable Emergency onCall) {
-        ReadView view = Outcome.await(store.linearizableView());
-        GrayRelease next = next(view, item, version, expectedNumber, author, kind, detail);
-        List<Operation> operations = new ArrayList<>(operations(view, next));
-        if (onCall != null) {
-            operations.add(Emergencies.ofStop(view, item, version, onCall, clock.instant()));
-        }
-        boolean done = Outcome.await(store.commit(new Txn(List.of(unchanged(view, item)), operations,
-                List.of()))).succeeded();
-        if (!done) {
-            throw changed(Outcome.await(store.linearizableView()), item, version);
-        }
-        return next;
+            Map<ItemKey, String> details, @Nullable Emergency onCall) {
+        return OptimisticChange.byThePresent(store, view -> {
+            List<GrayRelease> next = next(view, item, version, expectedNumber, author, kind, details);
+            List<Operation> operations = operations(view, next);
+            if (onCall != null) {
+                operations.add(Emergencies.ofStop(view, item, version, onCall, clock.instant()));
+            }
+            return Outcome.await(store.commit(new Txn(List.of(unchanged(view, item)), operations, List.of())))
+                    .succeeded()
+                            ? Optional.of(next.getFirst())
+                            : Optional.<GrayRelease>empty();
+        }).orElseThrow(() -> changed(store.view(), item, version));
     }
 
     private GrayRelease publish(ItemKey item, long version, long expectedNumber, String author,
-            @Nullable String comment) {
+            Map<ItemKey, String> details) {
         List<GrayRelease> made = new ArrayList<>();
         releases.commit(view -> {
-            GrayRelease next = next(view, item, version, expectedNumber, author, Kind.PROMOTED, comment);
+            List<GrayRelease> next = next(view, item, version, expectedNumber, author, Kind.PROMOTED, details);
             made.clear();
-            made.add(next);
+            made.addAll(next);
             // The driver's remark belongs in the timeline, not in the comment of the version.
             boolean automatic = author.equals(GrayEvent.AUTOMATIC);
-            return new ChangePlan(automatic ? next.startedBy() : author,
-                    List.of(new ItemChange.Promote(item, next.baseVersion(), version, automatic ? null : comment)),
-                    List.of(unchanged(view, item)), versions -> operations(view, next))
+            return new ChangePlan(automatic ? next.getFirst().startedBy() : author,
+                    next.stream().map(one -> promotion(view, one, automatic ? null : details.get(item))).toList(),
+                    List.of(unchanged(view, item)), _ -> operations(view, next), ChangePlan.Size.PARTS)
                     .exempt(WriteRules.Exemption.GRAY_PROMOTION);
         });
         return made.getFirst();
     }
 
-    private GrayRelease next(ReadView view, ItemKey item, long version, long expectedNumber, String author, Kind kind,
-            @Nullable String detail) {
+    /** Under a default plan, the version keeps the comment that it was published with, such as its commit. */
+    private static ItemChange promotion(ReadView view, GrayRelease release, @Nullable String comment) {
+        return new ItemChange.Promote(release.item(), release.baseVersion(), release.version(),
+                comment != null || release.audience() == null
+                        ? comment
+                        : new ConfigView(view).getRelease(release.item(), release.version()).entry().comment());
+    }
+
+    /** Returns a release after an event, followed by the others of its group. */
+    private List<GrayRelease> next(ReadView view, ItemKey item, long version, long expectedNumber, String author,
+            Kind kind,
+            Map<ItemKey, String> details) {
         GrayRelease release = find(view, item, version)
                 .orElseThrow(() -> new GrayReleaseNotFoundException(item, version));
         if (release.number() != expectedNumber) {
@@ -322,8 +374,14 @@ public final class GrayReleases {
         }
         check(release, kind);
         int step = kind == Kind.ADVANCED ? release.step() + 1 : release.step();
-        Count stored = count(release).with(StateCounts.NONE);
-        return release.after(new GrayEvent(clock.instant(), author, kind, step, detail, stored));
+        Instant now = clock.instant();
+        return Stream.concat(Stream.of(release), others(view, release).stream()).map(one -> {
+            Count stored = count(one).with(StateCounts.NONE);
+            String detail = details.get(one.item());
+            return one.after(kind == Kind.ROLLED_BACK && detail == null
+                    ? new GrayEvent(now, author, Kind.ABORTED, step, "Another item of the same change failed", stored)
+                    : new GrayEvent(now, author, kind, step, detail, stored));
+        }).toList();
     }
 
     private static void check(GrayRelease release, Kind kind) {
@@ -339,14 +397,23 @@ public final class GrayReleases {
         }
     }
 
-    /** Returns the operations that store a gray release. An ended one moves to the history, evicting the oldest. */
-    private static List<Operation> operations(ReadView view, GrayRelease next) {
-        ItemKey item = next.item();
-        if (next.isActive()) {
-            return List.of(new PutKey(GrayMark.of(item), GrayRecord.write(next)));
-        }
+    private static List<Operation> operations(ReadView view, List<GrayRelease> group) {
         List<Operation> operations = new ArrayList<>();
-        operations.add(new DeleteKeys(GrayMark.of(item)));
+        for (GrayRelease next : group) {
+            if (next.isActive()) {
+                operations.add(new PutKey(GrayMark.of(next.item()), GrayRecord.write(next)));
+            } else {
+                operations.add(new DeleteKeys(GrayMark.of(next.item())));
+                operations.addAll(archive(view, next));
+            }
+        }
+        return operations;
+    }
+
+    /** Returns the operations that put an ended release into the history, evicting the oldest. */
+    static List<Operation> archive(ReadView view, GrayRelease next) {
+        ItemKey item = next.item();
+        List<Operation> operations = new ArrayList<>();
         operations.add(new PutKey(GrayKeys.ended(item, next.version()), GrayRecord.write(next)));
         List<KeyValue> ended = view.read(GrayKeys.allEnded(item), KEPT + 1).keys();
         if (ended.size() >= KEPT) {

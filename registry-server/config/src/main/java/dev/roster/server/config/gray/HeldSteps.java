@@ -43,6 +43,11 @@ final class HeldSteps {
 
     /** Returns whether too few clients have tried the version for an automatic step. */
     boolean lacksClients(GrayRelease release, Count count) {
+        if (release.audience() != null && count.states().untriedByOverride() > 0
+                && count.states().untriedByRestart() == 0) {
+            // Editing a default that a profile overrides is an everyday change, which no client could ever try.
+            return false;
+        }
         return !release.plan().isMetBy(count) || (count.tried() == 0 && find(release).isPresent());
     }
 

@@ -14,7 +14,8 @@
  * change
  * <li>{@code config/gray-ended/<namespace>/<item>/<version, 16 hexadecimal digits>}: one that has ended
  * </ul>
- * Values are records of {@link dev.roster.server.store.ValueWriter}, version 1.
+ * Values are records of {@link dev.roster.server.store.ValueWriter}, version 1, or 2 with an
+ * {@link dev.roster.server.config.gray.Audience}.
  *
  * <p>Limits: see {@link dev.roster.server.config.gray.GrayRelease.GrayPlan},
  * {@link dev.roster.server.config.gray.GrayStep} and {@link dev.roster.server.config.gray.GrayClient};

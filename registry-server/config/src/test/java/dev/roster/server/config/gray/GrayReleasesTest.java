@@ -409,7 +409,8 @@ class GrayReleasesTest {
                 new GrayPlan(List.of(new GrayStep(Set.of("a"), List.of("10.0.0.0/8"), Map.of("l", "v"), null, BAKE)),
                         true, 3, 2, 1),
                 List.of(new GrayEvent(Instant.ofEpochSecond(1), "ann", Kind.STARTED, 1, "why",
-                        new dev.roster.server.config.delivery.Adoption.Count(5, 1, 2, 3, 4, 5))));
+                        new dev.roster.server.config.delivery.Adoption.Count(5, 1, 2, 3, 4, 5))),
+                null);
         String golden = "010a08020752554e4e494e4703616e6e02000204000106040201010161010a31302e302e302e302f3801016c01760178"
                 + "0001020003616e6e0753544152544544020103776879020406080a";
 

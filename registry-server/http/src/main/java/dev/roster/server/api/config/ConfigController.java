@@ -109,9 +109,10 @@ final class ConfigController {
                         .getFirst());
         ResponseEntity<ConfigItem> answer = answer(published.first() ? HttpStatus.CREATED : HttpStatus.OK, caller,
                 published.release());
+        PublishedConfig body = PublishedConfig.of(Objects.requireNonNull(answer.getBody()),
+                ConfigChecks.hints(publication).stream().map(ConfigRecords::hint).toList());
         return ResponseEntity.status(answer.getStatusCode()).headers(answer.getHeaders())
-                .body(PublishedConfig.of(Objects.requireNonNull(answer.getBody()),
-                        ConfigChecks.hints(publication).stream().map(ConfigRecords::hint).toList()));
+                .body(published.release().entry().action() == ReleaseEntry.Action.STAGED ? body.asStaged() : body);
     }
 
     @PostMapping(path = "/{item}/rollback", consumes = MediaType.APPLICATION_JSON_VALUE)

@@ -4,6 +4,7 @@ import dev.roster.api.config.GitCommit;
 import dev.roster.api.config.GitFailure;
 import dev.roster.api.config.GitOverride;
 import dev.roster.api.config.GitRemark;
+import dev.roster.api.config.GitRollout;
 import dev.roster.api.config.GitSourceRequest;
 import dev.roster.api.config.GitStatus;
 import dev.roster.server.config.git.AppliedCommit;
@@ -79,7 +80,11 @@ final class GitRecords {
                         : status.overrides().stream()
                                 .map(one -> new GitOverride(one.item().value(), one.flag(), one.by(), one.reason(),
                                         one.at()))
-                                .toList());
+                                .toList(),
+                status.unreleased().isEmpty()
+                        ? null
+                        : status.unreleased().stream()
+                                .map(one -> new GitRollout(one.item().value(), one.version(), one.running())).toList());
     }
 
     private static GitFailure failure(Failure failure) {

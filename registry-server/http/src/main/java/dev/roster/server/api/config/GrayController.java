@@ -149,6 +149,7 @@ final class GrayController {
     private GrayRelease describe(Caller caller, dev.roster.server.config.gray.GrayRelease release) {
         var count = releases.count(release);
         return GrayRecords.release(caller, release, count, warnings,
-                analysis.of(caller, release, count, warnings.bakingSince(release)));
+                analysis.of(caller, release, count, warnings.bakingSince(release)),
+                releases.together(caller, release).stream().map(one -> one.item().name().value()).toList());
     }
 }

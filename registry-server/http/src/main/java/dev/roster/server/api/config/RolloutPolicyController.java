@@ -2,16 +2,21 @@ package dev.roster.server.api.config;
 
 import dev.roster.api.rollout.RolloutSettings;
 import dev.roster.api.rollout.RolloutSettingsRequest;
+import dev.roster.api.rollout.RolloutStep;
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.rollout.analysis.MetricQueries;
+import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
@@ -30,9 +35,11 @@ import org.springframework.web.bind.annotation.RestController;
 @RequestMapping("/api/v1/namespaces/{namespace}/rollout-policy")
 final class RolloutPolicyController {
     private final NamespaceRules rules;
+    private final MetricQueries queries;
     private final ReadFence fence;
 
-    RolloutPolicyController(NamespaceRules rules, ReadFence fence) {
+    RolloutPolicyController(NamespaceRules rules, MetricQueries queries, ReadFence fence) {
+        this.queries = queries;
         this.rules = rules;
         this.fence = fence;
     }
@@ -55,10 +62,26 @@ final class RolloutPolicyController {
         RolloutPolicy wanted = new RolloutPolicy(Boolean.TRUE.equals(request.automaticUndo()),
                 Objects.requireNonNullElse(request.minRequests(), 0), Boolean.TRUE.equals(request.waitForCapacity()),
                 Boolean.TRUE.equals(request.manualPromotion()),
-                Objects.requireNonNullElse(request.deadline(), RolloutPolicy.DEFAULT.deadline()), 0);
+                Objects.requireNonNullElse(request.deadline(), RolloutPolicy.DEFAULT.deadline()),
+                Objects.requireNonNullElse(request.defaultSteps(), List.<RolloutStep>of()).stream()
+                        .map(RolloutPolicyController::step).toList(),
+                request.query(), 0);
+        caller.require(Role.ADMIN, AccessScope.of(where));
+        String query = wanted.query();
+        if (query != null && !query.equals(rules.rolloutPolicy(caller, where).query())) {
+            queries.validate(where, query);
+        }
         RolloutPolicy set = VersionTag.change(ifMatch, () -> rules.rolloutPolicy(caller, where).number(),
                 seen -> rules.set(caller, where, seen == null ? 0 : seen, wanted));
         return respond(fence.current(), set);
+    }
+
+    private static RolloutPolicy.Step step(@Nullable RolloutStep sent) {
+        if (sent == null || sent.percentage() == null) {
+            throw new InvalidArgumentException("defaultSteps.percentage", null, "1 to 100");
+        }
+        return new RolloutPolicy.Step(sent.percentage(),
+                Objects.requireNonNullElse(sent.bake(), RolloutPolicy.Step.DEFAULT_BAKE));
     }
 
     private static ResponseEntity<RolloutSettings> respond(long revision, RolloutPolicy policy) {
@@ -67,6 +90,8 @@ final class RolloutPolicyController {
             response.eTag(VersionTag.of(policy.number()));
         }
         return response.body(new RolloutSettings(policy.automaticUndo(), policy.minRequests(), policy.waitForCapacity(),
-                policy.manualPromotion(), policy.deadline(), policy.number()));
+                policy.manualPromotion(), policy.deadline(),
+                policy.defaultSteps().stream().map(step -> new RolloutStep(step.percentage(), step.bake())).toList(),
+                policy.query(), policy.number()));
     }
 }

@@ -64,7 +64,11 @@ final class FlagController {
     ResponseEntity<Void> setState(Caller caller, @PathVariable String namespace, @PathVariable String set,
             @PathVariable String flag, @RequestBody FlagStateRequest request) {
         long revision = states.set(caller, new NamespaceName(namespace), set, FlagSet.fromSegment(flag), request);
-        return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(revision)).build();
+        ResponseEntity.HeadersBuilder<?> response = ResponseEntity.noContent().header(RevisionHeader.NAME,
+                Long.toString(revision));
+        states.stagedAt(new NamespaceName(namespace), set, revision)
+                .ifPresent(version -> response.header("Roster-Gray-Release", Long.toString(version)));
+        return response.build();
     }
 
     @PostMapping(path = "/flag-sets/{set}/uses", consumes = MediaType.APPLICATION_JSON_VALUE)

@@ -30,7 +30,7 @@ public final class GrayRecords {
 
     /** Returns a gray release with its current adoption and warnings. */
     public static GrayRelease release(Caller caller, dev.roster.server.config.gray.GrayRelease release, Count count,
-            GrayWarnings warnings, @Nullable RolloutAnalysis analysis) {
+            GrayWarnings warnings, @Nullable RolloutAnalysis analysis, List<String> together) {
         GrayPlan plan = release.plan();
         return new GrayRelease(release.item().namespace().value(), release.item().name().value(), release.version(),
                 release.baseVersion(), release.number(), GrayRelease.Status.valueOf(release.status().name()),
@@ -40,7 +40,7 @@ public final class GrayRecords {
                 release.timeline().stream().map(GrayRecords::event).toList(),
                 warnings.of(caller, release, count).stream().map(one -> new GrayWarning(one.code(), one.step(),
                         one.message(), one.instances(), one.blocking())).toList(),
-                analysis);
+                analysis, together.isEmpty() ? null : together);
     }
 
     /** Returns the adoption counts of a version. */

@@ -1,35 +1,59 @@
 package dev.roster.server.rollout.analysis;
 
 import dev.roster.api.rollout.RolloutAnalysis;
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.PendingChange;
 import dev.roster.server.config.RolloutPolicy;
+import dev.roster.server.config.delivery.Adoption;
 import dev.roster.server.config.delivery.Adoption.Count;
+import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.config.gray.Audience;
 import dev.roster.server.config.gray.GrayJudge;
 import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.registry.InstanceId;
+import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.RegistryView;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Judges gray releases, in each service that uses the item, and applies the namespace's policy. Thread-safe; blocks on other members. */
 public final class GrayAnalysis implements GrayJudge {
+    private static final Duration DRIVER_LAG = Duration.ofSeconds(3);
+    /** Once the other instances have served so many requests, the default plan waits until the chosen ones serve some. */
+    private static final int BUSY_REQUESTS = 20;
+
     private final Store store;
     private final ServedRequests requests;
+    private final DeliveryReports reports;
+    private final MetricQueries queries;
     private final Stalls stalls;
     private final InstantSource clock;
 
-    public GrayAnalysis(Store store, ServedRequests requests, Stalls stalls, InstantSource clock) {
+    public GrayAnalysis(Store store, ServedRequests requests, DeliveryReports reports, MetricQueries queries,
+            Stalls stalls, InstantSource clock) {
         this.store = store;
         this.requests = requests;
+        this.reports = reports;
+        this.queries = queries;
         this.stalls = stalls;
         this.clock = clock;
     }
 
-    private record Result(Judgement judgement, RolloutAnalysis analysis) {}
+    private record Result(Judgement judgement, RolloutAnalysis analysis, boolean idle) {}
 
     @Override
     public Ruling judge(GrayRelease release, Instant baked) {
@@ -39,7 +63,9 @@ public final class GrayAnalysis implements GrayJudge {
                 item.name().value(), Long.toString(release.version()), release.step(), mark.modified().value(),
                 result.analysis)));
         return new Ruling(result.judgement.failed() ? result.judgement.message() : null,
-                result.judgement.kind() == Judgement.Kind.SUSPECT || result.analysis.waitingFor() != null);
+                result.judgement.kind() == Judgement.Kind.SUSPECT || result.analysis.waitingFor() != null, result.idle,
+                (result.judgement.kind() == Judgement.Kind.HEALTHY ? "Requests are healthy: " : "Not judged: ")
+                        + result.analysis.message());
     }
 
     /**
@@ -54,10 +80,22 @@ public final class GrayAnalysis implements GrayJudge {
         }
         Result result = analyse(release, bakingSince.plus(release.bake()));
         RolloutAnalysis analysis = result.analysis;
+        if (analysis.waitingFor() == null && result.judgement.kind().compareTo(Judgement.Kind.SUSPECT) < 0
+                && count.tried() >= release.plan().minClients() && isOverdueInGroup(release, bakingSince)) {
+            analysis = new RolloutAnalysis(analysis.verdict(), analysis.message(), "other_items", analysis.deadline());
+        }
         return result.judgement.kind() == Judgement.Kind.HEALTHY && count.tried() == 0 && count.states().untried() > 0
                 ? new RolloutAnalysis(Judgement.NO_REQUESTS.verdict(), "No client has tried the changed values",
                         analysis.waitingFor(), analysis.deadline())
                 : analysis;
+    }
+
+    private boolean isOverdueInGroup(GrayRelease release, Instant bakingSince) {
+        Audience audience = release.audience();
+        return audience != null && release.status() == GrayRelease.Status.RUNNING
+                && clock.instant().isAfter(bakingSince.plus(release.bake()).plus(DRIVER_LAG))
+                && PendingChange.all(store.view(), release.item().namespace()).stream()
+                        .filter(one -> one.group().equals(audience.group())).count() > 1;
     }
 
     private Result analyse(GrayRelease release, Instant baked) {
@@ -71,12 +109,20 @@ public final class GrayAnalysis implements GrayJudge {
                     ? judgement
                     : new Judgement(judgement.kind(), judgement.message() + " (service " + one.getKey().name() + ")");
         }).reduce(Judgement::orWorse).orElse(Judgement.NO_REQUESTS);
-        long stepAge = Duration.between(release.stepSince(), clock.instant()).toMillis();
-        long served = gathered.services().values().stream()
-                .mapToLong(one -> one.candidate().since(stepAge).total().calls()).sum();
+        MetricQueries.Result metrics = metrics(release, policy.query());
+        worst = metrics.addTo(worst);
+
         boolean automatic = release.plan().automatic() && release.status() == GrayRelease.Status.RUNNING;
         String waitingFor = null;
-        if (automatic && served < policy.minRequests()) {
+        // A commit may also change files that no application reads.
+        boolean expectsRequests = release.audience() == null || release.plan().minClients() > 0;
+        boolean idle = release.audience() != null && servedSince(gathered, release.startedAt()) == 0
+                && servedSince(requests.ofItem(new Change.Gray(release.item(), release.baseVersion()), release.item()),
+                        release.startedAt()) >= BUSY_REQUESTS;
+        if (automatic && metrics.holds()) {
+            waitingFor = "metrics";
+        } else if (automatic && expectsRequests
+                && (idle || servedSince(gathered, release.stepSince()) < policy.minRequests())) {
             waitingFor = "requests";
         } else if (automatic && policy.manualPromotion() && release.isAtLastStep()) {
             waitingFor = "approval";
@@ -85,6 +131,38 @@ public final class GrayAnalysis implements GrayJudge {
                 ? ""
                 : ". No response from " + String.join(", ", gathered.unheard());
         return new Result(worst, new RolloutAnalysis(worst.verdict(), worst.message() + unheard, waitingFor,
-                automatic ? baked.plus(policy.deadline()) : null));
+                automatic ? baked.plus(policy.deadline()) : null), idle);
+    }
+
+    private long servedSince(ServedRequests.Gathered gathered, Instant time) {
+        long age = Duration.between(time, clock.instant()).toMillis();
+        return gathered.services().values().stream().mapToLong(one -> one.candidate().since(age).total().calls()).sum();
+    }
+
+    /** Clients of other protocols do not report, so without reports the item is taken to be named for its service. */
+    private MetricQueries.Result metrics(GrayRelease release, @Nullable String query) {
+        if (query == null) {
+            return MetricQueries.Result.NONE;
+        }
+        ItemKey item = release.item();
+        DeliveryReports.Subscribers all = reports.subscribers(item);
+        List<Adoption.Client> reached = all.healthy().stream()
+                .filter(one -> !all.complete() || one.report().applied() == release.version()).toList();
+        Set<String> services = reached.stream().flatMap(one -> Stream.ofNullable(one.application()))
+                .collect(Collectors.toSet());
+        List<Optional<String>> hosts = reached.stream().map(one -> host(item.namespace(), one)).toList();
+        return queries.check(query, new MetricQueries.Target(item.namespace(),
+                services.isEmpty() ? Set.of(item.name().value()) : services, Set.of(),
+                all.complete() && hosts.stream().allMatch(Optional::isPresent)
+                        ? hosts.stream().flatMap(Optional::stream).collect(Collectors.toSet())
+                        : Set.of()),
+                release.startedAt());
+    }
+
+    private Optional<String> host(NamespaceName namespace, Adoption.Client client) {
+        return Optional.ofNullable(client.service()).filter(ServiceName::isValid)
+                .map(name -> new InstanceKey(new ServiceKey(namespace, new ServiceName(name)),
+                        new InstanceId(client.id())))
+                .flatMap(new RegistryView(store.view())::findInstance).map(one -> one.registration().endpoint().host());
     }
 }

@@ -9,6 +9,7 @@ import dev.roster.api.rollout.RolloutAnalysis;
 import dev.roster.routing.CanaryPlan;
 import dev.roster.routing.RoutingRules;
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.Emergency;
 import dev.roster.server.config.NamespaceRules;
@@ -70,6 +71,12 @@ public final class Canaries {
                 judged.sample().baseline().summary(), judged.unheard(), judged.analysis());
     }
 
+    /** Returns the running and ended canaries of a namespace that the caller may read. */
+    public List<CanaryState> list(Caller caller, NamespaceName namespace) {
+        return store.view().read(CanaryState.keys(namespace), Integer.MAX_VALUE).keys().stream().map(CanaryState::read)
+                .filter(state -> caller.may(Role.READER, state.service().place())).toList();
+    }
+
     private static CanaryStatus status(ReadView view, CanaryPlan plan, CanaryState state, CanaryReason reason,
             CallSummary canary,
             CallSummary baseline, List<String> unheard, @Nullable RolloutAnalysis analysis) {
@@ -80,7 +87,7 @@ public final class Canaries {
     }
 
     /**
-     * Overrides the analysis, for an editor of the routing item; a user who is on call may roll back. Promoting skips the reviewed steps, so it takes an
+     * Overrides the analysis, for an editor of the routing item; a user who is on call may roll back. Promoting and advancing skip reviewed steps, so they take an
      * admin where review is required.
      *
      * @return the revision of the change
@@ -95,14 +102,15 @@ public final class Canaries {
         Emergency onCall = Emergency.toUndo(caller, service.namespace(), List.of(item),
                 caller.may(Role.EDITOR, item) ? null : request.emergency());
         if (action == null) {
-            throw new InvalidArgumentException("action", null, "promote, roll_back or restart");
+            throw new InvalidArgumentException("action", null, "promote, roll_back, restart, pause, resume or advance");
         }
         if (request.version() == null) {
             throw new InvalidArgumentException("version", null, "the version of the canary");
         }
         AuditContext.rename("canary." + action.name().toLowerCase(Locale.ROOT).replace('_', '-'));
         return OptimisticChange.byThePresent(store, view -> {
-            if (action == CanaryAction.PROMOTE && NamespaceRules.read(view, service.namespace()).reviewRequired()) {
+            if ((action == CanaryAction.PROMOTE || action == CanaryAction.ADVANCE)
+                    && NamespaceRules.read(view, service.namespace()).reviewRequired()) {
                 caller.require(Role.ADMIN, AccessScope.of(service.namespace()));
             }
             CanaryPlan plan = plan(view, service);
@@ -110,13 +118,14 @@ public final class Canaries {
             if (!state.version().equals(request.version())) {
                 throw conflict("The canary of " + service + " is version " + state.version() + ". Review it first");
             }
-            CanaryState next = action == CanaryAction.RESTART
-                    ? CanaryState.atStep(service, plan, 1, clock.instant(), caller.name())
-                    : state.end(action == CanaryAction.PROMOTE, CanaryReason.MANUAL,
-                            judge.judge(view, plan, state).sample(), clock.instant(), caller.name());
+            CanaryState next = after(view, plan, state, action, caller.name());
             AuditContext.note("canary " + service, state.share().text(), next.share().text());
             List<Operation> writes = new ArrayList<>(
-                    List.of(new Operation.PutKey(CanaryState.key(service), next.write())));
+                    List.of(CanaryPause.store(service, action == CanaryAction.PAUSE
+                            || (action == CanaryAction.ADVANCE && CanaryPause.holds(view, state)))));
+            if (!next.equals(state)) {
+                writes.add(new Operation.PutKey(CanaryState.key(service), next.write()));
+            }
             if (onCall != null) {
                 Release rules = RoutingItems.findRelease(view, service).orElseThrow();
                 writes.add(Emergencies.ofStop(view, rules.item(), rules.entry().version(), onCall, clock.instant()));
@@ -125,6 +134,28 @@ public final class Canaries {
                     ? Optional.of(store.view().revision().value())
                     : Optional.<Long>empty();
         }).orElseThrow(() -> conflict("The canary of " + service + " is being changed concurrently. Try again"));
+    }
+
+    private CanaryState after(ReadView view, CanaryPlan plan, CanaryState state, CanaryAction action, String user) {
+        return switch (action) {
+            case RESTART -> CanaryState.atStep(state.service(), plan, 1, clock.instant(), user);
+            case PROMOTE, ROLL_BACK -> state.end(action == CanaryAction.PROMOTE, CanaryReason.MANUAL,
+                    judge.judge(view, plan, state).sample(), clock.instant(), user);
+            case PAUSE, RESUME -> running(state);
+            case ADVANCE -> {
+                if (running(state).step() == plan.steps().size()) {
+                    throw conflict("The canary of " + state.service() + " is at its last step. Promote it instead");
+                }
+                yield CanaryState.atStep(state.service(), plan, state.step() + 1, clock.instant(), user);
+            }
+        };
+    }
+
+    private static CanaryState running(CanaryState state) {
+        if (!state.isRunning()) {
+            throw conflict("The canary of " + state.service() + " has ended. Restart it first");
+        }
+        return state;
     }
 
     /**
@@ -138,7 +169,7 @@ public final class Canaries {
         Key key = CanaryState.key(service);
         return commit(view, service, next, Set.of(),
                 List.of(next == null ? new Operation.DeleteKeys(key) : new Operation.PutKey(key, next.write()),
-                        RollbackCause.store(service, cause)));
+                        RollbackCause.store(service, cause), CanaryPause.store(service, false)));
     }
 
     /** Forgets retired versions, and writes again what was lost with the service's definition. */
@@ -162,7 +193,8 @@ public final class Canaries {
         }
         CanaryShareEntry.write(view, service, history.known(state), clock.instant()).ifPresent(operations::add);
         List<Compare> unchanged = List.of(CanaryShareEntry.unchanged(view, service),
-                unchanged(view, CanaryState.key(service)), unchanged(view, CanaryKeys.history(service)));
+                unchanged(view, CanaryState.key(service)), unchanged(view, CanaryKeys.history(service)),
+                unchanged(view, CanaryPause.key(service)));
         return operations.isEmpty()
                 || Outcome.await(store.commit(new Txn(unchanged, operations, List.of()))).succeeded();
     }

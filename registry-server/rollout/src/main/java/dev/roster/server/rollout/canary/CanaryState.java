@@ -5,6 +5,8 @@ import dev.roster.api.canary.CanaryPhase;
 import dev.roster.api.canary.CanaryReason;
 import dev.roster.routing.CanaryPlan;
 import dev.roster.routing.CanaryShare;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.rollout.analysis.Change;
 import dev.roster.server.rollout.routing.CanaryKeys;
@@ -65,7 +67,7 @@ public record CanaryState(ServiceKey service, long revision, String version, @Nu
                 : new Verdict(promoted, reason, verdict.canary(), verdict.baseline()));
     }
 
-    boolean isRunning() {
+    public boolean isRunning() {
         return verdict == null;
     }
 
@@ -74,12 +76,19 @@ public record CanaryState(ServiceKey service, long revision, String version, @Nu
         return find(view, service).filter(CanaryState::isRunning).isPresent();
     }
 
-    /** Older starters and rules may still call a rejected version, whose errors would excuse those of the canary. */
-    Change.Code change(ReadView view) {
-        return new Change.Code(service, version, baseline,
-                baseline == null
-                        ? VersionHistory.of(view, service).versions(VersionHistory.Standing.REJECTED)
-                        : Set.of());
+    /**
+     * Without an instance of the plan's baseline, other versions get its requests and take its place. Older starters and rules may
+     * still call a rejected version, whose errors would excuse those of the canary.
+     *
+     * @param called whether the baseline has had calls in this step
+     */
+    Change.Code change(ReadView view, boolean called) {
+        boolean named = baseline != null && (called || new RegistryView(view).service(service).instances().stream()
+                .anyMatch(one -> one.status().isHealthy() && one.labels().versionOrEmpty().equals(baseline)));
+        return named
+                ? new Change.Code(service, version, baseline, Set.of())
+                : new Change.Code(service, version, null,
+                        VersionHistory.of(view, service).versions(VersionHistory.Standing.REJECTED));
     }
 
     CanaryPhase phase() {
@@ -101,6 +110,10 @@ public record CanaryState(ServiceKey service, long revision, String version, @Nu
     boolean belongsTo(CanaryPlan plan) {
         return version.equals(plan.version()) && (!isRunning()
                 || (Objects.equals(baseline, plan.baseline()) && plan.steps().indexOf(percent) == step - 1));
+    }
+
+    static KeyRange keys(NamespaceName namespace) {
+        return KeyRange.prefix(PREFIX + namespace + '/');
     }
 
     static Key key(ServiceKey service) {

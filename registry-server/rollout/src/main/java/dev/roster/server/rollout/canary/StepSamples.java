@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -64,7 +65,7 @@ public final class StepSamples {
                             _ -> new Tally(RoutingItems
                                     .find(view, service).map(RoutingRules::canary).map(plan -> Limits.of(plan).warmUp())
                                     .orElse(Duration.ZERO)));
-                    Change.Code change = state.change(view);
+                    Change.Code change = state.change(view, tally.hasCalled(state.baseline(), versions.keySet()));
                     versions.forEach((version, counts) -> {
                         if (change.isBaseline(version)) {
                             tally.addBaseline(counts, clock.instant());
@@ -100,11 +101,18 @@ public final class StepSamples {
         private CallCounts warm = CallCounts.NONE;
         private CallCounts baseline = CallCounts.NONE;
         private Instant baselineSince = Instant.EPOCH;
+        private boolean namedBaselineCalled;
         private @Nullable Instant firstCanary;
         private Instant lastCanary = Instant.EPOCH;
 
         Tally(Duration warmUp) {
             this.warmUp = warmUp;
+        }
+
+        /** Returns whether the plan's baseline is in this report, or was in an earlier one. */
+        synchronized boolean hasCalled(@Nullable String namedBaseline, Set<String> reported) {
+            namedBaselineCalled |= namedBaseline != null && reported.contains(namedBaseline);
+            return namedBaselineCalled;
         }
 
         synchronized void addCanary(CallCounts counts, Instant now) {

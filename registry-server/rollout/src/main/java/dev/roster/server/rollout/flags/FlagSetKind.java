@@ -58,6 +58,11 @@ public final class FlagSetKind implements ItemKind {
     }
 
     @Override
+    public Optional<String> emptyDocument() {
+        return Optional.of("{\"flags\": {}}");
+    }
+
+    @Override
     public KilledFlags flags() {
         return FlagTexts.INSTANCE;
     }

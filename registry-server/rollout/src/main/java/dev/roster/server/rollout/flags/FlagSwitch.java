@@ -17,8 +17,10 @@ import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.PendingChange;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
+import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.WriteRules.Exemption;
 import dev.roster.server.config.gray.GrayException;
 import dev.roster.server.config.gray.GrayReleases;
@@ -31,6 +33,7 @@ import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +91,12 @@ public final class FlagSwitch {
             }
         }
         throw new ItemContendedException(item);
+    }
+
+    /** Returns the gray release by which the default plan releases the change of a revision, if it does. */
+    public Optional<Long> stagedAt(NamespaceName namespace, String set, long revision) {
+        return new ConfigView(store.view()).rollingOut(CompiledSets.item(namespace, set)).map(Release::entry)
+                .filter(entry -> entry.revision() == revision).map(ReleaseEntry::version);
     }
 
     private record Request(Caller caller, ItemKey item, String flag, @Nullable Emergency emergency) {
@@ -149,7 +158,10 @@ public final class FlagSwitch {
                 all -> all.with(new GitOverrides.Disabled(request.item.name(), request.flag,
                         request.caller.name(), request.emergency == null ? null : request.emergency.reason(),
                         clock.instant())));
-        commit(request, next, revision);
+        // Pushing this text would drop the changes of the file that the default plan has not released.
+        if (PendingChange.find(view, request.item).isEmpty()) {
+            commit(request, next, revision);
+        }
         return OptionalLong.of(revision);
     }
 

@@ -28,6 +28,12 @@ public final class RoutingKind implements ItemKind {
         return RoutingRules.serviceOf(item).isPresent();
     }
 
+    /** A canary has its own steps, and its plan must be in effect before the deployment. */
+    @Override
+    public boolean followsDefaultPlan() {
+        return false;
+    }
+
     @Override
     public List<CheckFinding> check(Document document) {
         try {

@@ -1,6 +1,7 @@
 package dev.roster.server.rollout.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.api.canary.CallReportRequest;
 import dev.roster.api.canary.CallReportRequest.CallCountRequest;
@@ -65,6 +66,50 @@ class CanaryEvidenceTest extends Deployments {
         run(10, _ -> call(0, 1));
 
         assertThat(status().analysis().verdict()).isEqualTo("healthy");
+    }
+
+    @Test
+    void aQueryRollsBackAVersionWithoutRequests() {
+        query("lag{job=~'$service',version=~'$version',instance=~'$host:.*'}");
+        prometheus = (query, at) -> at == null
+                && query.equals("lag{job=~'(orders)',version=~'(2)',instance=~'(127.0.0.1):.*'}") ? 2 : 0;
+        run(2, _ -> {});
+
+        assertThat(status().phase()).isEqualTo(CanaryPhase.ROLLED_BACK);
+        assertThat(status().analysis().message()).isEqualTo("The Prometheus query returns 2 series, against 0 before");
+    }
+
+    @Test
+    void aPauseHoldsAStepUntilItIsResumed() {
+        act(CanaryAction.PAUSE);
+        run(70, _ -> serve(0, 1));
+        assertThat(status().analysis().waitingFor()).isEqualTo("resume");
+        assertThat(local.store.view().find(Key.of("canary-pauses/shop/orders")).orElseThrow().value())
+                .isEqualTo(Value.of(new byte[]{1}));
+
+        act(CanaryAction.RESUME);
+        run(1, _ -> serve(0, 1));
+        assertThat(status().phase()).isEqualTo(CanaryPhase.PROMOTED);
+        assertThatThrownBy(() -> act(CanaryAction.PAUSE)).hasMessageContaining("has ended");
+    }
+
+    @Test
+    void aPausedCanaryAdvancesByHandAndIsStillRolledBack() {
+        publish("canary: {version: '2', steps: [50, 60], interval: 1m}");
+        act(CanaryAction.PAUSE);
+        act(CanaryAction.ADVANCE);
+        assertThat(status().percent() + " " + status().analysis().waitingFor()).isEqualTo("60 resume");
+
+        run(6, _ -> serve(25, 1));
+        assertThat(status().phase()).isEqualTo(CanaryPhase.ROLLED_BACK);
+    }
+
+    @Test
+    void withoutAnInstanceOfItsBaselineItIsComparedWithThoseThatServe() {
+        publish("canary: {version: '2', baseline: 'l', steps: [50], interval: 1m}");
+        run(3, _ -> call(25, 1));
+
+        assertThat(status().phase()).isEqualTo(CanaryPhase.ROLLED_BACK);
     }
 
     @Test

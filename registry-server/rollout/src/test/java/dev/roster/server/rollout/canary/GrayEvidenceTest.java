@@ -9,20 +9,31 @@ import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Publication;
+import dev.roster.server.config.RolloutPolicy;
+import dev.roster.server.config.Upstream;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
+import dev.roster.server.config.delivery.ClientName;
+import dev.roster.server.config.delivery.ClientReport;
+import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.config.gray.GrayDriver;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayRelease.Status;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.GrayStep;
+import dev.roster.server.config.gray.PlannedGrayReleases;
+import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.rollout.analysis.GrayAnalysis;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Outcome;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
@@ -35,11 +46,14 @@ class GrayEvidenceTest extends TwoMembers {
     private static final ItemKey ITEM = new ItemKey(SHOP, new ItemName("orders"));
 
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters);
+
     private final DeliveryReports reports = new DeliveryReports(local.store, "a", local.clock, meters);
+    private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters,
+            SecretVault.closed(local.store, local.clock), Upstream.NONE, null, new PlannedGrayReleases(reports));
     private final GrayReleases grays = new GrayReleases(local.store, releases,
             new ChangeSetPublisher(local.store, releases, local.clock), reports, local.clock);
-    private final GrayAnalysis analysis = new GrayAnalysis(local.store, a.served, stalls, local.clock);
+    private final GrayAnalysis analysis = new GrayAnalysis(local.store, a.served, reports, queries, stalls,
+            local.clock);
     private final GrayDriver driver = new GrayDriver(grays, reports, analysis, local.clock, new AuditLog(), meters);
 
     @BeforeEach
@@ -100,6 +114,47 @@ class GrayEvidenceTest extends TwoMembers {
         }
 
         assertThat(release().timeline().getLast().detail()).startsWith("Instance one has started or recovered 3 times");
+    }
+
+    @Test
+    void aQueryHoldsItWhilePrometheusIsDownOrTheProblemIsOlder() {
+        query("lag > 5");
+        run(30, 25, 0);
+        assertThat(status().verdict() + " " + status().waitingFor()).isEqualTo("not_judged metrics");
+
+        prometheus = (_, _) -> 1;
+        run(10, 25, 0);
+        assertThat(status().message()).endsWith("returns 1 series, against 1 before");
+
+        prometheus = (_, _) -> 0;
+        run(10, 25, 0);
+        assertThat(release().status()).isEqualTo(Status.PROMOTED);
+    }
+
+    @Test
+    void theDefaultPlanAddsInstancesUntilOneServesRequests() {
+        grays.abort(EDITOR, ITEM, 2, 1, null);
+        Outcome.await(local.store.agreeOn(DataVersion.SCALE));
+        new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0, new RolloutPolicy(false, 0, false, false,
+                Duration.ofMinutes(1), List.of(new RolloutPolicy.Step(10, Duration.ofSeconds(5))), null, 0));
+        releases.publish(EDITOR, ITEM, new Publication(DocumentFormat.YAML, "size: 5", null),
+                new Expectation.Version(1));
+        for (int second = 0; second < 60; second++) {
+            for (String name : List.of("standby", "spare", "working")) {
+                long version = grays.getRelease(EDITOR, ITEM, new GrayClient(name, null, Map.of())).entry().version();
+                reports.add(EDITOR, new ClientReport(SHOP, new ClientName(name), "orders", true,
+                        List.of(new ItemReport(ITEM.name(), version, version, List.of()))));
+            }
+            run(1, 25, 0);
+        }
+        GrayRelease held = grays.get(EDITOR, ITEM, 3);
+        assertThat(held.audience().clients()).containsOnly("standby", "spare");
+        assertThat(held.status()).isEqualTo(Status.RUNNING);
+
+        b.serve("1", 3, 25, 0, 1);
+        run(1, 25, 0);
+        assertThat(grays.get(EDITOR, ITEM, 3).timeline().getLast().detail())
+                .startsWith("Requests are healthy: 0 of 25");
     }
 
     @Test

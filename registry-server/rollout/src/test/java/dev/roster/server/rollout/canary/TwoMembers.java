@@ -18,6 +18,7 @@ import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
+import dev.roster.server.rollout.analysis.MetricQueries;
 import dev.roster.server.rollout.analysis.ServedRequests;
 import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.security.AuditLog;
@@ -50,6 +51,9 @@ abstract class TwoMembers {
     final LocalStore local = new LocalStore();
     final Stalls stalls = new Stalls(local.clock);
     final Set<String> down = new HashSet<>();
+    MetricQueries.Source prometheus = MetricQueries.NO_SOURCE;
+    final MetricQueries queries = new MetricQueries((query, at) -> prometheus.count(query, at), local.clock,
+            Runnable::run);
     final Member a = new Member("a", "b");
     final Member b = new Member("b", "a");
 
@@ -73,7 +77,13 @@ abstract class TwoMembers {
 
     void policy(int minRequests, boolean waitForCapacity, boolean manualPromotion) {
         new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0,
-                new RolloutPolicy(false, minRequests, waitForCapacity, manualPromotion, Duration.ofMinutes(1), 0));
+                new RolloutPolicy(false, minRequests, waitForCapacity, manualPromotion, Duration.ofMinutes(1),
+                        List.of(), null, 0));
+    }
+
+    void query(String query) {
+        new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0,
+                new RolloutPolicy(false, 0, false, false, Duration.ofMinutes(1), List.of(), query, 0));
     }
 
     final class Member {
@@ -95,7 +105,7 @@ abstract class TwoMembers {
                     local.clock);
             served = new ServedRequests(local.store, CanaryState::runs, peers, id -> !down.contains(id), local.clock);
             returns = new InstanceReturns(local.store, local.clock);
-            StepJudge judge = new StepJudge(samples, served, returns, local.clock);
+            StepJudge judge = new StepJudge(samples, served, returns, queries, local.clock);
             canaries = new Canaries(local.store, judge, local.clock);
             driver = new CanaryDriver(local.store, canaries, judge, stalls, local.clock, new AuditLog(),
                     new SimpleMeterRegistry());

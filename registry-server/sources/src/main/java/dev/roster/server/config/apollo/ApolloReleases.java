@@ -51,9 +51,10 @@ public final class ApolloReleases {
         this.home = home;
     }
 
-    /** Returns what clients get, if the namespace was published. */
+    /** Returns what clients get or the default plan is rolling out, if the namespace was published. */
     public Optional<Active> latest(Namespace namespace) {
-        return namespace.release().map(release -> active(namespace, release));
+        return namespace.release().map(
+                release -> active(namespace, new ConfigView(store.view()).rollingOut(release.item()).orElse(release)));
     }
 
     /** Publishes. Without edits it still creates a version, so that rolling this release back undoes no earlier one. */
@@ -83,15 +84,29 @@ public final class ApolloReleases {
         ConfigView view = new ConfigView(Outcome.await(store.linearizableView()));
         ItemKey item = view.itemKeys(home, null, one -> caller.may(Role.READER, one.place()), Integer.MAX_VALUE)
                 .stream()
-                .filter(one -> id(one, original(view, one, view.findLast(one).orElseThrow())) == id).findFirst()
+                .filter(one -> id(one, original(view, one, view.findLast(one).orElseThrow())) == id
+                        || view.rollingOut(one).filter(release -> id(one, release.entry()) == id).isPresent()
+                        || isPromotionOf(view, one, id))
+                .findFirst()
                 .orElseThrow(() -> new InvalidArgumentException("releaseId", id,
                         "the id of an active release, from releases/latest"));
         ReleaseEntry current = view.findLast(item).orElseThrow();
+        if (view.rollingOut(item).filter(release -> id(item, release.entry()) == id).isPresent()) {
+            releases.rollBack(caller, item, current.version(), current.version(), null);
+            return;
+        }
         ReleaseEntry previous = view.history(item, original(view, item, current).version(), ConfigReleases.MAX_HISTORY)
                 .versions().stream().filter(entry -> entry.action() != Action.STAGED).findFirst()
                 .filter(entry -> entry.action() != Action.DELETED)
                 .orElseThrow(() -> new InvalidArgumentException("releaseId", id, "a release that has an earlier one"));
         releases.rollBack(caller, item, current.version(), previous.version(), null);
+    }
+
+    /** Under a default plan, the publisher was given the id of the staged version. */
+    private static boolean isPromotionOf(ConfigView view, ItemKey item, long id) {
+        return view.findLast(item).filter(last -> last.action() == Action.PROMOTED).map(ReleaseEntry::restoredVersion)
+                .flatMap(version -> view.findVersion(item, version)).filter(staged -> id(item, staged.entry()) == id)
+                .isPresent();
     }
 
     private Active active(Namespace namespace, Release release) {

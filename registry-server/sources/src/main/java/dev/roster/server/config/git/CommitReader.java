@@ -11,6 +11,7 @@ import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.PendingChange;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.check.DocumentChecks;
@@ -43,6 +44,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +74,7 @@ final class CommitReader {
     private final List<FileWarning> faults = new ArrayList<>();
     private final List<FileWarning> notes = new ArrayList<>();
     private final List<FileWarning> losses = new ArrayList<>();
+    private final Map<ItemName, PendingChange> pending = new HashMap<>();
     private GitOverrides overrides;
     private @Nullable FileOwners owners;
 
@@ -107,6 +110,7 @@ final class CommitReader {
         this.applied = AppliedCommit.find(view, namespace).orElse(null);
         this.before = TrackedFile.all(view, namespace);
         this.overrides = GitOverrides.read(view, namespace);
+        PendingChange.all(view, namespace).forEach(one -> pending.put(one.item().name(), one));
     }
 
     /**
@@ -139,15 +143,39 @@ final class CommitReader {
         }
         changed.forEach((path, content) -> {
             if (content instanceof Usable usable && after.containsKey(path)) {
-                publish(path, usable);
+                publish(path, usable, false);
             }
         });
-        items.itemKeys(namespace, null, item -> !names.contains(item.name()), MAX_FILES + 1).forEach(this::delete);
+        items.itemKeys(namespace, null, item -> !names.contains(item.name()), MAX_FILES + 1).stream()
+                .filter(item -> pending(item.name()).filter(PendingChange::deletes).isEmpty()).forEach(this::delete);
+        repeatPending(files, names);
         Failure failure = faults.isEmpty()
                 ? null
                 : new Failure(Cause.REFUSED, branch.head(),
                         countBroken() + ". The files of other applications are published", faults);
         return new Difference(changes, tracking(), allNotes(), losses, List.copyOf(unavailable), failure);
+    }
+
+    private Optional<PendingChange> pending(ItemName item) {
+        return Optional.ofNullable(pending.get(item));
+    }
+
+    /** A commit that corrects one file of a change under the default plan needs the other files of that change too. */
+    private void repeatPending(List<Entry> files, Set<ItemName> names) {
+        Set<ItemName> touched = changes.stream().map(change -> change.item().name()).collect(Collectors.toSet());
+        Set<String> groups = touched.stream().flatMap(item -> pending(item).stream()).map(PendingChange::group)
+                .collect(Collectors.toSet());
+        Predicate<PendingChange> repeated = one -> groups.contains(one.group()) && !touched.contains(one.item().name());
+        pending.values().stream().filter(repeated).map(PendingChange::item).filter(item -> !names.contains(item.name()))
+                .forEach(this::delete);
+        for (Entry file : files) {
+            Slot slot = slot(file.path());
+            if (pending(slot.item()).filter(repeated).isPresent()
+                    && new TrackedFile(slot.item(), file.blob()).equals(after.get(file.path()))
+                    && contents.read(file, slot, text -> mayBeText(file.path(), text)) instanceof Usable usable) {
+                publish(file.path(), usable, true);
+            }
+        }
     }
 
     private FailedException refused(String reason) {
@@ -313,7 +341,7 @@ final class CommitReader {
                 .filter(release -> !LfsPointer.matches(release.content()));
     }
 
-    private void publish(String path, Usable file) {
+    private void publish(String path, Usable file, boolean repeated) {
         notes.addAll(file.warnings());
         FileWarning error = file.error();
         if (error != null && slot(path).isDocument()) {
@@ -322,7 +350,11 @@ final class CommitReader {
         ItemName item = slot(path).item();
         Release current = current(item).orElse(null);
         Publication publication = withOverrides(item, file.publication());
-        if (current != null && isSame(current, publication)) {
+        PendingChange staged = pending.get(item);
+        Optional<Release> known = staged == null
+                ? Optional.ofNullable(current)
+                : items.findVersion(staged.item(), staged.version()).filter(_ -> !staged.deletes());
+        if (!repeated && known.filter(last -> isSame(last, publication)).isPresent()) {
             return;
         }
         changes.add(new ItemChange.Publish(new ItemKey(namespace, item), publication,

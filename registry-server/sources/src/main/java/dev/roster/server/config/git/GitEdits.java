@@ -107,7 +107,7 @@ public final class GitEdits implements Upstream {
         for (Release version : versions) {
             if (version.entry().action() == Action.STAGED) {
                 throw new FollowsGitException(namespace,
-                        "all clients get the same commit, so there are no gray releases");
+                        "there are no gray releases of single items. Set a default plan to release each commit in steps");
             }
             if (SecretText.hasToken(version.content())) {
                 throw new FollowsGitException(namespace, "item " + version.item().name()

@@ -9,7 +9,9 @@ import dev.roster.server.config.GitMark;
 import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
 import dev.roster.server.config.NamespaceRules;
+import dev.roster.server.config.PendingChange;
 import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.git.GitSource.Settings;
 import dev.roster.server.config.secret.SecretVault;
@@ -22,6 +24,7 @@ import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
@@ -58,7 +61,10 @@ public final class GitSources {
      * @param isPending whether a fetch was asked for since then
      */
     public record SourceStatus(GitSource source, @Nullable AppliedCommit applied, long files, @Nullable Fetch fetch,
-            boolean isPending, List<GitOverrides.Disabled> overrides) {}
+            boolean isPending, List<GitOverrides.Disabled> overrides, List<Unreleased> unreleased) {}
+
+    /** A change of the repository that the default plan is rolling out, or has stopped. */
+    public record Unreleased(ItemName item, long version, boolean running) {}
 
     public GitSources(Store store, SecretVault vault, Repositories repositories) {
         this.store = store;
@@ -86,7 +92,10 @@ public final class GitSources {
         return GitSource.find(view, namespace).map(source -> new SourceStatus(source, applied,
                 seesAll ? view.count(GitKeys.files(namespace)) : 0, fetch,
                 fetch == null || fetch.isOutdated(view, namespace), GitOverrides.read(view, namespace).flags().stream()
-                        .filter(one -> caller.may(Role.READER, new ItemKey(namespace, one.item()).place())).toList()));
+                        .filter(one -> caller.may(Role.READER, new ItemKey(namespace, one.item()).place())).toList(),
+                PendingChange.all(view, namespace).stream().filter(one -> caller.may(Role.READER, one.item().place()))
+                        .map(one -> new Unreleased(one.item().name(), one.version(), one.isRollingOut(view)))
+                        .toList()));
     }
 
     /** Returns the current value of the setting that an update keeps unless it names it; false without a source. */
@@ -141,8 +150,13 @@ public final class GitSources {
             AuditContext.note("repository of " + namespace, describe(before), describe(next));
             compares.addAll(sealed.compares());
             compares.addAll(GitKeys.unchanged(view, GitMark.of(namespace)));
-            return Txn.when(compares, new PutKey(GitMark.of(namespace), next.toValue()),
-                    new PutKey(GitKeys.options(namespace), next.optionsValue()), Fetch.request(namespace));
+            List<Operation> operations = new ArrayList<>(List.of(new PutKey(GitMark.of(namespace), next.toValue()),
+                    new PutKey(GitKeys.options(namespace), next.optionsValue()), Fetch.request(namespace)));
+            if (before == null) {
+                // These were stopped before, and did not come from this repository.
+                operations.add(new DeleteKeys(PendingChange.keys(namespace)).withoutPrevious());
+            }
+            return new Txn(compares, operations, List.of());
         });
     }
 

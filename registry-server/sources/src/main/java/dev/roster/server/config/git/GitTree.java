@@ -5,10 +5,14 @@ import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.config.GitRevisions;
 import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.PendingChange;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The files of a namespace's applied commit, at one revision. Checks no access. Valid as long as its store view. */
 public final class GitTree {
@@ -89,8 +93,17 @@ public final class GitTree {
 
     /** Returns the paths of the published files. */
     public List<String> paths() {
-        return view.read(GitKeys.files(namespace), Integer.MAX_VALUE).keys().stream()
-                .map(file -> GitKeys.path(file.key())).toList();
+        return Stream.concat(view.read(GitKeys.files(namespace), Integer.MAX_VALUE).keys().stream()
+                .map(file -> GitKeys.path(file.key())), notYetDeleted().keySet().stream()).distinct().toList();
+    }
+
+    /** Returns the items of deleted files that the default plan still keeps, by path. */
+    private Map<String, ItemKey> notYetDeleted() {
+        Map<String, ItemKey> files = new TreeMap<>();
+        PendingChange.all(view, namespace).stream().filter(PendingChange::deletes).map(PendingChange::item)
+                .forEach(item -> TrackedFile.formerPath(view, namespace, item.name())
+                        .ifPresent(path -> files.put(path, item)));
+        return files;
     }
 
     /** Returns the item that holds a file, empty if there is no such file. {@code a.yml} also finds {@code a.YML}. */
@@ -102,6 +115,7 @@ public final class GitTree {
         return view.find(GitKeys.file(namespace, path))
                 .or(() -> view.read(sameStem, MAX_SAME_STEM).keys().stream()
                         .filter(file -> GitRevisions.lookupPath(GitKeys.path(file.key())).equals(path)).findFirst())
-                .map(file -> new ItemKey(namespace, TrackedFile.read(file.value()).item()));
+                .map(file -> new ItemKey(namespace, TrackedFile.read(file.value()).item()))
+                .or(() -> Optional.ofNullable(notYetDeleted().get(path)));
     }
 }

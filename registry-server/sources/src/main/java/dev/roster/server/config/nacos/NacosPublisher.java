@@ -13,6 +13,7 @@ import dev.roster.server.config.ItemDetails;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemNotes;
 import dev.roster.server.config.Publication;
+import dev.roster.server.config.Release;
 import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.nacos.NacosItems.Document;
@@ -141,7 +142,14 @@ public final class NacosPublisher {
         Publication publication = successor(present, edit);
         ItemDetails details = type.details(edit.name, publication.format(), edit.description);
         String stored = new ConfigView(view).getRelease(present.item()).content();
-        if (publication.format() == before && publication.content().equals(stored)
+        Optional<Release> staged = new ConfigView(view).rollingOut(present.item());
+        if (staged.isPresent() && publication.content().equals(stored)) {
+            // Publishing the old text again is how Nacos' clients roll back.
+            long version = present.entry().version();
+            return plan(view, allowed, edit.name, new ItemChange.RollBack(present.item(), version, version, null),
+                    details);
+        }
+        if (publication.format() == before && publication.content().equals(staged.map(Release::content).orElse(stored))
                 && present.details().with(details).equals(present.details())) {
             throw new NoChangeException(true);
         }

@@ -32,6 +32,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -68,9 +69,10 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
                     current == null ? new Expectation.Absent() : new Expectation.Version(current.version()));
         }
 
-        ImportedItem item(@Nullable Long version) {
+        ImportedItem item(@Nullable Long version, boolean staged) {
             return new ImportedItem(candidate.entry(), candidate.name().value(), outcome,
-                    candidate.publication().format(), candidate.encoding(), takenFor(), version, null);
+                    candidate.publication().format(), candidate.encoding(),
+                    takenFor() + (staged ? "; released in steps by the default plan" : ""), version, null);
         }
 
         /** Describes how the entry was interpreted, followed by its lint warnings. */
@@ -144,9 +146,15 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
         List<Operation> operations = new ArrayList<>();
         Iterator<ReleaseEntry> made = versions.iterator();
         for (Step step : steps.stream().filter(Step::isChange).toList()) {
-            long version = made.next().version();
+            ReleaseEntry version = made.next();
             if (choice == ConflictChoice.OVERWRITE && step.outcome == Outcome.CHANGED) {
-                operations.add(ItemHistory.forgetBefore(step.key, version));
+                // A gray release needs the current version, for the other clients and as its way back.
+                long oldestKept = version.action() == ReleaseEntry.Action.STAGED
+                        ? Objects.requireNonNull(step.current).version()
+                        : version.version();
+                if (oldestKept > 1) {
+                    operations.add(ItemHistory.forgetBefore(step.key, oldestKept));
+                }
             }
             if (!step.candidate.details().isEmpty()) {
                 ItemDetails present = ItemNotes.read(view, step.key);
@@ -230,10 +238,13 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
         for (Step step : steps) {
             ReleaseEntry current = step.current;
             Long version = current == null ? null : (Long) current.version();
+            boolean staged = false;
             if (step.isChange() && next < made.size()) {
-                version = made.get(next++).release().entry().version();
+                ReleaseEntry entry = made.get(next++).release().entry();
+                version = entry.version();
+                staged = entry.action() == ReleaseEntry.Action.STAGED;
             }
-            items.add(step.item(version));
+            items.add(step.item(version, staged));
         }
         return items;
     }

@@ -63,7 +63,7 @@ final class UndoPlan {
         ItemUndo undo = begin(item);
         ItemHistory history = new ItemHistory(items, item);
         Past past = history.at(time);
-        if (grayIsLater) {
+        if (grayIsLater && !items.isRollingOut(item)) {
             undo.conflict(Reason.GRAY_RELEASE);
         } else if (past.known()) {
             undo.restore(Text.of(past.release()));
@@ -71,7 +71,7 @@ final class UndoPlan {
             undo.conflict(Reason.HISTORY_PRUNED);
         }
         reach = time;
-        end(item, undo, history, past.release());
+        end(item, undo, history, past.release(), grayIsLater);
     }
 
     /** Reverts versions of an item, the newest first. One that was staged counts from its promotion, if it had one. */
@@ -79,6 +79,7 @@ final class UndoPlan {
         ItemUndo undo = begin(item);
         ItemHistory history = new ItemHistory(items, item);
         Release earliest = null;
+        boolean staged = false;
         for (long version : versions) {
             ReleaseEntry published = history.publicationOf(version).orElse(null);
             Past before = published == null
@@ -91,10 +92,13 @@ final class UndoPlan {
                 undo.revert(Text.of(earliest), Text.of(items.findVersion(item, published.version()).orElse(null)));
                 reach = published.publishedAt().isBefore(reach) ? published.publishedAt() : reach;
             } else if (items.grayVersion(item).equals(OptionalLong.of(version))) {
-                undo.conflict(Reason.GRAY_RELEASE);
+                staged = true;
+                if (!items.isRollingOut(item)) {
+                    undo.conflict(Reason.GRAY_RELEASE);
+                }
             }
         }
-        end(item, undo, history, earliest);
+        end(item, undo, history, earliest, staged);
     }
 
     private ItemUndo begin(ItemKey item) {
@@ -119,8 +123,13 @@ final class UndoPlan {
         }
     }
 
-    /** @param target the version that the text may be equal to */
-    private void end(ItemKey item, ItemUndo undo, ItemHistory history, @Nullable Release target) {
+    /**
+     * Adds the change of an item, if it needs one.
+     *
+     * @param target the version that the text may be equal to
+     * @param staged whether the version of a running gray release is undone too
+     */
+    private void end(ItemKey item, ItemUndo undo, ItemHistory history, @Nullable Release target, boolean staged) {
         Optional<Release> last = history.lastCurrent().flatMap(entry -> items.findVersion(item, entry.version()));
         undo.keepFlagsDisabled(Text.of(last.orElse(null)), new DisabledFlags(items, item));
         Release current = items.findRelease(item).orElse(null);
@@ -129,7 +138,7 @@ final class UndoPlan {
         Text text = undo.text();
         if (!Objects.equals(text, Text.of(current))) {
             Long version = items.findLast(item).orElseThrow().version();
-            if (items.grayVersion(item).isPresent()) {
+            if (items.grayVersion(item).isPresent() && !items.isRollingOut(item)) {
                 undo.conflict(Reason.GRAY_RELEASE);
             } else if (text == null) {
                 changes.add(new ItemChange.Delete(item, version, comment));
@@ -140,6 +149,8 @@ final class UndoPlan {
             } else {
                 changes.add(repair(item, text));
             }
+        } else if (staged && current != null && items.isRollingOut(item)) {
+            changes.add(new ItemChange.RollBack(item, current.entry().version(), current.entry().version(), comment));
         }
         conflicts.addAll(undo.conflicts());
         kept.addAll(undo.kept());

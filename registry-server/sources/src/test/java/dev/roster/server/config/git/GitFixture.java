@@ -11,6 +11,7 @@ import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.git.Fetch.Failure;
 import dev.roster.server.config.git.GitSource.Edits;
@@ -18,6 +19,7 @@ import dev.roster.server.config.git.GitSource.Settings;
 import dev.roster.server.config.git.GitSources.SourceStatus;
 import dev.roster.server.config.git.jgit.Clones;
 import dev.roster.server.config.git.jgit.RemoteRules;
+import dev.roster.server.config.gray.PlannedGrayReleases;
 import dev.roster.server.config.secret.LocalKeyWrapping;
 import dev.roster.server.config.secret.MasterKey;
 import dev.roster.server.config.secret.SecretVault;
@@ -66,6 +68,7 @@ abstract class GitFixture {
     final LocalKeyWrapping wrapping = new LocalKeyWrapping(() -> List.of(new MasterKey(new byte[32])), () -> {},
             new SecureRandom());
     final SecretVault vault = new SecretVault(local.store, wrapping, new SecureRandom(), local.clock, meters);
+    final DeliveryReports reports = new DeliveryReports(local.store, "a", local.clock, meters);
     final Member member = new Member(RULES);
 
     final class Member {
@@ -84,7 +87,7 @@ abstract class GitFixture {
             access = new GitAccess(clones, vault, PATIENCE);
             sources = new GitSources(local.store, vault, clones);
             releases = new ConfigReleases(writing, local.clock, meters, vault,
-                    new GitEdits(local.store, access, metrics), null);
+                    new GitEdits(local.store, access, metrics), null, new PlannedGrayReleases(reports));
             fetcher = new GitFetcher(writing, access, releases, new AuditLog(),
                     _ -> new PutKey(Key.of("audit"), Value.EMPTY), () -> 7, local.clock, metrics);
         }

@@ -1,0 +1,62 @@
+package dev.roster.console.changes;
+
+import dev.roster.api.overview.Overview;
+import dev.roster.api.rollout.Rollout;
+import dev.roster.api.rollout.RolloutList;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A gray release or a canary in the list of changes.
+ *
+ * @param gray what the clients of an active gray release report; otherwise null
+ */
+record RolloutRow(Rollout rollout, @Nullable ReleaseView gray) {
+    private static final int MAX_ACTIVE = 50;
+    private static final int MAX_ENDED = 5;
+
+    /** Reads the rollouts. A server of 0.2.0 has only the gray releases of its overview. */
+    static RolloutList read(String ns, Overview overview, Api api) {
+        return api
+                .askIfSupported(ApiCall.get("/namespaces/{namespace}/rollouts", ns).query("limit", MAX_ACTIVE),
+                        RolloutList.class)
+                .orElseGet(() -> new RolloutList(overview.counts().grayReleases(), overview.grayReleases().stream()
+                        .map(one -> new Rollout("gray_release", one.name(), Long.toString(one.version()),
+                                one.status().name().toLowerCase(Locale.ROOT), one.step(), one.steps().size(), null,
+                                one.stepSince(), null))
+                        .toList()));
+    }
+
+    static List<RolloutRow> of(RolloutList rollouts, Overview overview) {
+        return rollouts.items().stream().limit((long) rollouts.active() + MAX_ENDED)
+                .map(one -> new RolloutRow(one, overview.grayReleases().stream()
+                        .filter(gray -> page(one).equals("releases/" + gray.name() + "/" + gray.version())).findFirst()
+                        .map(ReleaseView::new).orElse(null)))
+                .toList();
+    }
+
+    /** The path of its page, below the namespace. */
+    public String page() {
+        return page(rollout);
+    }
+
+    private static String page(Rollout one) {
+        return one.kind().equals("canary") ? "services/" + one.name() : "releases/" + one.name() + "/" + one.version();
+    }
+
+    public String status() {
+        return rollout.status().toUpperCase(Locale.ROOT);
+    }
+
+    public String shape() {
+        return switch (rollout.status()) {
+            case "running" -> "moving";
+            case "promoted" -> "up";
+            case "rolled_back" -> "down";
+            default -> "out";
+        };
+    }
+}

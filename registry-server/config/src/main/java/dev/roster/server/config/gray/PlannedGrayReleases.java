@@ -1,0 +1,51 @@
+package dev.roster.server.config.gray;
+
+import dev.roster.server.config.GrayMark;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.PendingChange;
+import dev.roster.server.config.PlannedReleases;
+import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.RolloutPolicy;
+import dev.roster.server.config.delivery.Adoption.Count;
+import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.config.gray.GrayRelease.GrayEvent;
+import dev.roster.server.config.gray.GrayRelease.GrayPlan;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.ReadView;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Builds the records of the gray releases that a publication starts or supersedes under a default plan. */
+public final class PlannedGrayReleases implements PlannedReleases {
+
+    private final DeliveryReports reports;
+
+    public PlannedGrayReleases(DeliveryReports reports) {
+        this.reports = reports;
+    }
+
+    @Override
+    public boolean hasClients(ItemKey item) {
+        return reports.subscribers(item).count() > 0;
+    }
+
+    @Override
+    public Operation start(PendingChange change, ReleaseEntry staged, long baseVersion,
+            List<RolloutPolicy.Step> steps) {
+        GrayPlan plan = new GrayPlan(steps.stream()
+                .map(step -> new GrayStep(Set.of(), List.of(), Map.of(), step.percentage(), step.bake())).toList(),
+                true, 0, 0, 0);
+        return new Operation.PutKey(GrayMark.of(change.item()), GrayRecord
+                .write(GrayRelease.started(change.item(), staged, baseVersion, plan,
+                        new Audience(change.group(), 0, Set.of(), 0, 0))));
+    }
+
+    @Override
+    public List<Operation> archiveAborted(ReadView view, ItemKey item, ReleaseEntry successor) {
+        GrayRelease release = GrayView.active(view, item).orElseThrow();
+        return GrayReleases.archive(view, release.after(new GrayEvent(successor.publishedAt(), successor.publishedBy(),
+                GrayEvent.Kind.ABORTED, release.step(), "Superseded by a later change",
+                Count.none(release.version()))));
+    }
+}

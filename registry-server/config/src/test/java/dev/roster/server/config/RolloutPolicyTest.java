@@ -1,0 +1,61 @@
+package dev.roster.server.config;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.fixture.Callers;
+import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.Value;
+import java.time.Duration;
+import java.util.HexFormat;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RolloutPolicyTest {
+    private static final Duration MINUTE = Duration.ofMinutes(1);
+
+    @Test
+    void readsFormat1() {
+        assertThat(RolloutPolicy.read(Value.of(HexFormat.of().parseHex("0101000000780002")))).isEqualTo(policy(null));
+    }
+
+    @Test
+    void readsAndWritesFormat2() {
+        Value sample = Value.of(HexFormat.of().parseHex("0201000000780002010a780001027570"));
+
+        assertThat(RolloutPolicy.read(sample)).isEqualTo(policy("up", 10));
+        assertThat(policy("up", 10).write()).isEqualTo(sample);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"up{job='$service'}", "up{job=~'$app'}", "up{job=~'${service}'}",
+            "up{instance != \"$host:80\"}"})
+    void rejectsVariablesThatWouldMatchNothing(String query) {
+        assertThatThrownBy(() -> policy(query)).isInstanceOf(InvalidArgumentException.class)
+                .hasMessageContaining("query");
+    }
+
+    @Test
+    void rejectsStepsThatDoNotRise() {
+        assertThatThrownBy(() -> policy(null, 50, 10)).hasMessageContaining("rising percentages");
+    }
+
+    @Test
+    void aDefaultPlanNeedsAFinalizedUpgrade() {
+        try (LocalStore local = new LocalStore()) {
+            assertThatThrownBy(() -> new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), NamespaceName.DEFAULT,
+                    0, policy(null, 10)))
+                    .hasMessageContaining("finalized");
+        }
+    }
+
+    private static RolloutPolicy policy(String query, int... steps) {
+        return new RolloutPolicy(true, 0, false, false, MINUTE,
+                IntStream.of(steps).mapToObj(share -> new RolloutPolicy.Step(share, MINUTE)).toList(), query, 1);
+    }
+}
