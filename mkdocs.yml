@@ -62,6 +62,7 @@ nav:
           - guides/review.md
           - guides/gray-releases.md
           - guides/rollout-analysis.md
+          - guides/default-plan.md
           - guides/feature-flags.md
           - guides/secrets.md
           - guides/promotion.md
