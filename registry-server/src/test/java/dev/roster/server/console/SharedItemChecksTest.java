@@ -66,6 +66,16 @@ class SharedItemChecksTest extends ConsoleTest {
     }
 
     @Test
+    void flagsAreNoProperties() {
+        String set = "flags: {beta: {state: ENABLED, variants: {a: 1}, defaultVariant: a}}";
+        publish("roster.flags.vets", set);
+        reads("vets", "roster.flags.vets");
+        String request = "{\"format\":\"yaml\",\"content\":\"" + set + "\"}";
+
+        assertThat(call("POST", "/configs/roster.flags.vets/check", request).body()).doesNotContain("to be used by");
+    }
+
+    @Test
     void findingsNameTheirApplications() {
         call("PUT", "/config-metadata/vets/supplied/policy", "{\"refuse\":true}");
 

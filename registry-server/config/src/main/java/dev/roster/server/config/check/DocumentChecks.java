@@ -96,7 +96,8 @@ public final class DocumentChecks {
             all.put(owner.application(), owner);
         }
         ReaderFindings merged = new ReaderFindings(document, readers);
-        if (document.isEmpty() || !(shared || merged.hasLeftovers())) {
+        // Flags and routing rules are not properties of the applications that read them.
+        if (document.isEmpty() || kindOf(item).isPresent() || !(shared || merged.hasLeftovers())) {
             return own;
         }
         List<Sources> checked = all.values().stream().filter(this::isUsable)

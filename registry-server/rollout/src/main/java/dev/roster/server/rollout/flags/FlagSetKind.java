@@ -1,8 +1,10 @@
 package dev.roster.server.rollout.flags;
 
+import dev.roster.client.flags.Flag;
 import dev.roster.client.flags.FlagDocument;
 import dev.roster.client.flags.FlagSet;
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.check.CheckFinding;
@@ -17,6 +19,7 @@ import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -43,6 +46,7 @@ public final class FlagSetKind implements ItemKind {
         if (findings.isEmpty()) {
             FlagDocument flags = FlagDocument.read(document.content());
             warnOfOlderReaders(document, flags, findings);
+            warnOfOtherTypes(document, flags, findings);
             RuleWarnings.of(flags)
                     .forEach(one -> findings.add(document.warning(one.path(), one.problem(), one.expected())));
         }
@@ -83,6 +87,20 @@ public final class FlagSetKind implements ItemKind {
                 .ifPresent(key -> findings.add(document.warning(set.pathOf(key),
                         "found a key with / or :, so starters and members of 0.2.0 skip the flag " + key,
                         "a key without them" + until)));
+    }
+
+    /** No request fails then, so no rollout notices it. */
+    private static void warnOfOtherTypes(Document document, FlagDocument set, List<CheckFinding> findings) {
+        Map<String, Flag> before = new ConfigView(document.view())
+                .findRelease(new ItemKey(document.namespace(), new ItemName(document.item())))
+                .map(current -> FlagSet.parse(current.content()).flags()).orElse(Map.of());
+        FlagSet.parse(document.content()).flags().forEach((key, flag) -> {
+            String type = before.getOrDefault(key, flag).type();
+            if (!type.equals(flag.type())) {
+                findings.add(document.warning(set.pathOf(key), "flag " + key + " changes its type from " + type + " to "
+                        + flag.type() + ", so running code may get its own default", "the same type, or a new flag"));
+            }
+        });
     }
 
     private static boolean hasInstances(Document document, String name) {
