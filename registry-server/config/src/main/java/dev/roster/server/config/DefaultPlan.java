@@ -38,7 +38,7 @@ final class DefaultPlan {
         this.fromGit = plan.exemption() == Exemption.GIT_COMMIT;
         List<ItemChange> testable = plan.changes().stream().filter(this::isTestable).toList();
         this.staged = plan.emergency() != null || plan.exemption() == Exemption.DUBBO_METADATA
-                || plan.exemption() == Exemption.GIT_OVERRIDE
+
                 || isWayBack(testable, now)
                         ? Set.of()
                         : testable.stream().map(ItemChange::item).collect(Collectors.toSet());

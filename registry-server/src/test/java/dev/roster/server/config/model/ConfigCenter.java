@@ -36,6 +36,7 @@ import dev.roster.server.config.git.SealedSources;
 import dev.roster.server.config.git.jgit.Clones;
 import dev.roster.server.config.git.jgit.RemoteRules;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.gray.PlannedGrayReleases;
 import dev.roster.server.config.nacos.NacosBetas;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.config.nacos.NacosPublisher;
@@ -133,11 +134,12 @@ final class ConfigCenter implements AutoCloseable {
                 Thread.ofVirtual().factory());
         GitAccess access = new GitAccess(clones, vault, Duration.ofMinutes(1));
         GitMetrics metrics = new GitMetrics(meters);
+        DeliveryReports reports = new DeliveryReports(store, "one", local.clock, meters);
         releases = new ConfigReleases(store, local.clock, meters, vault, new GitEdits(store, access, metrics), null,
-                null);
+                new PlannedGrayReleases(reports));
         publisher = new ChangeSetPublisher(store, releases, local.clock);
         schedule = new ScheduledPublications(publisher, Reauthorization.open(), new AuditLog(), meters);
-        grays = new GrayReleases(store, releases, publisher, new DeliveryReports(store, "one", local.clock, meters),
+        grays = new GrayReleases(store, releases, publisher, reports,
                 local.clock);
         flags = new FlagSwitch(store, releases, grays, local.clock);
         undos = new Undos(store, releases, sets, local.clock);

@@ -119,9 +119,26 @@ public final class FlagSwitch {
                 "Enable flag " + request.flag);
         ItemChange change = new ItemChange.Publish(request.item, next,
                 new Expectation.Version(current.entry().version()));
-        return GitOverrides.read(view, request.item.namespace()).of(request.item.name()).contains(request.flag)
+        if (isOverridden(view, request)
+                && PendingChange.find(view, request.item).filter(one -> !one.isRollingOut(view)).isPresent()) {
+            throw new ConfigException.FollowsGitException(request.item.namespace(),
+                    "the last change of this flag set was stopped. Correct or revert it there first");
+        }
+        return isOverridden(view, request)
                 ? override(request, change, all -> all.without(request.item.name(), request.flag::equals))
                 : revision(releases.apply(request.caller, List.of(change), request.emergency));
+    }
+
+    private static boolean isOverridden(ReadView view, Request request) {
+        return GitOverrides.read(view, request.item.namespace()).of(request.item.name()).contains(request.flag);
+    }
+
+    /** The next commit would enable such a flag, unless it gets an override. */
+    private static boolean isEnabledOnlyInGit(ReadView view, Request request) {
+        return view.find(GitMark.of(request.item.namespace())).isPresent() && !isOverridden(view, request)
+                && PendingChange.find(view, request.item)
+                        .flatMap(one -> new ConfigView(view).findVersion(request.item, one.version()))
+                        .map(pending -> stateIn(pending, request)).orElse(false);
     }
 
     /** Returns nothing if it has only made room for the next attempt. */
@@ -131,10 +148,11 @@ public final class FlagSwitch {
         Boolean enabled = stateIn(current, request);
         OptionalLong gray = items.grayVersion(request.item);
         Boolean staged = gray.isEmpty() ? null : stateIn(items.getRelease(request.item, gray.getAsLong()), request);
-        if (enabled == null && staged == null) {
+        boolean publishes = Boolean.TRUE.equals(enabled) || isEnabledOnlyInGit(view, request);
+        if (enabled == null && staged == null && !publishes) {
             throw request.unknownFlag();
         }
-        boolean publishes = Boolean.TRUE.equals(enabled);
+
         if (gray.isPresent() && (publishes || Boolean.TRUE.equals(staged))) {
             if (publishes && request.emergency == null) {
                 NamespaceRules.requireNoReview(view, request.item.namespace());
@@ -148,7 +166,10 @@ public final class FlagSwitch {
             return OptionalLong.of(current.entry().revision());
         }
         Publication next = new Publication(current.entry().format(),
-                FlagTexts.INSTANCE.disable(current.content(), List.of(request.flag)), "Disable flag " + request.flag);
+                enabled == null
+                        ? current.content()
+                        : FlagTexts.INSTANCE.disable(current.content(), List.of(request.flag)),
+                "Disable flag " + request.flag);
         ItemChange change = new ItemChange.Repair(request.item, next,
                 new Expectation.Version(current.entry().version()));
         if (view.find(GitMark.of(request.item.namespace())).isEmpty()) {
