@@ -9400,7 +9400,7 @@ components:
       properties:
         verdict: {type: string, description: 'not_judged, healthy, suspect or failed; later releases may add others'}
         message: {type: string, description: 'The evidence, or what is missing, in English'}
-        waitingFor: {type: string, description: 'requests, capacity, metrics or approval, if the rollout policy holds the step; resume for a paused canary; other_items if another item of the change is not ready'}
+        waitingFor: {type: string, description: 'requests, capacity, metrics or approval, if the rollout policy holds the step; resume for a paused canary; other_items if another item of the change is not ready; turn until the default plan has selected instances'}
         deadline: {type: string, format: date-time, description: When the step counts as stalled; absent if it does not advance by itself}
     RolloutSettings:
       type: object
@@ -11342,7 +11342,7 @@ components:
         timeline: {type: array, maxItems: 100, items: {$ref: '#/components/schemas/GrayEvent'}}
         warnings: {type: array, items: {$ref: '#/components/schemas/GrayWarning'}, description: Empty once it has ended}
         analysis: {$ref: '#/components/schemas/RolloutAnalysis'}
-        together: {type: array, items: {type: string}, description: The other items whose running releases advance and end with this one}
+        together: {type: array, items: {type: string}, description: The other items whose releases advance and end with this one}
     GrayWarning:
       type: object
       required: [code, step, message, instances, blocking]

@@ -14,6 +14,7 @@ import dev.roster.api.rollout.RolloutSettings;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
+import dev.roster.routing.RoutingRules;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -160,11 +161,12 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
             String obstacle = obstacle(way);
             boolean afterReview = rules.reviewRequired() && (way == Way.SCHEDULE || way == Way.GRAY);
             String key = "way." + way + (afterReview ? ".reviewed" : "");
-            String hint = planned && way == Way.PUBLISH && action == Action.PUBLISH && current != null
-                    ? "way.PUBLISH.planned"
-                    : key + ".hint";
+            if (planned && obstacle == null && way == Way.PUBLISH && action == Action.PUBLISH && current != null
+                    && RoutingRules.serviceOf(name).isEmpty()) {
+                return new Offer(way, true, way == chosen, "way.PUBLISH.planned", "way.PUBLISH.planned.button");
+            }
             return new Offer(way, obstacle == null, way == chosen,
-                    obstacle == null ? hint : obstacle,
+                    obstacle == null ? key + ".hint" : obstacle,
                     way == Way.PUBLISH ? "way.now." + action : key + ".button");
         }).toList();
     }

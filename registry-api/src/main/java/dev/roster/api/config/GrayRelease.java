@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param timeline what happened, the first first
  * @param warnings reasons to doubt that it tests its version; empty once it has ended, null from an older server
  * @param analysis what the served requests show; null once it has ended, in an overview, and from an older server
- * @param together the other items whose running releases advance and end with this one; null if there are none, and in an overview
+ * @param together the other items whose releases advance and end with this one; null if there are none, and in an overview
  */
 public record GrayRelease(String namespace, String name, long version, long baseVersion, long number, Status status,
         String startedBy, Instant startedAt, int step, Instant stepSince, List<GrayStep> steps, boolean automatic,

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param verdict {@code not_judged}, {@code healthy}, {@code suspect} or {@code failed}; later releases may add others
  * @param message the evidence, or what is missing, in English
  * @param waitingFor {@code requests}, {@code capacity}, {@code metrics} or {@code approval} if the namespace's policy holds
- *     the step, {@code resume} for a paused canary, {@code other_items} if another item of the change is not ready;
+ *     the step, {@code resume} for a paused canary, {@code other_items} if another item of the change is not ready,
+ *     {@code turn} until the default plan has selected instances;
  *     otherwise null
  * @param deadline when the step counts as stalled, which sends a notification; null if it does not advance by itself
  */

@@ -41,6 +41,7 @@ class RolloutPagesTest extends ConsoleTest {
 
         call("POST", "/configs/orders/gray-releases/2/actions", "{\"action\": \"abort\"}");
 
+        assertThat(send(here("/configs/stock/gray-releases/2")).body()).contains("\"together\":[\"orders\"]");
         assertThat(send(here("/rollouts")).body()).contains("\"active\":0");
         assertThat(send(here("/configs/stock")).body()).contains("size: 1");
     }
@@ -61,5 +62,15 @@ class RolloutPagesTest extends ConsoleTest {
         assertThat(send(json(here(state), "PUT", "{\"enabled\": true}")).headers().firstValue("Roster-Gray-Release"))
                 .contains("3");
         assertThat(send(here("/configs/roster.flags.orders")).body()).contains("DISABLED");
+    }
+
+    @Test
+    void theCheckWarnsOfAFlagThatChangesItsType() {
+        String set = "flags: {beta: {state: ENABLED, variants: {a: %s}, defaultVariant: a}}";
+        publish("roster.flags.orders", set.formatted("true"));
+
+        assertThat(call("POST", "/configs/roster.flags.orders/check",
+                "{\"format\": \"yaml\", \"content\": \"" + set.formatted("'true'") + "\"}").body())
+                .contains("changes its type from boolean to string");
     }
 }

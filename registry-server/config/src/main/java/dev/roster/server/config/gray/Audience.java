@@ -30,7 +30,7 @@ public record Audience(String group, int step, Set<String> clients, int percenta
     /**
      * The healthy clients of an item.
      *
-     * @param silent whether none of those that were chosen has received the version, or none gets requests
+     * @param silent whether none of those that were chosen has received the version without overriding it, or none gets requests
      * @param byHash whether names do not suffice: some are unknown, or only a new instance can try the version
      */
     record Candidates(List<Adoption.Client> clients, boolean silent, boolean byHash) {}

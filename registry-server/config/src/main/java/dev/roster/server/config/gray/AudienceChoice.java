@@ -33,7 +33,7 @@ final class AudienceChoice {
             Count count = reports.count(release.item(), release.version());
             boolean known = !all.healthy().isEmpty();
             items.add(new Audience.Candidates(all.healthy(),
-                    overdue && (count.fetched() == 0 || idle.contains(release.item())),
+                    overdue && (count.fetched() == count.states().untriedByOverride() || idle.contains(release.item())),
                     !all.complete() || (count.tried() == 0 && count.states().untriedByRestart() > 0)));
             next.add(known ? release.needingClient() : release);
             needed |= known && (count.tried() == 0 || idle.contains(release.item()));

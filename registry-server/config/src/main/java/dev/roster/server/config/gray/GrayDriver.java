@@ -96,10 +96,11 @@ public final class GrayDriver {
         List<List<GrayRelease>> groups = releases.running(MAX_OF_A_ROUND);
         List<GrayRelease> all = groups.stream().flatMap(List::stream).toList();
         running = all.size();
+        ReleaseQueue queue = new ReleaseQueue(all, reports, held, now);
         for (List<GrayRelease> group : groups) {
             GrayRelease release = group.getFirst();
             try {
-                look(group, now, settled);
+                look(group, now, settled && queue.admits(group));
             } catch (GrayException | ConfigException | StoreException e) {
                 log.debug("Gray release {} of {} will be evaluated again", release.version(), release.item(), e);
             } catch (RuntimeException e) {
@@ -118,8 +119,8 @@ public final class GrayDriver {
         running = 0;
     }
 
-    private void look(List<GrayRelease> group, Instant now, boolean settled) {
-        boolean due = settled;
+    private void look(List<GrayRelease> group, Instant now, boolean mayGoOn) {
+        boolean due = mayGoOn;
         Set<ItemKey> idle = new HashSet<>();
         Map<ItemKey, String> remarks = new HashMap<>();
         Map<ItemKey, String> failures = new HashMap<>();
@@ -137,7 +138,9 @@ public final class GrayDriver {
             if (ruling.idle()) {
                 idle.add(release.item());
             }
-            GrayWarning.unreached(release, count, false).map(GrayWarning::message)
+            GrayWarning.unreached(release, count, false)
+                    .or(() -> GrayWarning.untried(release, count, false).filter(_ -> count.tried() == 0))
+                    .map(GrayWarning::message)
                     .or(() -> Optional.ofNullable(ruling.verdict()))
                     .ifPresent(remark -> remarks.put(release.item(), cut(remark)));
             due &= !ruling.holds() && isDue(release, count, now);
@@ -154,12 +157,11 @@ public final class GrayDriver {
                     group.stream().collect(Collectors.toMap(GrayRelease::item, _ -> "A backup was restored")));
             return;
         }
-        List<GrayRelease> widened = settled ? AudienceChoice.next(group, idle, reports, now) : List.of();
+        List<GrayRelease> widened = mayGoOn ? AudienceChoice.next(group, idle, reports, now) : List.of();
         if (!widened.isEmpty()) {
             releases.replace(first, widened);
         } else if (due) {
-            act(first, first.isAtLastStep() ? Kind.PROMOTED : Kind.ADVANCED,
-                    remarks);
+            act(first, first.isAtLastStep() ? Kind.PROMOTED : Kind.ADVANCED, remarks);
         }
     }
 

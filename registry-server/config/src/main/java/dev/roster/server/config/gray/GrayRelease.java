@@ -84,6 +84,11 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
         return status == Status.RUNNING || status == Status.PAUSED;
     }
 
+    /** Returns whether the default plan has started it, and it reaches no client yet. */
+    public boolean isQueued() {
+        return audience != null && audience.step() == 0 && step == 1;
+    }
+
     /** Returns the bake time of the current step. */
     public Duration bake() {
         return plan.steps().get(step - 1).bake();

@@ -188,10 +188,22 @@ public final class GrayReleases {
                 .map(stored -> GrayRecord.read(GrayKeys.item(stored.key()), stored)).toList();
     }
 
-    /** Returns the other running releases of a release's group that the caller may read. */
+    /** Returns the other releases of a release's group that the caller may read. */
     public List<GrayRelease> together(Caller caller, GrayRelease release) {
-        return others(store.view(), release).stream().filter(one -> caller.may(Role.READER, one.item().place()))
+        ReadView view = store.view();
+        return (release.isActive() || release.audience() == null
+                ? others(view, release).stream()
+                : endedWith(view, release)).filter(one -> caller.may(Role.READER, one.item().place()))
                 .toList();
+    }
+
+    private static Stream<GrayRelease> endedWith(ReadView view, GrayRelease release) {
+        return view.find(GrayKeys.ended(release.item(), release.version())).stream()
+                .flatMap(own -> view.read(GrayKeys.allEnded(release.item().namespace()), Integer.MAX_VALUE).keys()
+                        .stream()
+                        .filter(stored -> stored.modified().equals(own.modified()) && !stored.key().equals(own.key())))
+                .map(stored -> GrayRecord.read(GrayKeys.item(stored.key()), stored))
+                .filter(one -> one.group().equals(release.group()));
     }
 
     private static List<GrayRelease> others(ReadView view, GrayRelease release) {
@@ -218,7 +230,7 @@ public final class GrayReleases {
     }
 
     HeldSteps heldSteps() {
-        return new HeldSteps(store);
+        return new HeldSteps(store, reports);
     }
 
     /** Returns the current application counts for a gray release's version. */
@@ -295,7 +307,7 @@ public final class GrayReleases {
         return comment == null ? Map.of() : Map.of(item, comment);
     }
 
-    /** Returns the active gray releases from the local replica, in whole groups. */
+    /** Returns the active gray releases from the local replica, in whole groups, the oldest first. */
     List<List<GrayRelease>> running(int maxGroups) {
         Map<String, List<GrayRelease>> groups = new LinkedHashMap<>();
         store.view().scan(GrayMark.all(), stored -> {
@@ -305,7 +317,7 @@ public final class GrayReleases {
             }
             return true;
         });
-        return List.copyOf(groups.values());
+        return groups.values().stream().sorted(Comparator.comparing(group -> group.getFirst().startedAt())).toList();
     }
 
     /**

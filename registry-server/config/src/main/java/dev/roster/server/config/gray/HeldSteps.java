@@ -1,6 +1,7 @@
 package dev.roster.server.config.gray;
 
 import dev.roster.server.config.delivery.Adoption.Count;
+import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -33,18 +34,21 @@ final class HeldSteps {
     private static final int MAX_DELETIONS = 100;
 
     private final Store store;
+    private final DeliveryReports reports;
 
     /** @param triedSince since when enough clients run with the version, null while they do not */
     private record Hold(@Nullable Instant triedSince) {}
 
-    HeldSteps(Store store) {
+    HeldSteps(Store store, DeliveryReports reports) {
+        this.reports = reports;
         this.store = store;
     }
 
     /** Returns whether too few clients have tried the version for an automatic step. */
     boolean lacksClients(GrayRelease release, Count count) {
         if (release.audience() != null && count.states().untriedByOverride() > 0
-                && count.states().untriedByRestart() == 0) {
+                && count.states().untriedByRestart() == 0
+                && new Overrides(reports, release).holdForAllClients()) {
             // Editing a default that a profile overrides is an everyday change, which no client could ever try.
             return false;
         }

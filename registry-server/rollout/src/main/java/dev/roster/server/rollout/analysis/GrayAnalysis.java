@@ -32,7 +32,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Judges gray releases, in each service that uses the item, and applies the namespace's policy. Thread-safe; blocks on other members. */
 public final class GrayAnalysis implements GrayJudge {
-    private static final Duration DRIVER_LAG = Duration.ofSeconds(3);
+    /** By then a report has arrived, and the driver has acted. */
+    private static final Duration LAG = Duration.ofSeconds(3);
     /** Once the other instances have served so many requests, the default plan waits until the chosen ones serve some. */
     private static final int BUSY_REQUESTS = 20;
 
@@ -93,7 +94,7 @@ public final class GrayAnalysis implements GrayJudge {
     private boolean isOverdueInGroup(GrayRelease release, Instant bakingSince) {
         Audience audience = release.audience();
         return audience != null && release.status() == GrayRelease.Status.RUNNING
-                && clock.instant().isAfter(bakingSince.plus(release.bake()).plus(DRIVER_LAG))
+                && clock.instant().isAfter(bakingSince.plus(release.bake()).plus(LAG))
                 && PendingChange.all(store.view(), release.item().namespace()).stream()
                         .filter(one -> one.group().equals(audience.group())).count() > 1;
     }
@@ -109,6 +110,11 @@ public final class GrayAnalysis implements GrayJudge {
                     ? judgement
                     : new Judgement(judgement.kind(), judgement.message() + " (service " + one.getKey().name() + ")");
         }).reduce(Judgement::orWorse).orElse(Judgement.NO_REQUESTS);
+        boolean idle = release.audience() != null && !release.isQueued() && isIdle(release, gathered);
+        if (idle && worst.kind() == Judgement.Kind.HEALTHY) {
+            worst = new Judgement(Judgement.Kind.NOT_JUDGED,
+                    "Its instances have stopped serving requests, and the others have not");
+        }
         MetricQueries.Result metrics = metrics(release, policy.query());
         worst = metrics.addTo(worst);
 
@@ -116,13 +122,13 @@ public final class GrayAnalysis implements GrayJudge {
         String waitingFor = null;
         // A commit may also change files that no application reads.
         boolean expectsRequests = release.audience() == null || release.plan().minClients() > 0;
-        boolean idle = release.audience() != null && servedSince(gathered, release.startedAt()) == 0
-                && servedSince(requests.ofItem(new Change.Gray(release.item(), release.baseVersion()), release.item()),
-                        release.startedAt()) >= BUSY_REQUESTS;
-        if (automatic && metrics.holds()) {
+
+        if (automatic && release.isQueued()) {
+            waitingFor = "turn";
+        } else if (automatic && metrics.holds()) {
             waitingFor = "metrics";
-        } else if (automatic && expectsRequests
-                && (idle || servedSince(gathered, release.stepSince()) < policy.minRequests())) {
+        } else if (automatic
+                && (idle || (expectsRequests && servedSince(gathered, release.stepSince()) < policy.minRequests()))) {
             waitingFor = "requests";
         } else if (automatic && policy.manualPromotion() && release.isAtLastStep()) {
             waitingFor = "approval";
@@ -134,6 +140,24 @@ public final class GrayAnalysis implements GrayJudge {
                 automatic ? baked.plus(policy.deadline()) : null), idle);
     }
 
+    /** Returns whether its instances have never served a request or have stopped to, while the others do. */
+    private boolean isIdle(GrayRelease release, ServedRequests.Gathered gathered) {
+        if (servedSince(gathered, release.startedAt()) > 0) {
+            return gathered.services().values().stream().anyMatch(GrayAnalysis::hasStopped);
+        }
+        return servedSince(requests.ofItem(new Change.Gray(release.item(), release.baseVersion()), release.item()),
+                release.startedAt()) >= BUSY_REQUESTS;
+    }
+
+    /** Compares its silence with the requests that it would have served meanwhile, at its earlier share. */
+    private static boolean hasStopped(Evidence evidence) {
+        Traffic candidate = evidence.candidate();
+        double share = (double) candidate.total().calls()
+                / Math.max(1, evidence.baseline().between(candidate.first(), candidate.last()).calls());
+        return candidate.last() > LAG.toMillis()
+                && Math.min(1, share) * evidence.baseline().between(candidate.last(), 0).calls() >= BUSY_REQUESTS;
+    }
+
     private long servedSince(ServedRequests.Gathered gathered, Instant time) {
         long age = Duration.between(time, clock.instant()).toMillis();
         return gathered.services().values().stream().mapToLong(one -> one.candidate().since(age).total().calls()).sum();
@@ -141,7 +165,7 @@ public final class GrayAnalysis implements GrayJudge {
 
     /** Clients of other protocols do not report, so without reports the item is taken to be named for its service. */
     private MetricQueries.Result metrics(GrayRelease release, @Nullable String query) {
-        if (query == null) {
+        if (query == null || release.isQueued()) {
             return MetricQueries.Result.NONE;
         }
         ItemKey item = release.item();
@@ -156,7 +180,7 @@ public final class GrayAnalysis implements GrayJudge {
                 all.complete() && hosts.stream().allMatch(Optional::isPresent)
                         ? hosts.stream().flatMap(Optional::stream).collect(Collectors.toSet())
                         : Set.of()),
-                release.startedAt());
+                release.audience() != null && release.step() == 1 ? release.stepSince() : release.startedAt());
     }
 
     private Optional<String> host(NamespaceName namespace, Adoption.Client client) {

@@ -132,13 +132,21 @@ class GrayEvidenceTest extends TwoMembers {
     }
 
     @Test
+    void theDefaultPlanWaitsIfItsInstanceHasStoppedServing() {
+        publishByDefaultPlan(20);
+        run(16, 25, 0);
+        for (int second = 0; second < 9; second++) {
+            b.serve("1", 3, 25, 0, 1);
+            run(1, 25, 0);
+        }
+        run(30, 25, 0);
+
+        assertThat(grays.get(EDITOR, ITEM, 3).status()).isEqualTo(Status.RUNNING);
+    }
+
+    @Test
     void theDefaultPlanAddsInstancesUntilOneServesRequests() {
-        grays.abort(EDITOR, ITEM, 2, 1, null);
-        Outcome.await(local.store.agreeOn(DataVersion.SCALE));
-        new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0, new RolloutPolicy(false, 0, false, false,
-                Duration.ofMinutes(1), List.of(new RolloutPolicy.Step(10, Duration.ofSeconds(5))), null, 0));
-        releases.publish(EDITOR, ITEM, new Publication(DocumentFormat.YAML, "size: 5", null),
-                new Expectation.Version(1));
+        publishByDefaultPlan(5);
         for (int second = 0; second < 60; second++) {
             for (String name : List.of("standby", "spare", "working")) {
                 long version = grays.getRelease(EDITOR, ITEM, new GrayClient(name, null, Map.of())).entry().version();
@@ -163,6 +171,15 @@ class GrayEvidenceTest extends TwoMembers {
                 new RequestReportRequest("one", null, null,
                         null, null, Duration.ofSeconds(1), 0, 0, 0, 0, List.of(1))))
                 .isInstanceOf(AccessException.class);
+    }
+
+    private void publishByDefaultPlan(int bakeSeconds) {
+        grays.abort(EDITOR, ITEM, 2, 1, null);
+        Outcome.await(local.store.agreeOn(DataVersion.SCALE));
+        new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0, new RolloutPolicy(false, 0, false, false,
+                Duration.ofMinutes(1), List.of(new RolloutPolicy.Step(10, Duration.ofSeconds(bakeSeconds))), null, 0));
+        releases.publish(EDITOR, ITEM, new Publication(DocumentFormat.YAML, "size: 5", null),
+                new Expectation.Version(1));
     }
 
     private void run(int seconds, int requests, int errors) {

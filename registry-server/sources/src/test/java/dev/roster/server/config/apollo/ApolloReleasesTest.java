@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.DefaultPlans;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
@@ -21,6 +23,7 @@ import dev.roster.server.config.changeset.ChangeSetReviews;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.changeset.WorkingCopies;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.transfer.ApolloName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
@@ -28,7 +31,7 @@ import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
-import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -41,7 +44,7 @@ class ApolloReleasesTest {
     private static final ItemKey ITEM = new ItemKey(HOME, new ItemName("orders"));
 
     private final LocalStore local = new LocalStore();
-    private final ConfigReleases items = new ConfigReleases(local.store, local.clock, new SimpleMeterRegistry());
+    private final ConfigReleases items = DefaultPlans.releases(local, SecretVault.closed(local.store, local.clock));
     private final ChangeSets sets = new ChangeSets(local.store, local.clock);
     private final WorkingCopies copies = new WorkingCopies(local.store, sets,
             new ChangeSetPublisher(local.store, items, local.clock), local.clock, "Apollo");
@@ -51,6 +54,19 @@ class ApolloReleasesTest {
     @AfterEach
     void close() {
         local.close();
+    }
+
+    @Test
+    void rollingBackAStagedReleaseAbortsIt() {
+        set("a", "1");
+        publish();
+        DefaultPlans.set(local, HOME, Duration.ofMinutes(1), 10);
+        set("a", "2");
+
+        releases.rollBack(EDITOR, ((ApolloReleases.Active) publish()).id());
+
+        assertThat(served()).isEqualTo("a=1\n");
+        assertThat(new ConfigView(local.store.view()).grayVersion(ITEM)).isEmpty();
     }
 
     @Test

@@ -4,17 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.config.ConfigException;
+import dev.roster.server.config.ConfigSecrets;
+import dev.roster.server.config.DefaultPlans;
 import dev.roster.server.config.ItemName;
-import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
-import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.delivery.ClientName;
 import dev.roster.server.config.delivery.ClientReport;
 import dev.roster.server.config.delivery.ClientReport.BindingError;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
+import dev.roster.server.config.delivery.DeliveryState;
+import dev.roster.server.config.delivery.PropertyStates;
 import dev.roster.server.config.git.GitSource.Edits;
 import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.config.gray.GrayDriver;
@@ -22,24 +24,28 @@ import dev.roster.server.config.gray.GrayJudge;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.GrayView;
+import dev.roster.server.config.nacos.NacosBetas;
+import dev.roster.server.config.nacos.NacosItems;
+import dev.roster.server.config.nacos.NacosPublisher;
+import dev.roster.server.config.transfer.NacosName;
 import dev.roster.server.config.undo.UndoOptions;
 import dev.roster.server.config.undo.Undos;
 import dev.roster.server.fixture.git.GitHost;
 import dev.roster.server.security.AuditLog;
-import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
-import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Value;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -58,6 +64,9 @@ class DefaultPlanTest extends GitFixture {
     private final List<String> instances = new ArrayList<>(List.of("one", "two", "three", "four"));
     private final GrayReleases grays = new GrayReleases(local.store, member.releases,
             new ChangeSetPublisher(local.store, member.releases, local.clock), reports, local.clock);
+    private final Set<String> overriding = new HashSet<>();
+    /** A starter reports an override by another item only after a change. */
+    private boolean byProfile;
     private GrayDriver driver = driver();
 
     private GrayDriver driver() {
@@ -67,10 +76,7 @@ class DefaultPlanTest extends GitFixture {
     @BeforeEach
     void setPlan() {
         follow(Edits.COMMIT, Map.of("application.yml", "a: 1", "orders.yml", "o: 1"));
-        Outcome.await(local.store.agreeOn(DataVersion.SCALE));
-        new NamespaceRules(local.store).set(ADMIN, HERE, 0,
-                new RolloutPolicy(false, 0, false, false, Duration.ofMinutes(1),
-                        List.of(new RolloutPolicy.Step(10, BAKE), new RolloutPolicy.Step(90, BAKE)), null, 0));
+        DefaultPlans.set(local, HERE, BAKE, 10, 90);
         local.clock.advance(Duration.ofDays(2));
         run(20);
     }
@@ -184,11 +190,61 @@ class DefaultPlanTest extends GitFixture {
     }
 
     @Test
-    void concurrentChangesSpareTheSameInstance() {
-        ITEMS.forEach(name -> commit(name + ".yml", "v: 2"));
-        run(25);
+    void changesOfOneApplicationTakeTurns() {
+        commit("orders.yml", "o: 2");
+        run(1);
+        commit("application.yml", "a: 2");
+        run(35);
+        assertThat(seen()).containsOnly("a: 1 o: 1", "a: 1 o: 2");
 
-        assertThat(seen()).containsOnlyOnce("a: 1 o: 1");
+        run(15);
+        assertThat(seen()).containsOnly("a: 1 o: 2", "a: 2 o: 2");
+    }
+
+    @Test
+    void aPausedChangeDoesNotBlockTheNext() {
+        commit("orders.yml", "o: 2");
+        run(1);
+        grays.pause(ADMIN, item("orders"), 2, 1, null);
+        commit("application.yml", "a: 2");
+        run(50);
+
+        assertThat(items()).isEqualTo(Map.of("application", "a: 2", "orders", "o: 1"));
+    }
+
+    @Test
+    void aChangeThatItsInstancesOverrideAdvancesOnlyIfAllDo() {
+        overriding.addAll(List.of("four", "one", "three"));
+        commit("orders.yml", "o: 2");
+        run(90);
+        assertThat(items()).isEqualTo(FIRST);
+
+        overriding.add("two");
+        run(50);
+        assertThat(items()).containsEntry("orders", "o: 2");
+    }
+
+    @Test
+    void aChangeThatAnItemOfAllInstancesOverridesAdvances() {
+        byProfile = true;
+        commit("orders.yml", "o: 2");
+        run(100);
+
+        assertThat(items()).containsEntry("orders", "o: 2");
+    }
+
+    @Test
+    void aNacosClientMayRepeatItsChangeAndRevertIt() {
+        NacosPublisher nacos = new NacosPublisher(member.releases,
+                new NacosItems(local.store, new ConfigSecrets(vault)),
+                new NacosBetas(member.releases, grays));
+        for (String text : List.of("o: 2", "o: 2", "o: 1")) {
+            nacos.publish(ADMIN, HERE,
+                    new NacosPublisher.Edit(new NacosName(NacosName.DEFAULT_GROUP, "orders.yaml"), text, "", "", ""));
+        }
+
+        assertThat(grays.list(ADMIN, item("orders"))).extracting(GrayRelease::status)
+                .containsExactly(GrayRelease.Status.ABORTED);
     }
 
     @Test
@@ -238,7 +294,7 @@ class DefaultPlanTest extends GitFixture {
             String history = "seed " + SEED + ", step " + step + ": " + files;
             assertThat(push(files)).as(history).isNull();
             driver = random.nextInt(5) == 0 ? driver() : driver;
-            int seconds = List.of(0, 2, 25, 70).get(random.nextInt(4));
+            int seconds = List.of(0, 2, 25, 170).get(random.nextInt(4));
             for (int second = 0; second < seconds; second++) {
                 run(1);
                 ITEMS.forEach(
@@ -246,7 +302,7 @@ class DefaultPlanTest extends GitFixture {
                                 .as(history).filteredOn(one -> one.content().contains("bad")).hasSizeLessThan(2));
                 assertThat(seen()).as(history).anyMatch(text -> !text.contains("bad"));
             }
-            if (seconds == 70 && !head.containsValue("v: bad")) {
+            if (seconds == 170 && !head.containsValue("v: bad")) {
                 assertThat(items()).as(history).isEqualTo(head);
                 assertThat(standing().unreleased()).as(history).isEmpty();
             }
@@ -273,7 +329,11 @@ class DefaultPlanTest extends GitFixture {
         long version = release.map(one -> one.entry().version()).orElse(0L);
         return release.filter(one -> one.content().contains("bad")).isPresent()
                 ? new ItemReport(new ItemName(name), version, 0, List.of(new BindingError("v", "is bad")))
-                : new ItemReport(new ItemName(name), version, version, List.of());
+                : new ItemReport(new ItemName(name), version, version, List.of(),
+                        PropertyStates.of(overriding.contains(instance) || (byProfile && version > 1)
+                                ? List.of(new PropertyStates.Property("o", DeliveryState.OVERRIDDEN,
+                                        byProfile ? "set by item 'orders-prod'" : null, version))
+                                : List.of()));
     }
 
     private Optional<Release> release(String instance, String name) {

@@ -10,6 +10,7 @@ import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ConfigView.HistoryPage;
+import dev.roster.server.config.DefaultPlans;
 import dev.roster.server.config.ItemDetails;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
@@ -90,6 +91,17 @@ class ConfigImportsTest extends ImportFixture {
         bring(Zips.of(files("a.yml", "a: 4\n")), ImportOptions.DEFAULT.with(ConflictChoice.OVERWRITE));
 
         assertThat(history("a").versions()).singleElement().satisfies(one -> assertThat(one.version()).isEqualTo(4));
+    }
+
+    @Test
+    void overwritingUnderADefaultPlanKeepsTheVersionInEffect() {
+        publish(SHOP, "a", DocumentFormat.YAML, "a: 1\n");
+        publish(SHOP, "a", DocumentFormat.YAML, "a: 2\n");
+        DefaultPlans.set(local, SHOP, Duration.ofMinutes(1), 10);
+
+        bring(Zips.of(files("a.yml", "a: 3\n")), ImportOptions.DEFAULT.with(ConflictChoice.OVERWRITE));
+
+        assertThat(history("a").versions()).extracting(one -> one.version()).containsExactly(3L, 2L);
     }
 
     private HistoryPage history(String item) {

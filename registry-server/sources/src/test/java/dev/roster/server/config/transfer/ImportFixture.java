@@ -3,6 +3,7 @@ package dev.roster.server.config.transfer;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.DefaultPlans;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
@@ -44,7 +45,7 @@ abstract class ImportFixture {
     final SimpleMeterRegistry meters = new SimpleMeterRegistry();
     final AuditWriter audit = new AuditWriter("a", local.clock, new SecureRandom(), local.store::dataVersion);
     final SecretVault vault = Vaults.open(local);
-    final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters, vault);
+    final ConfigReleases releases = DefaultPlans.releases(local, vault);
     final ConfigImports imports = imports(local.store, releases);
     final ConfigExports exports = new ConfigExports(local.store);
 
