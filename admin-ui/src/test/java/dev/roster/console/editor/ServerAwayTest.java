@@ -33,8 +33,13 @@ class ServerAwayTest {
     private static final String NO_GIT = """
             {"type": "https://roster.dev/problems/git-source-not-found", "title": "None", "status": 404, "detail": "None",
              "instance": "/git", "code": "git-source-not-found", "requestId": "1", "violations": []}""";
+    private static final String POLICY = """
+            {"automaticUndo": false, "minRequests": 0, "waitForCapacity": false, "manualPromotion": false,
+             "deadline": "PT30M", "defaultSteps": [], "number": 0}""";
+
     /** By the last part of the path. All else is an empty list. */
     private static final Map<String, String> ANSWERS = Map.of("orders", ITEM, "1", ITEM, "git", NO_GIT,
+            "rollout-policy", POLICY,
             "identity", "{\"name\": \"orders-lead\", \"role\": \"editor\"}",
             "publish-rules", "{\"reviewRequired\": false, \"approvals\": 1, \"ownApproval\": false, \"number\": 0}",
             "clients",
