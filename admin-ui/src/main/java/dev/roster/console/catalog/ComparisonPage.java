@@ -11,6 +11,7 @@ import dev.roster.api.security.Role;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Address;
+import dev.roster.console.layout.Environments;
 import dev.roster.console.layout.Shell;
 import dev.roster.console.layout.Slice;
 import dev.roster.console.session.Rights;

@@ -2,6 +2,7 @@ package dev.roster.console.catalog;
 
 import dev.roster.api.config.ConfigSummary;
 import dev.roster.api.config.ItemClient;
+import dev.roster.console.layout.Environments;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

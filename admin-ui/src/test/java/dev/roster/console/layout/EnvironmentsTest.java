@@ -1,4 +1,4 @@
-package dev.roster.console.catalog;
+package dev.roster.console.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,5 +18,13 @@ class EnvironmentsTest {
     @Test
     void staysWithTheSameProduct() {
         assertThat(Environments.nearest("shop-prod", ALL)).startsWith("shop-test");
+    }
+
+    @Test
+    void ordersEnvironmentsAsAChangeGoesThroughThem() {
+        List<String> all = List.of("prod", "shop-prod", "pre-prod", "dev", "default");
+        assertThat(Environments.inOrder(all)).containsExactly("default", "dev", "pre-prod", "prod", "shop-prod");
+        assertThat(Environments.family("dev", all)).containsExactly("dev", "pre-prod", "prod");
+        assertThat(all).filteredOn(Environments::isProduction).containsExactly("prod", "shop-prod");
     }
 }

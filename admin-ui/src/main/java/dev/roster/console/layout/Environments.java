@@ -1,13 +1,14 @@
-package dev.roster.console.catalog;
+package dev.roster.console.layout;
 
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Guesses from their names which namespaces somebody wants to compare: staging with production, shop-dev with shop-test. */
-final class Environments {
+/** Reads namespaces as environments, from the usual words in their names: shop-dev, shop-staging, shop-prod. */
+public final class Environments {
     /** Usual words for the stages that a change goes through, the last stage first. */
     private static final List<Set<String>> STAGES = List.of(Set.of("production", "prod", "prd", "live"),
             Set.of("staging", "stage", "stg", "preprod", "pre", "uat"), Set.of("test", "testing", "qa"),
@@ -16,7 +17,7 @@ final class Environments {
     private Environments() {}
 
     /** The other namespaces, the likeliest first: those named alike but for the stage, then by how near the stage is. */
-    static List<String> nearest(String namespace, List<String> all) {
+    public static List<String> nearest(String namespace, List<String> all) {
         return all.stream().filter(other -> !other.equals(namespace))
                 .sorted(Comparator.comparing((String other) -> !withoutStage(other).equals(withoutStage(namespace)))
                         .thenComparingInt(other -> Math.abs(stage(other) - stage(namespace)))
@@ -24,7 +25,23 @@ final class Environments {
                 .toList();
     }
 
-    static boolean isStage(String word) {
+    /** The namespaces in the order that a change goes through them; those without a known stage come first. */
+    public static List<String> inOrder(Collection<String> namespaces) {
+        return namespaces.stream()
+                .sorted(Comparator.comparingInt(Environments::stage).reversed().thenComparing(name -> name)).toList();
+    }
+
+    /** A namespace and those named alike but for the stage, {@linkplain #inOrder in order}. */
+    public static List<String> family(String namespace, List<String> all) {
+        return inOrder(Stream.concat(Stream.of(namespace), all.stream()).distinct()
+                .filter(other -> withoutStage(other).equals(withoutStage(namespace))).toList());
+    }
+
+    public static boolean isProduction(String namespace) {
+        return stage(namespace) == 0;
+    }
+
+    public static boolean isStage(String word) {
         return stage(word) < STAGES.size();
     }
 
@@ -38,6 +55,6 @@ final class Environments {
     }
 
     private static Stream<String> words(String name) {
-        return Stream.of(name.split("-", -1));
+        return Stream.of(name.replaceAll("\\b(pre|non)-prod(uction)?\\b", "preprod").split("-", -1));
     }
 }
