@@ -3,11 +3,12 @@ package dev.roster.console.access;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.ApplicationTokenRequest;
+import dev.roster.api.security.IssuedToken;
 import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.RefusedException;
-import dev.roster.console.gateway.Roster;
-import dev.roster.console.gateway.Roster.ListQuery;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Moments;
 import dev.roster.console.session.ConsoleUser;
@@ -58,19 +59,19 @@ class ApplicationsController {
 
     @GetMapping
     String list(@PathVariable String ns, @RequestParam(required = false) @Nullable String cursor, Rights rights,
-            Roster roster, Model model) {
+            Api api, Model model) {
         rights.require(Role.ADMIN, ns);
-        return page(ns, cursor, roster, model);
+        return page(ns, cursor, api, model);
     }
 
     @PostMapping
     String create(@PathVariable String ns, @RequestParam String name, @RequestParam(defaultValue = "") String profiles,
-            Roster roster, Model model, HttpServletResponse response, RedirectAttributes redirect) {
+            Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
         String wanted = name.strip();
         Flaw flaw;
         try {
-            if (find(roster, ns, wanted).isEmpty()) {
-                roster.putApplication(ns, wanted, new ApplicationRequest(Names.in(profiles)));
+            if (find(api, ns, wanted).isEmpty()) {
+                api.tell(ApiCall.put("/namespaces/{ns}/applications/{application}", ns, wanted).body(new ApplicationRequest(Names.in(profiles))));
                 Flash.done(redirect, "applications.created", wanted);
                 redirect.addAttribute("ns", ns).addAttribute("application", wanted);
                 return APPLICATION;
@@ -84,34 +85,34 @@ class ApplicationsController {
         model.addAttribute("flaw", flaw);
         model.addAttribute("name", wanted);
         model.addAttribute("profiles", profiles);
-        return page(ns, null, roster, model);
+        return page(ns, null, api, model);
     }
 
     @GetMapping("/{application}")
-    String application(@PathVariable String ns, @PathVariable String application, Rights rights, Roster roster,
+    String application(@PathVariable String ns, @PathVariable String application, Rights rights, Api api,
             Model model, HttpServletResponse response) {
         rights.require(Role.ADMIN, ns);
         model.addAttribute("form", TokenForm.EMPTY);
-        return page("console/access/application", ns, application, roster, model, response);
+        return page("console/access/application", ns, application, api, model, response);
     }
 
     @PostMapping("/{application}")
     String change(@PathVariable String ns, @PathVariable String application,
-            @RequestParam(defaultValue = "") String profiles, Roster roster, Model model,
+            @RequestParam(defaultValue = "") String profiles, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
         redirect.addAttribute("ns", ns).addAttribute("application", application);
-        if (find(roster, ns, application).isEmpty()) {
+        if (find(api, ns, application).isEmpty()) {
             // PUT would make one, and the page says that it is gone.
             return APPLICATION;
         }
         try {
-            roster.putApplication(ns, application, new ApplicationRequest(Names.in(profiles)));
+            api.tell(ApiCall.put("/namespaces/{ns}/applications/{application}", ns, application).body(new ApplicationRequest(Names.in(profiles))));
             Flash.done(redirect, "applications.changed", application);
         } catch (RefusedException e) {
             model.addAttribute("flaw", Flaw.of(e, "profiles")).addAttribute("typed", profiles)
                     .addAttribute("form", TokenForm.EMPTY);
             response.setStatus(400);
-            return page("console/access/application", ns, application, roster, model, response);
+            return page("console/access/application", ns, application, api, model, response);
         }
         return APPLICATION;
     }
@@ -120,13 +121,13 @@ class ApplicationsController {
     String issue(@PathVariable String ns, @PathVariable String application, @RequestParam String description,
             @RequestParam Duration lifetime, @RequestParam(defaultValue = "false") boolean secrets,
             @RequestParam(defaultValue = "PT0S") Duration renewableFor,
-            @RequestParam(defaultValue = "") String password, ConsoleUser user, Roster roster, Model model,
+            @RequestParam(defaultValue = "") String password, ConsoleUser user, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
         TokenForm form = new TokenForm(description.strip(), lifetime, secrets, renewableFor);
         try {
-            Roster maker = user.token() == null ? roster : gateway.as(user.name(), password);
-            Flash.issued(redirect, maker.issueToken(ns, application, new ApplicationTokenRequest(
-                    form.description(), lifetime, secrets, renewableFor.isZero() ? null : renewableFor)));
+            Api maker = user.token() == null ? api : gateway.api(user.name(), password);
+            Flash.issued(redirect, maker.ask(ApiCall.post("/namespaces/{ns}/applications/{application}/tokens", ns, application).body(new ApplicationTokenRequest(
+                    form.description(), lifetime, secrets, renewableFor.isZero() ? null : renewableFor)), IssuedToken.class));
             redirect.addAttribute("ns", ns).addAttribute("application", application);
             return APPLICATION;
         } catch (RefusedException e) {
@@ -134,21 +135,21 @@ class ApplicationsController {
             response.setStatus(400);
         }
         model.addAttribute("form", form);
-        return page("console/access/application", ns, application, roster, model, response);
+        return page("console/access/application", ns, application, api, model, response);
     }
 
     @GetMapping("/{application}/delete")
-    String confirmDeletion(@PathVariable String ns, @PathVariable String application, Rights rights, Roster roster,
+    String confirmDeletion(@PathVariable String ns, @PathVariable String application, Rights rights, Api api,
             Model model, HttpServletResponse response) {
         rights.require(Role.ADMIN, ns);
-        return page("console/access/application-delete", ns, application, roster, model, response);
+        return page("console/access/application-delete", ns, application, api, model, response);
     }
 
     @PostMapping("/{application}/delete")
-    String delete(@PathVariable String ns, @PathVariable String application, Roster roster,
+    String delete(@PathVariable String ns, @PathVariable String application, Api api,
             RedirectAttributes redirect) {
         try {
-            roster.deleteApplication(ns, application);
+            api.tell(ApiCall.delete("/namespaces/{ns}/applications/{application}", ns, application));
         } catch (RefusedException e) {
             if (!e.is("holder-not-found")) {
                 throw e;
@@ -159,29 +160,29 @@ class ApplicationsController {
         return LIST;
     }
 
-    static Optional<Application> find(Roster roster, String ns, String name) {
-        return AllPages.of(query -> roster.listApplications(ns, query)).filter(found -> found.name().equals(name))
+    static Optional<Application> find(Api api, String ns, String name) {
+        return api.all(ApiCall.get("/namespaces/{ns}/applications", ns), Application.class).filter(found -> found.name().equals(name))
                 .findFirst();
     }
 
-    private String page(String ns, @Nullable String cursor, Roster roster, Model model) {
-        model.addAttribute("page", roster.listApplications(ns, new ListQuery(PAGE_SIZE, cursor)));
-        model.addAttribute("ends", EndingTokens.byApplication(roster, ns, moments.now()));
+    private String page(String ns, @Nullable String cursor, Api api, Model model) {
+        model.addAttribute("page", api.list(ApiCall.get("/namespaces/{ns}/applications", ns).query("limit", PAGE_SIZE).query("cursor", cursor), Application.class));
+        model.addAttribute("ends", EndingTokens.byApplication(api, ns, moments.now()));
         model.addAttribute("first", cursor == null);
         return "console/access/applications";
     }
 
-    private String page(String view, String ns, String name, Roster roster, Model model,
+    private String page(String view, String ns, String name, Api api, Model model,
             HttpServletResponse response) {
         model.addAttribute("name", name);
-        Optional<Application> found = find(roster, ns, name);
+        Optional<Application> found = find(api, ns, name);
         if (found.isEmpty()) {
             response.setStatus(404);
             return "console/access/application-gone";
         }
         model.addAttribute("present", found.get());
-        model.addAttribute("held", Held.find(roster, ns, "application:" + ns + ":" + name));
-        model.addAttribute("end", EndingTokens.byApplication(roster, ns, moments.now()).get(name));
+        model.addAttribute("held", Held.find(api, ns, "application:" + ns + ":" + name));
+        model.addAttribute("end", EndingTokens.byApplication(api, ns, moments.now()).get(name));
         return view;
     }
 }

@@ -5,7 +5,8 @@ import dev.roster.api.registry.Instance;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Role;
-import dev.roster.console.gateway.Roster;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.session.Rights;
 import java.util.HashMap;
 import java.util.List;
@@ -60,14 +61,14 @@ public record DeniedAccess(int instances, List<Item> items, @Nullable String hol
 
     /** Returns null if no instance reports a denial; the server is not asked then. */
     public static @Nullable DeniedAccess of(String ns, String service, List<Instance> instances, Rights rights,
-            Roster roster) {
+            Api api) {
         List<List<String>> reports = instances.stream().map(instance -> DeniedItems.in(instance.metadata()))
                 .filter(named -> !named.isEmpty()).toList();
         if (reports.isEmpty()) {
             return null;
         }
         boolean admin = rights.may(Role.ADMIN, ns);
-        List<Application> all = admin ? applications(roster, ns) : List.of();
+        List<Application> all = admin ? applications(api, ns) : List.of();
         String holder = all.stream().anyMatch(one -> one.name().equals(service))
                 ? "application:" + ns + ":" + service
                 : null;
@@ -77,7 +78,7 @@ public record DeniedAccess(int instances, List<Item> items, @Nullable String hol
                     if (holder == null || !rights.may(Role.ADMIN, item.namespace())) {
                         return item;
                     }
-                    Held present = held.computeIfAbsent(item.namespace(), where -> Held.find(roster, where, holder));
+                    Held present = held.computeIfAbsent(item.namespace(), where -> Held.find(api, where, holder));
                     boolean granted = present.with(item.grant()).equals(present.grants());
                     return new Item(item.namespace(), item.name(), granted,
                             !granted && item.isLoadedBy(ns, service, all));
@@ -85,8 +86,8 @@ public record DeniedAccess(int instances, List<Item> items, @Nullable String hol
         return new DeniedAccess(reports.size(), items, holder, admin);
     }
 
-    static List<Application> applications(Roster roster, String ns) {
-        return AllPages.of(query -> roster.listApplications(ns, query)).toList();
+    static List<Application> applications(Api api, String ns) {
+        return api.all(ApiCall.get("/namespaces/{ns}/applications", ns), Application.class).toList();
     }
 
     /** Returns the items that the form grants; empty if there are none. */

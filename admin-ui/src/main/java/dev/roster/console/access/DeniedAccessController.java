@@ -5,8 +5,8 @@ import dev.roster.api.security.Application;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Role;
 import dev.roster.console.access.DeniedAccess.Item;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
-import dev.roster.console.gateway.Roster;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.session.Rights;
 import java.util.List;
@@ -25,17 +25,17 @@ class DeniedAccessController {
     /** Grants the items that the page has shown, not those that instances report by now. */
     @PostMapping("/console/ns/{ns}/applications/{application}/denied-items")
     String grant(@PathVariable String ns, @PathVariable String application, @RequestParam String items, Rights rights,
-            Roster roster, RedirectAttributes redirect) {
+            Api api, RedirectAttributes redirect) {
         rights.require(Role.ADMIN, ns);
         List<Item> wanted = DeniedItems.in(Map.of(DeniedItems.METADATA, items)).stream()
                 .map(text -> Item.parse(text, ns)).toList();
-        List<Application> all = DeniedAccess.applications(roster, ns);
+        List<Application> all = DeniedAccess.applications(api, ns);
         if (wanted.isEmpty() || !wanted.stream().allMatch(item -> item.isLoadedBy(ns, application, all))) {
             Flash.problem(redirect, "denied.nothing");
             return SERVICE;
         }
         try {
-            add(roster, ns, "application:" + ns + ":" + application, wanted);
+            add(api, ns, "application:" + ns + ":" + application, wanted);
             Flash.done(redirect, "denied.done", application);
         } catch (RefusedException e) {
             if (!e.is("conflict") && !e.is("holder-not-found")) {
@@ -46,14 +46,14 @@ class DeniedAccessController {
         return SERVICE;
     }
 
-    private static void add(Roster roster, String namespace, String holder, List<Item> items) {
-        Held present = Held.find(roster, namespace, holder);
+    private static void add(Api api, String namespace, String holder, List<Item> items) {
+        Held present = Held.find(api, namespace, holder);
         List<Grant> grants = present.grants();
         for (Item item : items) {
             grants = new Held(grants, present.revision()).with(item.grant());
         }
         if (!grants.equals(present.grants())) {
-            roster.putGrants(namespace, holder, grants, present.revision());
+            Held.replace(api, namespace, holder, grants, present.revision());
         }
     }
 }

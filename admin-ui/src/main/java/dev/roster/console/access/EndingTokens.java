@@ -1,8 +1,9 @@
 package dev.roster.console.access;
 
 import dev.roster.api.security.Token;
+import dev.roster.client.ApiCall;
 import dev.roster.client.TokenLife;
-import dev.roster.console.gateway.Roster;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.SessionToken;
 import java.time.Instant;
 import java.util.HashMap;
@@ -23,10 +24,10 @@ final class EndingTokens {
     }
 
     /** Returns the first end of each application of a namespace that has a token which ends soon. */
-    static Map<String, Instant> byApplication(Roster roster, String namespace, Instant now) {
+    static Map<String, Instant> byApplication(Api api, String namespace, Instant now) {
         String prefix = namespace + ":";
         Map<String, Instant> ends = new HashMap<>();
-        AllPages.of(roster::listTokens).forEach(token -> {
+        api.all(ApiCall.get("/tokens"), Token.class).forEach(token -> {
             String application = token.application();
             if (application != null && application.startsWith(prefix) && endsSoon(token, now)) {
                 ends.merge(application.substring(prefix.length()), TokenLife.of(token).end(),

@@ -3,14 +3,16 @@ package dev.roster.console.access;
 import dev.roster.api.security.AccessReport;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
+import dev.roster.api.security.HolderGrants;
 import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
-import dev.roster.console.gateway.Roster;
-import dev.roster.console.gateway.Roster.ListQuery;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -42,16 +44,16 @@ class GrantsController {
 
     @GetMapping
     String list(@PathVariable String ns, @RequestParam(required = false) @Nullable String cursor, Rights rights,
-            Roster roster, Model model) {
+            Api api, Model model) {
         rights.require(Role.ADMIN, ns);
         model.addAttribute("form", GrantForm.EMPTY);
-        return page(ns, cursor, roster, model);
+        return page(ns, cursor, api, model);
     }
 
     @GetMapping("/who")
     String whoMay(@PathVariable String ns, @RequestParam(defaultValue = "READER") Role role,
             @RequestParam(required = false) @Nullable Kind kind, @RequestParam(defaultValue = "") String things,
-            Rights rights, Roster roster, Model model, HttpServletResponse response) {
+            Rights rights, Api api, Model model, HttpServletResponse response) {
         rights.require(Role.ADMIN, ns);
         GrantForm question = new GrantForm("", "", role, kind, things.strip());
         model.addAttribute("question", question);
@@ -61,7 +63,7 @@ class GrantsController {
             model.addAttribute("flaw", Flaw.of("things", "grants.flaw.kind"));
             return "console/access/who";
         }
-        AccessReport report = roster.whoMay(ns, role, kind, question.grant().name());
+        AccessReport report = api.ask(ApiCall.get("/namespaces/{ns}/access", ns).query("role", role.name().toLowerCase(Locale.ROOT)).query("kind", kind == null ? null : kind.name().toLowerCase(Locale.ROOT)).query("name", question.grant().name()), AccessReport.class);
         model.addAttribute("reasons", report.holders().stream().map(Reason::of).toList());
         model.addAttribute("more", report.more());
         return "console/access/who";
@@ -71,16 +73,16 @@ class GrantsController {
     @PostMapping
     String give(@PathVariable String ns, @RequestParam String who, @RequestParam String name, @RequestParam Role role,
             @RequestParam(required = false) @Nullable Kind kind, @RequestParam(defaultValue = "") String things,
-            Roster roster, Model model, HttpServletResponse response, RedirectAttributes redirect) {
+            Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
         GrantForm form = new GrantForm(who, name.strip(), role, kind, things.strip());
         Flaw flaw = form.flaw();
         if (flaw == null) {
             try {
                 String holder = form.holder(ns);
-                Held present = Held.find(roster, ns, holder);
+                Held present = Held.find(api, ns, holder);
                 List<Grant> grants = present.with(form.grant());
                 if (!grants.equals(present.grants())) {
-                    roster.putGrants(ns, holder, grants, present.revision());
+                    Held.replace(api, ns, holder, grants, present.revision());
                 }
                 Flash.done(redirect, "grants.given", form.name());
                 redirect.addAttribute("ns", ns);
@@ -95,14 +97,14 @@ class GrantsController {
         response.setStatus(400);
         model.addAttribute("flaw", flaw);
         model.addAttribute("form", form);
-        return page(ns, null, roster, model);
+        return page(ns, null, api, model);
     }
 
     @GetMapping("/{holder}")
-    String holder(@PathVariable String ns, @PathVariable String holder, Rights rights, Roster roster, Model model) {
+    String holder(@PathVariable String ns, @PathVariable String holder, Rights rights, Api api, Model model) {
         rights.require(Role.ADMIN, ns);
         model.addAttribute("holder", holder);
-        model.addAttribute("held", Held.find(roster, ns, holder));
+        model.addAttribute("held", Held.find(api, ns, holder));
         model.addAttribute("form", GrantForm.to(holder));
         return "console/access/holder";
     }
@@ -112,14 +114,14 @@ class GrantsController {
     String take(@PathVariable String ns, @PathVariable String holder, @RequestParam long revision,
             @RequestParam(required = false) @Nullable Integer index,
             @RequestParam(defaultValue = "false") boolean allKinds,
-            Roster roster, RedirectAttributes redirect) {
-        Held present = Held.find(roster, ns, holder);
+            Api api, RedirectAttributes redirect) {
+        Held present = Held.find(api, ns, holder);
         if (present.revision() != revision || (index != null && (index < 0 || index >= present.grants().size()))) {
             return overtaken(ns, holder, redirect);
         }
         List<Grant> rest = index == null ? List.of() : present.without(index, allKinds);
         try {
-            roster.putGrants(ns, holder, rest, revision);
+            Held.replace(api, ns, holder, rest, revision);
         } catch (RefusedException e) {
             if (!e.is("conflict")) {
                 throw e;
@@ -141,8 +143,8 @@ class GrantsController {
         return HOLDER;
     }
 
-    private static String page(String ns, @Nullable String cursor, Roster roster, Model model) {
-        model.addAttribute("page", roster.listGrants(ns, new ListQuery(PAGE_SIZE, cursor)));
+    private static String page(String ns, @Nullable String cursor, Api api, Model model) {
+        model.addAttribute("page", api.list(ApiCall.get("/namespaces/{ns}/grants", ns).query("limit", PAGE_SIZE).query("cursor", cursor), HolderGrants.class));
         model.addAttribute("first", cursor == null);
         return "console/access/grants";
     }

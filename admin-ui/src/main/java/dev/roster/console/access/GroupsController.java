@@ -2,10 +2,11 @@ package dev.roster.console.access;
 
 import dev.roster.api.security.Group;
 import dev.roster.api.security.GroupRequest;
+import dev.roster.api.security.HolderGrants;
 import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
-import dev.roster.console.gateway.Roster;
-import dev.roster.console.gateway.Roster.ListQuery;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
@@ -34,22 +35,22 @@ class GroupsController {
     }
 
     @GetMapping
-    String list(@RequestParam(required = false) @Nullable String cursor, Rights rights, Roster roster, Model model) {
+    String list(@RequestParam(required = false) @Nullable String cursor, Rights rights, Api api, Model model) {
         rights.requireEverywhere(Role.ADMIN);
-        return page(roster, cursor, model);
+        return page(api, cursor, model);
     }
 
     @PostMapping
     String create(@RequestParam String name, @RequestParam Role role, @RequestParam(defaultValue = "") String members,
-            Roster roster, Model model, HttpServletResponse response, RedirectAttributes redirect) {
+            Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
         String wanted = name.strip();
         Flaw flaw;
         try {
-            roster.putGroup(wanted, new GroupRequest(role, Names.in(members), 0L));
+            api.tell(ApiCall.put("/groups/{group}", wanted).body(new GroupRequest(role, Names.in(members), 0L)));
             Flash.done(redirect, "groups.created", wanted);
             return LIST;
         } catch (RefusedException e) {
-            flaw = e.is("conflict") && find(roster, wanted).isPresent()
+            flaw = e.is("conflict") && find(api, wanted).isPresent()
                     ? Flaw.of("name", "groups.flaw.exists")
                     : flaw(e, wanted);
         }
@@ -58,47 +59,47 @@ class GroupsController {
         model.addAttribute("name", wanted);
         model.addAttribute("role", role);
         model.addAttribute("members", members);
-        return page(roster, null, model);
+        return page(api, null, model);
     }
 
     @GetMapping("/{name}")
-    String group(@PathVariable String name, Rights rights, Roster roster, Model model, HttpServletResponse response) {
+    String group(@PathVariable String name, Rights rights, Api api, Model model, HttpServletResponse response) {
         rights.requireEverywhere(Role.ADMIN);
-        return page("console/access/group", name, roster, model, response);
+        return page("console/access/group", name, api, model, response);
     }
 
     /** The members are those that the form shows, so a group that others have changed meanwhile stays as they left it. */
     @PostMapping("/{name}")
     String change(@PathVariable String name, @RequestParam Role role, @RequestParam(defaultValue = "") String members,
-            @RequestParam long revision, Roster roster, Model model, HttpServletResponse response,
+            @RequestParam long revision, Api api, Model model, HttpServletResponse response,
             RedirectAttributes redirect) {
         redirect.addAttribute("name", name);
         try {
-            roster.putGroup(name, new GroupRequest(role, Names.in(members), revision));
+            api.tell(ApiCall.put("/groups/{group}", name).body(new GroupRequest(role, Names.in(members), revision)));
             Flash.done(redirect, "groups.changed", name);
         } catch (RefusedException e) {
-            if (e.is("conflict") && find(roster, name).filter(group -> group.revision() == revision).isEmpty()) {
+            if (e.is("conflict") && find(api, name).filter(group -> group.revision() == revision).isEmpty()) {
                 Flash.problem(redirect, "access.overtaken");
             } else {
                 model.addAttribute("flaw", flaw(e, name)).addAttribute("typed", members).addAttribute("chosen", role);
                 response.setStatus(400);
-                return page("console/access/group", name, roster, model, response);
+                return page("console/access/group", name, api, model, response);
             }
         }
         return "redirect:/console/groups/{name}";
     }
 
     @GetMapping("/{name}/delete")
-    String confirmDeletion(@PathVariable String name, Rights rights, Roster roster, Model model,
+    String confirmDeletion(@PathVariable String name, Rights rights, Api api, Model model,
             HttpServletResponse response) {
         rights.requireEverywhere(Role.ADMIN);
-        return page("console/access/group-delete", name, roster, model, response);
+        return page("console/access/group-delete", name, api, model, response);
     }
 
     @PostMapping("/{name}/delete")
-    String delete(@PathVariable String name, Roster roster, RedirectAttributes redirect) {
+    String delete(@PathVariable String name, Api api, RedirectAttributes redirect) {
         try {
-            roster.deleteGroup(name);
+            api.tell(ApiCall.delete("/groups/{group}", name));
         } catch (RefusedException e) {
             if (!e.is("holder-not-found")) {
                 throw e;
@@ -108,26 +109,26 @@ class GroupsController {
         return LIST;
     }
 
-    private static String page(Roster roster, @Nullable String cursor, Model model) {
-        model.addAttribute("page", roster.listGroups(new ListQuery(PAGE_SIZE, cursor)));
+    private static String page(Api api, @Nullable String cursor, Model model) {
+        model.addAttribute("page", api.list(ApiCall.get("/groups").query("limit", PAGE_SIZE).query("cursor", cursor), Group.class));
         model.addAttribute("first", cursor == null);
         return "console/access/groups";
     }
 
-    private static String page(String view, String name, Roster roster, Model model, HttpServletResponse response) {
+    private static String page(String view, String name, Api api, Model model, HttpServletResponse response) {
         model.addAttribute("name", name);
-        Optional<Group> found = find(roster, name);
+        Optional<Group> found = find(api, name);
         if (found.isEmpty()) {
             response.setStatus(404);
             return "console/access/group-gone";
         }
         model.addAttribute("group", found.get());
-        model.addAttribute("granted", roster.listGrantsOf("group:" + name, new ListQuery(PAGE_SIZE, null)));
+        model.addAttribute("granted", api.list(ApiCall.get("/grants/{holder}", "group:" + name).query("limit", PAGE_SIZE), HolderGrants.class));
         return view;
     }
 
-    private static Optional<Group> find(Roster roster, String name) {
-        return AllPages.of(roster::listGroups).filter(group -> group.name().equals(name)).findFirst();
+    private static Optional<Group> find(Api api, String name) {
+        return api.all(ApiCall.get("/groups"), Group.class).filter(group -> group.name().equals(name)).findFirst();
     }
 
     /** What is wrong with names is said of the group if it is about its own, else of the members. */

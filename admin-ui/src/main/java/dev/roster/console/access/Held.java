@@ -1,9 +1,11 @@
 package dev.roster.console.access;
 
 import dev.roster.api.security.Grant;
+import dev.roster.api.security.GrantsRequest;
 import dev.roster.api.security.HolderGrants;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
-import dev.roster.console.gateway.Roster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,9 +18,9 @@ import java.util.Objects;
  */
 record Held(List<Grant> grants, long revision) {
 
-    static Held find(Roster roster, String namespace, String holder) {
+    static Held find(Api api, String namespace, String holder) {
         try {
-            HolderGrants present = roster.getGrants(namespace, holder);
+            HolderGrants present = api.ask(ApiCall.get("/namespaces/{ns}/grants/{holder}", namespace, holder), HolderGrants.class);
             return new Held(present.grants(), present.revision());
         } catch (RefusedException e) {
             if (!e.is("holder-not-found")) {
@@ -26,6 +28,15 @@ record Held(List<Grant> grants, long revision) {
             }
             return new Held(List.of(), 0);
         }
+    }
+
+    /** Replaces the grants of a revision; rejected with {@code conflict} if they have changed since. */
+    static void replace(Api api, String namespace, String holder, List<Grant> grants, long revision) {
+        String path = "/namespaces/{ns}/grants/{holder}";
+        // Members of earlier releases do not know the kind ALL.
+        api.tell(grants.isEmpty()
+                ? ApiCall.delete(path, namespace, holder).query("revision", revision)
+                : ApiCall.put(path, namespace, holder).body(new GrantsRequest(Grant.expand(grants), revision)));
     }
 
     /** Returns the grants as pages list them: those that cover all kinds as one. */

@@ -2,7 +2,8 @@ package dev.roster.console.access;
 
 import dev.roster.api.security.Quota;
 import dev.roster.api.security.Role;
-import dev.roster.console.gateway.Roster;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
@@ -29,9 +30,9 @@ class QuotaController {
     private static final Pattern BYTES = Pattern.compile("(?:[1-9][0-9]{0,17})?");
 
     @GetMapping
-    String show(@PathVariable String ns, Rights rights, Roster roster, Model model) {
+    String show(@PathVariable String ns, Rights rights, Api api, Model model) {
         rights.require(Role.ADMIN, ns);
-        Quota quota = roster.quota(ns);
+        Quota quota = api.ask(ApiCall.get("/namespaces/{ns}/quota", ns), Quota.class);
         Map<String, String> limits = new LinkedHashMap<>();
         limits.put("instances", text(quota.instances()));
         limits.put("items", text(quota.items()));
@@ -43,7 +44,7 @@ class QuotaController {
     }
 
     @PostMapping
-    String set(@PathVariable String ns, @RequestParam Map<String, String> form, Rights rights, Roster roster,
+    String set(@PathVariable String ns, @RequestParam Map<String, String> form, Rights rights, Api api,
             Model model, HttpServletResponse response, RedirectAttributes redirect) {
         Map<String, String> limits = new LinkedHashMap<>();
         LIMITS.forEach(name -> limits.put(name, form.getOrDefault(name, "").strip()));
@@ -56,9 +57,9 @@ class QuotaController {
             }
         }
         String keyBytes = limits.getOrDefault("keyBytes", "");
-        roster.putQuota(ns, new Quota(number(limits.get("instances")), number(limits.get("items")),
+        api.tell(ApiCall.put("/namespaces/{ns}/quota", ns).body(new Quota(number(limits.get("instances")), number(limits.get("items")),
                 number(limits.get("streams")), number(limits.get("requests")), number(limits.get("keys")),
-                keyBytes.isEmpty() ? null : Long.valueOf(keyBytes)));
+                keyBytes.isEmpty() ? null : Long.valueOf(keyBytes))));
         Flash.done(redirect, "quota.done");
         redirect.addAttribute("ns", ns);
         return "redirect:/console/ns/{ns}/access/quota";

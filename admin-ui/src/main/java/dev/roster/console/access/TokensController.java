@@ -1,15 +1,16 @@
 package dev.roster.console.access;
 
 import dev.roster.api.Page;
+import dev.roster.api.security.IssuedToken;
 import dev.roster.api.security.NamespaceGrants;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.Token;
 import dev.roster.api.security.TokenRequest;
+import dev.roster.client.ApiCall;
 import dev.roster.console.access.SecretsChoice.Scope;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.RefusedException;
-import dev.roster.console.gateway.Roster;
-import dev.roster.console.gateway.Roster.ListQuery;
 import dev.roster.console.gateway.SessionToken;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.layout.Moments;
@@ -63,17 +64,17 @@ class TokensController {
     }
 
     @GetMapping
-    String list(@RequestParam(required = false) @Nullable String cursor, Roster roster, Model model) {
+    String list(@RequestParam(required = false) @Nullable String cursor, Api api, Model model) {
         model.addAttribute("lifetime", TokenForm.DEFAULT_LIFETIME);
         model.addAttribute("choice", SecretsChoice.NONE);
-        return page(roster, cursor, model);
+        return page(api, cursor, model);
     }
 
     @PostMapping
     String issue(@RequestParam String description, @RequestParam Role role, @RequestParam Duration lifetime,
             @RequestParam(defaultValue = "NONE") Scope secrets, @RequestParam(defaultValue = "") String namespaces,
             @RequestParam(defaultValue = "") String places, @RequestParam(defaultValue = "") String password,
-            ConsoleUser user, Rights rights, Roster roster, Model model, HttpServletResponse response,
+            ConsoleUser user, Rights rights, Api api, Model model, HttpServletResponse response,
             RedirectAttributes redirect) {
         String purpose = description.strip();
         SecretsChoice choice = new SecretsChoice(secrets, namespaces.strip());
@@ -84,10 +85,9 @@ class TokensController {
         if (flaw == null) {
             try {
                 // A session makes no token that lives longer than itself; whoever shows the password does.
-                Roster maker = user.token() == null ? roster : gateway.as(user.name(), password);
-                Flash.issued(redirect, maker.issueToken(
-                        new TokenRequest(purpose, role, lifetime, choice.everywhere(), choice.names(),
-                                limits.isEmpty() ? null : limits)));
+                Api maker = user.token() == null ? api : gateway.api(user.name(), password);
+                Flash.issued(redirect, maker.ask(ApiCall.post("/tokens").body(new TokenRequest(purpose, role, lifetime, choice.everywhere(), choice.names(),
+                                limits.isEmpty() ? null : limits)), IssuedToken.class));
                 return "redirect:/console/tokens";
             } catch (RefusedException e) {
                 flaw = TokenForm.flaw(e);
@@ -100,12 +100,12 @@ class TokensController {
         model.addAttribute("lifetime", lifetime);
         model.addAttribute("choice", choice);
         model.addAttribute("places", places);
-        return page(roster, null, model);
+        return page(api, null, model);
     }
 
     @PostMapping("/{id}/narrow")
-    String narrow(@PathVariable String id, Roster roster, RedirectAttributes redirect) {
-        roster.narrowToken(id);
+    String narrow(@PathVariable String id, Api api, RedirectAttributes redirect) {
+        api.tell(ApiCall.post("/tokens/{id}/narrowing", id));
         Flash.done(redirect, "tokens.narrowed");
         return "redirect:/console/tokens";
     }
@@ -119,9 +119,9 @@ class TokensController {
     }
 
     @PostMapping("/{id}/revoke")
-    String revoke(@PathVariable String id, Roster roster, RedirectAttributes redirect) {
+    String revoke(@PathVariable String id, Api api, RedirectAttributes redirect) {
         try {
-            roster.revokeToken(id);
+            api.tell(ApiCall.delete("/tokens/{id}", id));
         } catch (RefusedException e) {
             if (!e.is("token-not-found")) {
                 throw e;
@@ -131,8 +131,8 @@ class TokensController {
         return "redirect:/console/tokens";
     }
 
-    private String page(Roster roster, @Nullable String cursor, Model model) {
-        Page<Token> page = roster.listTokens(new ListQuery(PAGE_SIZE, cursor));
+    private String page(Api api, @Nullable String cursor, Model model) {
+        Page<Token> page = api.list(ApiCall.get("/tokens").query("limit", PAGE_SIZE).query("cursor", cursor), Token.class);
         model.addAttribute("page", page);
         Set<String> ending = EndingTokens.among(page.items(), moments.now());
         model.addAttribute("ending", ending);

@@ -1,12 +1,14 @@
 package dev.roster.console.access;
 
+import dev.roster.api.security.Group;
+import dev.roster.api.security.HolderGrants;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.User;
 import dev.roster.api.security.UserRequest;
+import dev.roster.client.ApiCall;
 import dev.roster.console.access.SecretsChoice.Scope;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
-import dev.roster.console.gateway.Roster;
-import dev.roster.console.gateway.Roster.ListQuery;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
@@ -41,74 +43,74 @@ class UsersController {
     }
 
     @GetMapping
-    String list(@RequestParam(required = false) @Nullable String cursor, Rights rights, Roster roster,
+    String list(@RequestParam(required = false) @Nullable String cursor, Rights rights, Api api,
             Model model) {
         rights.requireEverywhere(Role.ADMIN);
-        return page(roster, cursor, model);
+        return page(api, cursor, model);
     }
 
     @PostMapping
-    String create(@RequestParam String name, @RequestParam Role role, @RequestParam String password, Roster roster,
+    String create(@RequestParam String name, @RequestParam Role role, @RequestParam String password, Api api,
             Model model, HttpServletResponse response, RedirectAttributes redirect) {
         String wanted = name.strip();
         try {
-            if (find(roster, wanted).isPresent()) {
+            if (find(api, wanted).isPresent()) {
                 // PUT would change that user, which is not what this form says.
-                return refused(Flaw.of("name", "users.flaw.exists"), wanted, role, roster, model, response);
+                return refused(Flaw.of("name", "users.flaw.exists"), wanted, role, api, model, response);
             }
-            roster.putUser(wanted, new UserRequest(role, password));
+            api.tell(ApiCall.put("/users/{name}", wanted).body(new UserRequest(role, password)));
         } catch (RefusedException e) {
-            return refused(Flaw.of(e, "name"), wanted, role, roster, model, response);
+            return refused(Flaw.of(e, "name"), wanted, role, api, model, response);
         }
         Flash.done(redirect, "users.created", wanted);
         return LIST;
     }
 
     @GetMapping("/{name}")
-    String user(@PathVariable String name, Rights rights, Roster roster, Model model,
+    String user(@PathVariable String name, Rights rights, Api api, Model model,
             HttpServletResponse response) {
         rights.requireEverywhere(Role.ADMIN);
-        return userPage(name, roster, model, response);
+        return userPage(name, api, model, response);
     }
 
     @PostMapping("/{name}/role")
-    String changeRole(@PathVariable String name, @RequestParam Role role, Roster roster, Model model,
+    String changeRole(@PathVariable String name, @RequestParam Role role, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
-        return changed(name, new UserRequest(role, null), "users.role-changed", roster, model, response, redirect);
+        return changed(name, new UserRequest(role, null), "users.role-changed", api, model, response, redirect);
     }
 
     @PostMapping("/{name}/password")
-    String changePassword(@PathVariable String name, @RequestParam String password, Roster roster, Model model,
+    String changePassword(@PathVariable String name, @RequestParam String password, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
-        return changed(name, new UserRequest(null, password), "users.password-changed", roster, model, response,
+        return changed(name, new UserRequest(null, password), "users.password-changed", api, model, response,
                 redirect);
     }
 
     @PostMapping("/{name}/secrets")
     String changeSecrets(@PathVariable String name, @RequestParam Scope secrets,
-            @RequestParam(defaultValue = "") String namespaces, Roster roster, Model model,
+            @RequestParam(defaultValue = "") String namespaces, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
         SecretsChoice choice = new SecretsChoice(secrets, namespaces.strip());
         model.addAttribute("choice", choice);
         Flaw flaw = choice.flaw();
         if (flaw != null) {
-            return rejected(flaw, name, roster, model, response);
+            return rejected(flaw, name, api, model, response);
         }
         UserRequest request = new UserRequest(null, null, choice.everywhere(), choice.names());
-        return changed(name, request, "users.secrets-changed", roster, model, response, redirect);
+        return changed(name, request, "users.secrets-changed", api, model, response, redirect);
     }
 
     @GetMapping("/{name}/delete")
-    String confirmDeletion(@PathVariable String name, Rights rights, Roster roster, Model model,
+    String confirmDeletion(@PathVariable String name, Rights rights, Api api, Model model,
             HttpServletResponse response) {
         rights.requireEverywhere(Role.ADMIN);
-        return page("console/access/user-delete", name, roster, model, response);
+        return page("console/access/user-delete", name, api, model, response);
     }
 
     @PostMapping("/{name}/delete")
-    String delete(@PathVariable String name, Roster roster, RedirectAttributes redirect) {
+    String delete(@PathVariable String name, Api api, RedirectAttributes redirect) {
         try {
-            roster.deleteUser(name);
+            api.tell(ApiCall.delete("/users/{name}", name));
         } catch (RefusedException e) {
             if (e.is("conflict")) {
                 Flash.problem(redirect, "users.last-admin");
@@ -122,15 +124,15 @@ class UsersController {
         return LIST;
     }
 
-    private static String page(Roster roster, @Nullable String cursor, Model model) {
-        model.addAttribute("page", roster.listUsers(new ListQuery(PAGE_SIZE, cursor)));
+    private static String page(Api api, @Nullable String cursor, Model model) {
+        model.addAttribute("page", api.list(ApiCall.get("/users").query("limit", PAGE_SIZE).query("cursor", cursor), User.class));
         model.addAttribute("first", cursor == null);
         return "console/access/users";
     }
 
-    private static String page(String view, String name, Roster roster, Model model, HttpServletResponse response) {
+    private static String page(String view, String name, Api api, Model model, HttpServletResponse response) {
         model.addAttribute("name", name);
-        Optional<User> found = find(roster, name);
+        Optional<User> found = find(api, name);
         if (found.isEmpty()) {
             response.setStatus(404);
             return "console/access/user-gone";
@@ -142,41 +144,41 @@ class UsersController {
         return view;
     }
 
-    private static String userPage(String name, Roster roster, Model model, HttpServletResponse response) {
-        String view = page(USER_VIEW, name, roster, model, response);
+    private static String userPage(String name, Api api, Model model, HttpServletResponse response) {
+        String view = page(USER_VIEW, name, api, model, response);
         if (view.equals(USER_VIEW)) {
-            model.addAttribute("granted", roster.listGrantsOf("user:" + name, new ListQuery(PAGE_SIZE, null)));
+            model.addAttribute("granted", api.list(ApiCall.get("/grants/{holder}", "user:" + name).query("limit", PAGE_SIZE), HolderGrants.class));
             model.addAttribute("groups",
-                    AllPages.of(roster::listGroups).filter(group -> group.members().contains(name)).toList());
+                    api.all(ApiCall.get("/groups"), Group.class).filter(group -> group.members().contains(name)).toList());
         }
         return view;
     }
 
-    private static String rejected(Flaw flaw, String name, Roster roster, Model model, HttpServletResponse response) {
+    private static String rejected(Flaw flaw, String name, Api api, Model model, HttpServletResponse response) {
         response.setStatus(400);
-        return userPage(name, roster, model.addAttribute("flaw", flaw), response);
+        return userPage(name, api, model.addAttribute("flaw", flaw), response);
     }
 
-    private static String refused(Flaw flaw, String name, Role role, Roster roster, Model model,
+    private static String refused(Flaw flaw, String name, Role role, Api api, Model model,
             HttpServletResponse response) {
         response.setStatus(400);
         model.addAttribute("flaw", flaw);
         model.addAttribute("name", name);
         model.addAttribute("role", role);
-        return page(roster, null, model);
+        return page(api, null, model);
     }
 
-    private static String changed(String name, UserRequest request, String message, Roster roster, Model model,
+    private static String changed(String name, UserRequest request, String message, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
         redirect.addAttribute("name", name);
         try {
-            roster.putUser(name, request);
+            api.tell(ApiCall.put("/users/{name}", name).body(request));
             Flash.done(redirect, message, name);
         } catch (RefusedException e) {
             if (e.is("conflict")) {
                 Flash.problem(redirect, "users.last-admin");
             } else if (e.is("invalid-argument")) {
-                return rejected(Flaw.of(e, "password"), name, roster, model, response);
+                return rejected(Flaw.of(e, "password"), name, api, model, response);
             } else {
                 throw e;
             }
@@ -184,7 +186,7 @@ class UsersController {
         return USER;
     }
 
-    private static Optional<User> find(Roster roster, String name) {
-        return AllPages.of(roster::listUsers).filter(user -> user.name().equals(name)).findFirst();
+    private static Optional<User> find(Api api, String name) {
+        return api.all(ApiCall.get("/users"), User.class).filter(user -> user.name().equals(name)).findFirst();
     }
 }

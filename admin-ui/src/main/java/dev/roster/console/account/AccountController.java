@@ -1,6 +1,7 @@
 package dev.roster.console.account;
 
 import dev.roster.api.security.UserRequest;
+import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
@@ -53,7 +54,7 @@ class AccountController {
             return PasswordFlaw.REPEATED;
         }
         try {
-            gateway.as(user.name(), current).putUser(user.name(), new UserRequest(null, password));
+            gateway.api(user.name(), current).tell(ApiCall.put("/users/{name}", user.name()).body(new UserRequest(null, password)));
             return null;
         } catch (RefusedException e) {
             return switch (e.status()) {

@@ -9,7 +9,6 @@ import dev.roster.api.config.PropertyOrigin;
 import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.Api;
-import dev.roster.console.gateway.Roster;
 import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Slice;
@@ -51,7 +50,7 @@ class HistoryController {
 
     @GetMapping("/history")
     String history(@PathVariable String ns, @PathVariable String item,
-            @RequestParam(required = false) @Nullable String cursor, Api api, Roster roster, Model model) {
+            @RequestParam(required = false) @Nullable String cursor, Api api, Model model) {
         Catalog catalog = new Catalog(api, ns);
         ApiCall call = catalog.get(item, "/versions").query("limit", PAGE_SIZE);
         CursorPage<ConfigVersion> page = CursorPage.read(cursor,
@@ -62,20 +61,20 @@ class HistoryController {
         model.addAttribute("page", page).addAttribute("rows", rows);
         model.addAttribute("here", Address.of(ns, "configs", item, "history"));
         model.addAttribute("newest", rows.stream().filter(Row::hasContent).findFirst().orElse(null));
-        KubernetesView.addTo(model, ns, roster);
+        KubernetesView.addTo(model, ns, api);
         return "console/catalog/history";
     }
 
     @GetMapping("/versions/{version}")
     String version(@PathVariable String ns, @PathVariable String item, @PathVariable long version,
-            @RequestParam(defaultValue = "1") int line, Api api, Roster roster, Model model) {
+            @RequestParam(defaultValue = "1") int line, Api api, Model model) {
         Catalog catalog = new Catalog(api, ns);
         ConfigItem shown = catalog.version(item, version);
         describe(catalog, item, model);
         model.addAttribute("shown", shown).addAttribute("listing",
                 Listing.around(line, shown.content(), new LineNotes()));
         model.addAttribute("here", Address.of(ns, "configs", item, "versions", Long.toString(version)));
-        KubernetesView.addTo(model, ns, roster);
+        KubernetesView.addTo(model, ns, api);
         return "console/catalog/version";
     }
 

@@ -9,7 +9,6 @@ import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
 import dev.roster.console.delivery.PropertyTable;
 import dev.roster.console.gateway.Api;
-import dev.roster.console.gateway.Roster;
 import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Slice;
@@ -42,7 +41,6 @@ class ItemController {
     @GetMapping
     String show(@PathVariable String ns, @PathVariable String item, @RequestParam(defaultValue = "") String application,
             @RequestParam(defaultValue = "") String profiles, @RequestParam(defaultValue = "1") int line, Api api,
-            Roster roster,
             Model model, HttpServletResponse response) {
         Catalog catalog = new Catalog(api, ns);
         ConfigItem current = catalog.current(item).orElse(null);
@@ -84,7 +82,7 @@ class ItemController {
             }
         }
         model.addAttribute("listing", Listing.around(line, current.content(), notes));
-        KubernetesView.addTo(model, ns, roster);
+        KubernetesView.addTo(model, ns, api);
         return "console/catalog/item";
     }
 

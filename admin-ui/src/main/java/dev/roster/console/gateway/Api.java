@@ -6,13 +6,17 @@ import dev.roster.client.ApiResponse;
 import dev.roster.client.RosterClient;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Every operation of the API in the name of one user, by its path. Controllers take it as a parameter. Safe for concurrent use;
  * every method blocks and throws {@link RefusedException} or {@link ServerAwayException}.
  */
 public final class Api {
+    private static final int MAX_PAGE = 1_000;
+
     private final RosterClient client;
 
     Api(RosterClient client) {
@@ -44,6 +48,19 @@ public final class Api {
     /** Returns a page of a list. */
     public <T> Page<T> list(ApiCall call, Class<T> type) {
         return Calls.answer(() -> client.api().list(call, type));
+    }
+
+    /** Returns all pages of a list. A page is requested only when the stream reaches it. */
+    public <T> Stream<T> all(ApiCall call, Class<T> type) {
+        ApiCall first = call.query("limit", MAX_PAGE);
+        return Stream.iterate(Optional.of(list(first, type)), Optional::isPresent,
+                page -> page.map(Page::nextCursor).map(cursor -> list(first.query("cursor", cursor), type)))
+                .flatMap(page -> page.orElseThrow().items().stream());
+    }
+
+    /** Returns the same API, with calls that fail at once instead of waiting for an election. */
+    public Api withoutRetries() {
+        return new Api(client.retryingFor(Duration.ZERO));
     }
 
     /** Makes a call whose answer does not matter. */

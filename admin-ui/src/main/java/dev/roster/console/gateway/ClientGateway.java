@@ -51,15 +51,9 @@ final class ClientGateway implements Gateway, DisposableBean {
     }
 
     @Override
-    public Roster as(String user, String password) {
+    public Api api(String user, String password) {
         Credentials credentials = Credentials.user(user, password);
-        return new ClientRoster(client().as(() -> credentials));
-    }
-
-    @Override
-    public Roster as(@Nullable AccessToken token) {
-        Credentials credentials = token == null ? Credentials.none() : Credentials.token(token.secret());
-        return new ClientRoster(client().as(() -> credentials));
+        return new Api(client().as(() -> credentials));
     }
 
     @Override

@@ -20,21 +20,18 @@ public interface Gateway {
     IssuedToken signIn(String user, String password, Duration ttl);
 
     /**
-     * Roster as the holder of a token sees it.
+     * The API as the holder of a token sees it.
      *
      * @param token null for a server whose security is switched off
      */
-    Roster as(@Nullable AccessToken token);
-
-    /** All of the API as the holder of a token sees it; null as above. */
     Api api(@Nullable AccessToken token);
 
     /**
-     * Roster as somebody sees it who shows the password with every call, for what a session alone must not do: who finds an open
+     * The API for a user who shows the password with every call, for what a session alone must not do: who finds an open
      * browser must not be able to take the account over. Calls are refused with status 401 for a wrong password, 429 after too
      * many attempts.
      */
-    Roster as(String user, String password);
+    Api api(String user, String password);
 
     /** The sessions of all consoles. */
     SessionStore sessions();

@@ -2,13 +2,13 @@ package dev.roster.console.keys;
 
 import dev.roster.api.kv.KeyEntry;
 import dev.roster.api.kv.KeyListing;
+import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
-import dev.roster.console.gateway.Roster;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Forms;
 import dev.roster.console.layout.Slice;
@@ -38,9 +38,9 @@ class KeysController {
     @GetMapping
     String show(@PathVariable String ns, @RequestParam Map<String, String> query,
             @RequestParam(defaultValue = "") String key, @RequestParam(required = false) @Nullable Long revision,
-            Rights rights, Roster roster, Api api, Model model, HttpServletResponse response) {
+            Rights rights, Api api, Model model, HttpServletResponse response) {
         rights.require(Role.READER, ns, Kind.KV, "");
-        List<KeyTreeSummary> trees = roster.keyTrees(ns).trees();
+        List<KeyTreeSummary> trees = api.ask(ApiCall.get("/namespaces/{ns}/key-trees", ns), KeyTrees.class).trees();
         View view = View.of(ns, query.isEmpty() ? Map.of("tree", firstInUse(trees)) : query);
         KeyTreeSummary summary = trees.stream().filter(one -> one.name().equals(view.tree())).findFirst()
                 .orElseThrow(NoSuchPageException::new);

@@ -1,9 +1,11 @@
 package dev.roster.console.kubernetes;
 
+import dev.roster.api.kubernetes.ControllerListing;
 import dev.roster.api.kubernetes.ControllerStatus;
 import dev.roster.api.kubernetes.DeploymentRollout;
 import dev.roster.api.kubernetes.DeploymentRollout.RolloutState;
-import dev.roster.console.gateway.Roster;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -14,8 +16,8 @@ import org.springframework.ui.Model;
 public record KubernetesView(List<ControllerStatus> controllers) {
 
     /** Adds the view to a model as {@code kubernetes}. */
-    public static void addTo(Model model, String ns, Roster roster) {
-        model.addAttribute("kubernetes", new KubernetesView(roster.controllers(ns)));
+    public static void addTo(Model model, String ns, Api api) {
+        model.addAttribute("kubernetes", new KubernetesView(api.askIfSupported(ApiCall.get("/namespaces/{ns}/controllers", ns), ControllerListing.class).map(ControllerListing::controllers).orElse(List.of())));
     }
 
     /** Returns the controllers that are silent or cannot reach their cluster. */

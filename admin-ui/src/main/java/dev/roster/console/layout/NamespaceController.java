@@ -4,7 +4,8 @@ import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.NamespaceStatus;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
-import dev.roster.console.gateway.Roster;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.session.Rights;
 import java.util.List;
 import java.util.Locale;
@@ -43,7 +44,7 @@ class NamespaceController {
 
     @GetMapping("/console/namespaces")
     String list(@RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "") String sort,
-            @RequestParam(defaultValue = "0") int from, Roster roster, Rights rights, Model model) {
+            @RequestParam(defaultValue = "0") int from, Api api, Rights rights, Model model) {
         if (rights.highest() == Role.NONE) {
             return "console/overview/nothing";
         }
@@ -51,24 +52,26 @@ class NamespaceController {
         String wanted = typed.substring(0, Math.min(typed.length(), MAX_NAME));
         boolean byName = sort.equals("name");
         int first = Math.max(0, from);
-        Optional<GlobalOverview> all = roster.globalOverview(wanted, byName, first, Slice.ROWS, 0);
+        ApiCall call = ApiCall.get("/overview").query("contains", wanted).query("order", byName ? "name" : "need")
+                .query("limit", Slice.ROWS).query("findings", 0);
+        Optional<GlobalOverview> all = api.askIfSupported(call.query("offset", first), GlobalOverview.class);
         int start = all.map(found -> Slice.start(first, Slice.ROWS, found.total())).orElse(first);
         if (start != first) {
-            all = roster.globalOverview(wanted, byName, start, Slice.ROWS, 0);
+            all = api.askIfSupported(call.query("offset", start), GlobalOverview.class);
         }
         Slice<Row> rows = all
                 .map(found -> new Slice<>(
                         found.namespaces().stream().map(one -> Row.of(one.name(), one, rights)).toList(), start,
                         found.total()))
-                .orElseGet(() -> Slice.of(withoutStatus(wanted, roster, rights), first, Slice.ROWS));
+                .orElseGet(() -> Slice.of(withoutStatus(wanted, api, rights), first, Slice.ROWS));
         model.addAttribute("all", all.orElse(null)).addAttribute("found", rows);
         model.addAttribute("q", wanted).addAttribute("byName", byName);
         return "console/layout/namespaces";
     }
 
-    private static List<Row> withoutStatus(String wanted, Roster roster, Rights rights) {
+    private static List<Row> withoutStatus(String wanted, Api api, Rights rights) {
         SortedSet<String> names = Shells.known(rights);
-        names.addAll(roster.listNamespaces().items());
+        names.addAll(api.list(ApiCall.get("/namespaces"), String.class).items());
         return names.stream().filter(name -> name.contains(wanted)).map(name -> Row.of(name, null, rights)).toList();
     }
 

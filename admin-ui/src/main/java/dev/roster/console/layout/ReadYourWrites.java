@@ -1,5 +1,6 @@
 package dev.roster.console.layout;
 
+import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.session.ConsoleUser;
 import jakarta.servlet.DispatcherType;
@@ -61,7 +62,7 @@ final class ReadYourWrites implements HandlerInterceptor, WebMvcConfigurer {
     }
 
     private void catchUp(ConsoleUser user) {
-        FutureTask<Boolean> barrier = new FutureTask<>(() -> gateway.as(user.token()).catchUp(), true);
+        FutureTask<Boolean> barrier = new FutureTask<>(() -> gateway.api(user.token()).withoutRetries().tell(ApiCall.get("/namespaces").query("consistency", "linearizable")), true);
         Thread.ofVirtual().name("console-catch-up").start(barrier);
         try {
             barrier.get(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);

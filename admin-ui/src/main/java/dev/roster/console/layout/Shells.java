@@ -1,7 +1,9 @@
 package dev.roster.console.layout;
 
+import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.OverviewCounts;
 import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.GatewayException;
 import dev.roster.console.gateway.ServerLink;
@@ -127,7 +129,7 @@ public class Shells {
         }
         if (user != null) {
             try {
-                names.addAll(gateway.as(user.token()).listNamespaces().items());
+                names.addAll(gateway.api(user.token()).list(ApiCall.get("/namespaces"), String.class).items());
             } catch (GatewayException e) {
                 // The page itself says that the server is away; a switcher with fewer names is no second message.
                 return List.copyOf(names);
@@ -138,7 +140,7 @@ public class Shells {
 
     private Optional<OverviewCounts> counts(ConsoleUser user, String namespace) {
         try {
-            return Optional.of(gateway.as(user.token()).overview(namespace, null, 0).counts());
+            return Optional.of(gateway.api(user.token()).ask(ApiCall.get("/namespaces/{ns}/overview", namespace).query("limit", 0), Overview.class).counts());
         } catch (GatewayException e) {
             // A page is of use without them.
             return Optional.empty();

@@ -2,11 +2,15 @@ package dev.roster.console.overview;
 
 import dev.roster.api.cluster.ClusterSpace;
 import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
 import dev.roster.api.overview.GlobalOverview;
+import dev.roster.api.overview.Overview;
+import dev.roster.api.overview.RecentChanges;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
-import dev.roster.console.gateway.Roster;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Shell;
 import dev.roster.console.session.Rights;
@@ -34,15 +38,15 @@ class OverviewController {
 
     /** With an older server, goes to the namespace that was viewed last. */
     @GetMapping({"/console", "/console/"})
-    String dashboard(@ModelAttribute("shell") Shell shell, Rights rights, Roster roster, Model model) {
+    String dashboard(@ModelAttribute("shell") Shell shell, Rights rights, Api api, Model model) {
         if (rights.highest() == Role.NONE) {
             return "console/overview/nothing";
         }
-        Optional<GlobalOverview> all = roster.globalOverview("", false, 0, NAMESPACES, FINDINGS);
+        Optional<GlobalOverview> all = api.askIfSupported(ApiCall.get("/overview").query("limit", NAMESPACES).query("findings", FINDINGS), GlobalOverview.class);
         if (all.isEmpty()) {
             return "redirect:/console/ns/" + shell.namespace();
         }
-        model.addAttribute("all", all.get()).addAttribute("cluster", cluster(rights, roster));
+        model.addAttribute("all", all.get()).addAttribute("cluster", cluster(rights, api));
         model.addAttribute("findings", all.get().findings().stream().map(FindingRow::new).toList());
         ClusterSpace space = all.get().space();
         model.addAttribute("purges", space != null && space.namespaces().stream().limit(1).anyMatch(
@@ -50,13 +54,13 @@ class OverviewController {
         return "console/overview/dashboard";
     }
 
-    private static @Nullable ClusterStatus cluster(Rights rights, Roster roster) {
-        return rights.mayEverywhere(Role.READER) ? roster.cluster() : null;
+    private static @Nullable ClusterStatus cluster(Rights rights, Api api) {
+        return rights.mayEverywhere(Role.READER) ? api.ask(ApiCall.get("/cluster"), ClusterStatus.class) : null;
     }
 
     @GetMapping("/console/ns/{ns}")
     String overview(@PathVariable String ns, @RequestParam(defaultValue = "") String owner, Rights rights,
-            Roster roster, Model model) {
+            Api api, Model model) {
         if (rights.highest() == Role.NONE) {
             return "console/overview/nothing";
         }
@@ -65,12 +69,12 @@ class OverviewController {
         }
         String whose = owner.isEmpty() ? null : owner;
         long keys = whose == null && rights.maySome(Role.READER, ns, Kind.KV)
-                ? roster.keyTrees(ns).trees().stream().mapToLong(KeyTreeSummary::count).sum()
+                ? api.ask(ApiCall.get("/namespaces/{ns}/key-trees", ns), KeyTrees.class).trees().stream().mapToLong(KeyTreeSummary::count).sum()
                 : 0;
-        model.addAttribute("page", new OverviewPage(roster.overview(ns, whose, LISTED), whose, keys,
-                roster.recentChanges(ns, CHANGES).changes()));
-        model.addAttribute("cluster", cluster(rights, roster));
-        KubernetesView.addTo(model, ns, roster);
+        model.addAttribute("page", new OverviewPage(api.ask(ApiCall.get("/namespaces/{ns}/overview", ns).query("owner", whose).query("limit", LISTED), Overview.class), whose, keys,
+                api.ask(ApiCall.get("/namespaces/{ns}/recent-changes", ns).query("limit", CHANGES), RecentChanges.class).changes()));
+        model.addAttribute("cluster", cluster(rights, api));
+        KubernetesView.addTo(model, ns, api);
         return "console/overview/overview";
     }
 }

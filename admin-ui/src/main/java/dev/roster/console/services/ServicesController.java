@@ -19,7 +19,6 @@ import dev.roster.console.access.DeniedAccess;
 import dev.roster.console.canary.CallsCard;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
-import dev.roster.console.gateway.Roster;
 import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.loglevels.LogLevelCard;
@@ -51,7 +50,7 @@ class ServicesController {
     String list(@PathVariable String ns, @RequestParam(defaultValue = "") String q,
             @RequestParam(defaultValue = "") String show, @RequestParam(defaultValue = "") String owner,
             @RequestParam(defaultValue = "") String sort, @RequestParam(required = false) @Nullable String cursor,
-            Rights rights, Api api, Roster roster, Model model) {
+            Rights rights, Api api, Model model) {
         Query query = Query.NONE.with("q", q.strip()).with("show", show).with("owner", owner).with("sort", sort);
         ServiceReport report = api.ask(ApiCall.get("/namespaces/{namespace}/service-report", ns)
                 .query("contains", query.get("q")).query("need", query.get("show")).query("owner", query.get("owner"))
@@ -59,13 +58,13 @@ class ServicesController {
                 ServiceReport.class);
         model.addAttribute("list", new ServiceList(query, report));
         model.addAttribute("registers", rights.maySome(Role.APPLICATION, ns, Kind.SERVICES));
-        KubernetesView.addTo(model, ns, roster);
+        KubernetesView.addTo(model, ns, api);
         return "console/services/list";
     }
 
     @GetMapping("/{service}")
     String service(@PathVariable String ns, @PathVariable String service, InstanceFilter filter,
-            @RequestParam(defaultValue = "1") int page, Rights rights, Api api, Roster roster, Model model,
+            @RequestParam(defaultValue = "1") int page, Rights rights, Api api, Model model,
             HttpServletResponse response) {
         offer(ns, service, rights, model);
         ServiceInstances found = Services.find(ns, service, api).orElse(null);
@@ -77,9 +76,9 @@ class ServicesController {
         InstancePage instances = InstancePage.of(found.instances(), filter, page);
         ServiceHistory history = history(ns, service, api);
         model.addAttribute("timeline", Timeline.of(history, _ -> true));
-        KubernetesView.addTo(model, ns, roster);
+        KubernetesView.addTo(model, ns, api);
         model.addAttribute("found", found);
-        model.addAttribute("denied", DeniedAccess.of(ns, service, found.instances(), rights, roster));
+        model.addAttribute("denied", DeniedAccess.of(ns, service, found.instances(), rights, api));
         model.addAttribute("ignored", IgnoredSettingRow.of(found.instances()));
         nacosName(found).ifPresent(name -> model.addAttribute("nacosName", name));
         model.addAttribute("health", Services.health(ns, List.of(service), api).get(service));
@@ -111,7 +110,7 @@ class ServicesController {
 
     @GetMapping("/{service}/instances/{id}")
     String instance(@PathVariable String ns, @PathVariable String service, @PathVariable String id, Rights rights,
-            Api api, Roster roster, Model model, HttpServletResponse response) {
+            Api api, Model model, HttpServletResponse response) {
         offer(ns, service, rights, model);
         model.addAttribute("timeline", Timeline.of(history(ns, service, api), change -> change.id().equals(id)));
         Instance instance = Services.findInstance(ns, service, id, api).orElse(null);
@@ -137,7 +136,7 @@ class ServicesController {
         model.addAttribute("health", health == null ? null : HealthView.of(health));
         model.addAttribute("dependencies", InstanceDependencies.of(ns, service, report.lookups(), api));
         model.addAttribute("row", new InstanceRow(instance));
-        model.addAttribute("denied", DeniedAccess.of(ns, service, List.of(instance), rights, roster));
+        model.addAttribute("denied", DeniedAccess.of(ns, service, List.of(instance), rights, api));
         model.addAttribute("ignored", IgnoredSettingRow.of(List.of(instance)));
         model.addAttribute("facts", ApplicationFacts.of(instance.metadata()));
         model.addAttribute("share", own.map(each -> sum == 0 ? 1.0 / called.size() : each.weight() / sum).orElse(0.0));

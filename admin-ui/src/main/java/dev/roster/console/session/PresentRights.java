@@ -1,5 +1,7 @@
 package dev.roster.console.session;
 
+import dev.roster.api.security.Identity;
+import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.GatewayException;
 import jakarta.servlet.http.HttpServletRequest;
@@ -17,7 +19,7 @@ public final class PresentRights {
         }
         Rights rights;
         try {
-            rights = Rights.of(gateway.as(user.token()).identity());
+            rights = Rights.of(gateway.api(user.token()).ask(ApiCall.get("/identity"), Identity.class));
             remember(rights, request);
         } catch (GatewayException e) {
             rights = before(user, request);

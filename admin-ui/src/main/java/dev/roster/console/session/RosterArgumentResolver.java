@@ -2,7 +2,6 @@ package dev.roster.console.session;
 
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.Gateway;
-import dev.roster.console.gateway.Roster;
 import jakarta.servlet.http.HttpServletRequest;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +13,7 @@ import org.springframework.web.context.request.NativeWebRequest;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.method.support.ModelAndViewContainer;
 
-/** Gives controllers {@link ConsoleUser}, {@link ConsoleSession}, {@link Rights}, {@link Roster} and {@link Api} in that user's name as parameters. */
+/** Gives controllers {@link ConsoleUser}, {@link ConsoleSession}, {@link Rights} and {@link Api} in that user's name as parameters. */
 final class RosterArgumentResolver implements HandlerMethodArgumentResolver {
     private final Gateway gateway;
 
@@ -24,7 +23,7 @@ final class RosterArgumentResolver implements HandlerMethodArgumentResolver {
 
     @Override
     public boolean supportsParameter(MethodParameter parameter) {
-        return parameter.getParameterType() == Roster.class || parameter.getParameterType() == Api.class
+        return parameter.getParameterType() == Api.class
                 || parameter.getParameterType() == Rights.class || parameter.getParameterType() == ConsoleSession.class
                 || (parameter.getParameterType() == ConsoleUser.class
                         && parameter.getParameterAnnotations().length == 0);
@@ -45,9 +44,6 @@ final class RosterArgumentResolver implements HandlerMethodArgumentResolver {
             return ConsoleSession.of(Objects.requireNonNull(request.getNativeRequest(HttpServletRequest.class)))
                     .orElseThrow();
         }
-        if (parameter.getParameterType() == Api.class) {
-            return gateway.api(user.token());
-        }
-        return parameter.getParameterType() == Roster.class ? gateway.as(user.token()) : user;
+        return parameter.getParameterType() == Api.class ? gateway.api(user.token()) : user;
     }
 }

@@ -2,6 +2,7 @@ package dev.roster.console.session;
 
 import dev.roster.api.security.ConsoleSessionRequest;
 import dev.roster.api.security.ConsoleSessionState;
+import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.AccessToken;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.GatewayException;
@@ -224,7 +225,7 @@ final class Sessions {
             return;
         }
         try {
-            gateway.as(user.token()).revokeOwnToken();
+            gateway.api(user.token()).tell(ApiCall.delete("/tokens/current"));
         } catch (GatewayException e) {
             log.info("The token {} of {} could not be revoked: {}", user.tokenId(), user.name(), e.getMessage());
         }

@@ -1,6 +1,7 @@
 package dev.roster.console.session;
 
 import dev.roster.api.security.Identity;
+import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.AccessToken;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.GatewayException;
@@ -47,7 +48,7 @@ final class TokenRefresh {
      */
     static SessionData signedIn(ProviderTokens tokens, Gateway gateway) {
         AccessToken token = new AccessToken(tokens.bearer());
-        Identity identity = gateway.as(token).identity();
+        Identity identity = gateway.api(token).ask(ApiCall.get("/identity"), Identity.class);
         return new SessionData(new ConsoleUser(identity.name(), identity.role(), null, token), tokens);
     }
 

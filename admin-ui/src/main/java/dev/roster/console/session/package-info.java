@@ -3,7 +3,7 @@
  *
  * Purpose: signing in (a password becomes a token, which the server stores encrypted with a key from the cookie), signing
  * out and expiry (the token is revoked), and what surrounds both: cookies, CSRF, content security policy. Offers
- * {@link dev.roster.console.session.ConsoleUser}; a controller takes it, or {@link dev.roster.console.gateway.Roster} in its
+ * {@link dev.roster.console.session.ConsoleUser}; a controller takes it, or {@link dev.roster.console.gateway.Api} in its
  * name, as a parameter.
  *
  * There is no session before somebody has signed in: the CSRF token is in a cookie, the wanted page in a parameter. So
