@@ -2,12 +2,14 @@ package dev.roster.console.gateway;
 
 import dev.roster.api.Page;
 import dev.roster.client.ApiCall;
+import dev.roster.client.ApiOperations;
 import dev.roster.client.ApiResponse;
 import dev.roster.client.RosterClient;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -17,15 +19,21 @@ import java.util.stream.Stream;
 public final class Api {
     private static final int MAX_PAGE = 1_000;
 
-    private final RosterClient client;
+    private final ApiOperations operations;
+    private final Supplier<ApiOperations> withoutRetries;
 
     Api(RosterClient client) {
-        this.client = client;
+        this(client.api(), () -> client.retryingFor(Duration.ZERO).api());
+    }
+
+    Api(ApiOperations operations, Supplier<ApiOperations> withoutRetries) {
+        this.operations = operations;
+        this.withoutRetries = withoutRetries;
     }
 
     /** Returns what a call is answered with. */
     public <T> T ask(ApiCall call, Class<T> type) {
-        return Calls.answer(() -> client.api().ask(call, type));
+        return Calls.answer(() -> operations.ask(call, type));
     }
 
     /** Returns what a call is answered with, nothing if the server refuses it with {@code code}. */
@@ -47,7 +55,7 @@ public final class Api {
 
     /** Returns a page of a list. */
     public <T> Page<T> list(ApiCall call, Class<T> type) {
-        return Calls.answer(() -> client.api().list(call, type));
+        return Calls.answer(() -> operations.list(call, type));
     }
 
     /** Returns all pages of a list. A page is requested only when the stream reaches it. */
@@ -60,21 +68,21 @@ public final class Api {
 
     /** Returns the same API, with calls that fail at once instead of waiting for an election. */
     public Api withoutRetries() {
-        return new Api(client.retryingFor(Duration.ZERO));
+        return new Api(withoutRetries.get(), withoutRetries);
     }
 
     /** Makes a call whose answer does not matter. */
     public void tell(ApiCall call) {
-        Calls.tell(() -> client.api().tell(call));
+        Calls.tell(() -> operations.tell(call));
     }
 
     /** Sends a call once and returns the response, whatever its status. */
     public ApiResponse exchange(ApiCall call, int maxBytes) {
-        return Calls.answer(() -> client.api().exchange(call, maxBytes));
+        return Calls.answer(() -> operations.exchange(call, maxBytes));
     }
 
     /** Copies an answer of any size as it comes. */
     public void download(ApiCall call, OutputStream out) throws IOException {
-        Calls.copy(() -> client.api().download(call, out));
+        Calls.copy(() -> operations.download(call, out));
     }
 }

@@ -1,25 +1,30 @@
 package dev.roster.console.fake;
 
-import dev.roster.api.Page;
 import dev.roster.api.Problem;
 import dev.roster.api.cluster.ClusterStatus;
-import dev.roster.api.security.ApplicationTokenRequest;
+import dev.roster.api.kv.KeyTrees;
+import dev.roster.api.overview.GlobalOverview;
+import dev.roster.api.overview.NamespaceStatus;
+import dev.roster.api.overview.Overview;
+import dev.roster.api.overview.OverviewCounts;
+import dev.roster.api.overview.RecentChanges;
+import dev.roster.api.registry.ValueCounts;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Identity;
 import dev.roster.api.security.IssuedToken;
 import dev.roster.api.security.NamespaceGrants;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.Token;
-import dev.roster.api.security.TokenRequest;
-import dev.roster.api.security.TokenUse;
 import dev.roster.api.security.User;
 import dev.roster.console.gateway.AccessToken;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.RefusedException;
-import dev.roster.console.gateway.Roster;
 import dev.roster.console.gateway.ServerAwayException;
 import dev.roster.console.gateway.SessionStore;
+import dev.roster.console.gateway.StubApi;
+import dev.roster.console.layout.Shells;
+import dev.roster.console.session.Rights;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -28,43 +33,54 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.web.util.UriComponents;
+import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * A Roster server in memory, with users, tokens and grants as the API has them, and with ways to fail. One lock
- * guards everything.
+ * A stub for what a real server cannot be made to do: be unreachable, fail in a chosen way, or be of an older release.
+ * It signs users in and has empty namespaces; any other path is {@code not-found}. Test pages against the real server
+ * instead ({@code ConsoleTest} in its module).
  */
 public final class FakeRoster implements Gateway {
-    final InstantSource clock;
-    final Map<String, User> users = new TreeMap<>();
-    final Map<String, String> passwords = new TreeMap<>();
-    final Map<String, Token> tokens = new TreeMap<>();
-    final List<String> revoked = new ArrayList<>();
+    private static final OverviewCounts NONE = new OverviewCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+
+    private final InstantSource clock;
+    private final Map<String, User> users = new TreeMap<>();
+    private final Map<String, String> passwords = new TreeMap<>();
+    private final Map<String, Token> tokens = new TreeMap<>();
+    private final List<String> revoked = new ArrayList<>();
 
     /** Namespaces that hold something. */
     public final Set<String> namespaces = new HashSet<>();
     /** Whether it responds as a release that has no overview of all namespaces. */
     public volatile boolean withoutGlobalOverview;
-    final FakeGrants grants = new FakeGrants(this);
-    final FakeUsers people = new FakeUsers(this);
+    private final Map<String, Map<String, NamespaceGrants>> grants = new TreeMap<>();
+    private final Map<String, Object> responses = new TreeMap<>();
     private final FakeSessions sessions = new FakeSessions(this);
     private boolean withoutSessions;
-    long revision = 1;
-    volatile Runnable barrier = () -> {};
+    private long revision = 1;
+    private volatile Runnable barrier = () -> {};
     private int failures;
     private boolean open;
     private @Nullable RuntimeException failure;
-    private @Nullable Runnable beforeChange;
-    @Nullable
-    ClusterStatus cluster;
 
     /** Starts with one admin, {@code admin}/{@code correct horse battery}. */
     public FakeRoster(InstantSource clock) {
         this.clock = clock;
         addUser("admin", Role.ADMIN, "correct horse battery");
+        setCluster(new ClusterStatus(null, "member-1", "member-1", 1, 1,
+                List.of(new ClusterStatus.Member("member-1", "127.0.0.1:7401", true, true))));
+        respond("GET /namespaces/*/key-trees", new KeyTrees(1, List.of()));
+        respond("GET /namespaces/*/recent-changes", new RecentChanges(1, Instant.EPOCH, List.of()));
+        respond("GET /namespaces/*/grants", List.of());
+        respond("GET /groups", List.of());
+        respond("GET /tokens", List.of());
     }
 
     /** Adds a user. */
@@ -84,9 +100,15 @@ public final class FakeRoster implements Gateway {
         failWith(new ServerAwayException("127.0.0.1:7400: connection refused", false, null));
     }
 
-    /** Just before the next change, {@code interference} happens, as if somebody else were faster. */
-    public synchronized void interfere(Runnable interference) {
-        beforeChange = interference;
+    /** Sets the response to a method and path, in which a star stands for the namespace. A page is given as a list. */
+    public synchronized void respond(String route, Object response) {
+        responses.put(route, response);
+    }
+
+    /** Replaces what the identity of a user reports for a namespace. */
+    public synchronized void grant(String user, String namespace, Grant grant) {
+        grants.computeIfAbsent(user, _ -> new TreeMap<>()).put(namespace,
+                new NamespaceGrants(namespace, List.of(grant)));
     }
 
     /** From now on {@code event} happens at each read barrier. */
@@ -101,38 +123,12 @@ public final class FakeRoster implements Gateway {
 
     /** What the cluster looks like; a single leader otherwise. */
     public synchronized void setCluster(ClusterStatus status) {
-        cluster = status;
+        respond("GET /cluster", status);
     }
 
     /** Ids of the tokens that were revoked, in order. */
     public synchronized List<String> revoked() {
         return List.copyOf(revoked);
-    }
-
-    /** Says what the tokens with a description were used for. */
-    public synchronized void use(String description, @Nullable TokenUse use) {
-        tokens.replaceAll((secret, token) -> token.description().equals(description)
-                ? with(token, token.role(), token.grants(), use)
-                : token);
-    }
-
-    Token narrow(String id) {
-        Map.Entry<String, Token> found = tokens.entrySet().stream().filter(one -> one.getValue().id().equals(id))
-                .findFirst().orElseThrow(() -> refused(404, "token-not-found", "No token " + id + ".", null));
-        TokenUse use = found.getValue().use();
-        if (use == null || !use.mayMore()) {
-            throw refused(409, "conflict", "token " + id + " may do no more than it was used for", null);
-        }
-        Role role = use.role() == null ? Role.NONE : use.role();
-        found.setValue(with(found.getValue(), role,
-                use.namespaces().stream().map(name -> new NamespaceGrants(name, List.of(new Grant(role)))).toList(),
-                new TokenUse(use.last(), use.address(), use.role(), use.everywhere(), use.namespaces(), false)));
-        return found.getValue();
-    }
-
-    private static Token with(Token token, Role role, List<NamespaceGrants> grants, @Nullable TokenUse use) {
-        return new Token(token.id(), token.user(), role, token.description(), token.createdAt(), token.expiresAt(),
-                token.secrets(), token.secretNamespaces(), token.application(), grants, token.renewableUntil(), use);
     }
 
     /** Ends every token, as if an admin had revoked them. */
@@ -149,7 +145,10 @@ public final class FakeRoster implements Gateway {
     @Override
     public synchronized IssuedToken signIn(String user, String password, Duration ttl) {
         check(user, password);
-        return issue(user, new TokenRequest("console", null, ttl), grants.identity(user, Role.ADMIN).role());
+        String id = "t" + (++revision);
+        Token token = new Token(id, user, identity(user).role(), "console", clock.instant(), clock.instant().plus(ttl));
+        tokens.put("rst_secret-of-" + id, token);
+        return new IssuedToken("rst_secret-of-" + id, token);
     }
 
     synchronized void check(String user, String password) {
@@ -164,15 +163,27 @@ public final class FakeRoster implements Gateway {
         failures = 0;
     }
 
-    /** Pages that use it are tested on a real server ({@code ConsoleTest} there), which knows better what it answers. */
     @Override
     public Api api(@Nullable AccessToken token) {
-        throw new AssertionError("this page needs a real server");
+        return new StubApi(request -> {
+            if (request.endsWith("consistency=linearizable")) {
+                barrier.run();
+            }
+            Identity caller = caller(token);
+            if (request.equals("DELETE /tokens/current")) {
+                revokeIfPresent(token);
+                return "";
+            }
+            return response(request, caller);
+        }).api();
     }
 
     @Override
-    public Roster as(@Nullable AccessToken token) {
-        return new FakeAccess(this, token == null ? null : token.secret(), null, "");
+    public Api api(String user, String password) {
+        return new StubApi(request -> {
+            check(user, password);
+            return response(request, identity(user));
+        }).api();
     }
 
     @Override
@@ -201,89 +212,64 @@ public final class FakeRoster implements Gateway {
         }
     }
 
-    @Override
-    public Roster as(String user, String password) {
-        return new FakeAccess(this, null, user, password);
-    }
-
-    synchronized IssuedToken issue(String user, TokenRequest request, Role own) {
-        Role role = request.role() == null ? own : request.role();
-        return issue(request.description(), request.ttl(),
-                (id, description, end) -> new Token(id, user, role, description, clock.instant(), end,
-                        Boolean.TRUE.equals(request.secrets()), namespaces(request.secretNamespaces()), null,
-                        request.grants() == null ? List.of() : request.grants(), null, null));
-    }
-
-    synchronized IssuedToken issue(String user, String namespace, String application, ApplicationTokenRequest request) {
-        Duration renewable = request.renewableFor();
-        return issue(request.description(), request.ttl(),
-                (id, description, end) -> new Token(id, user, Role.APPLICATION, description, clock.instant(), end,
-                        false, Boolean.TRUE.equals(request.secrets()) ? List.of(namespace) : List.of(),
-                        namespace + ":" + application, List.of(),
-                        renewable == null ? null : clock.instant().plus(renewable), null));
-    }
-
-    private interface TokenMaker {
-        Token make(String id, String description, Instant end);
-    }
-
-    private IssuedToken issue(@Nullable String wanted, @Nullable Duration ttl, TokenMaker maker) {
-        String description = wanted == null ? "" : wanted;
-        if (description.isEmpty() || description.length() > 200) {
-            throw invalid("description", description, "1 to 200 characters");
+    private synchronized Identity caller(@Nullable AccessToken token) {
+        fail();
+        if (token == null) {
+            return new Identity("anonymous", Role.ADMIN);
         }
-        String id = "t" + (++revision);
-        Token token = maker.make(id, description, clock.instant().plus(ttl == null ? Duration.ofHours(12) : ttl));
-        tokens.put("rst_secret-of-" + id, token);
-        return new IssuedToken("rst_secret-of-" + id, token);
+        if (!tokens.containsKey(token.secret())) {
+            throw refused(401, "unauthenticated", "The token is unknown, expired or revoked.", null);
+        }
+        return identity(tokens.get(token.secret()).user());
     }
 
-    static List<String> namespaces(@Nullable List<String> names) {
-        List<String> wanted = names == null ? List.of() : names;
-        wanted.stream().filter(name -> !name.matches("[a-z0-9-]{1,63}")).findFirst().ifPresent(name -> {
-            throw invalid("secretNamespaces", name, "1 to 63 characters of [a-z0-9-]");
+    private synchronized Identity identity(String user) {
+        Role everywhere = users.get(user).role();
+        List<NamespaceGrants> granted = List.copyOf(grants.getOrDefault(user, Map.of()).values());
+        Role highest = Stream.concat(Stream.ofNullable(everywhere),
+                granted.stream().map(one -> one.grants().getFirst().role())).max(Role::compareTo).orElse(Role.NONE);
+        return new Identity(user, highest, everywhere, granted);
+    }
+
+    private synchronized Object response(String request, Identity caller) {
+        String[] line = request.split(" ", 2);
+        UriComponents target = UriComponentsBuilder.fromUriString(line[1]).build();
+        String route = line[0] + " " + target.getPath().replaceFirst("^/namespaces/[^/]+", "/namespaces/*");
+        Rights rights = new Rights(caller.role(), Objects.requireNonNullElse(caller.everywhere(), Role.NONE),
+                caller.grants());
+        Object response = responses.getOrDefault(route, switch (route) {
+            case "GET /identity" -> caller;
+            case "GET /users" -> List.copyOf(users.values());
+            case "GET /namespaces" -> namespaces.stream().filter(rights::enter).sorted().toList();
+            case "GET /namespaces/*/overview" -> new Overview(target.getPathSegments().get(1), 1, NONE, List.of(),
+                    List.of(), List.of(), 0, List.of(), List.of(), List.of(), new ValueCounts(0, List.of()));
+            case "GET /overview" ->
+                withoutGlobalOverview ? null : overview(rights, target.getQueryParams().toSingleValueMap());
+            default -> null;
         });
-        return wanted;
+        if (response == null) {
+            throw refused(404, "not-found", "No such path: " + request, null);
+        }
+        return response;
     }
 
-    void fail() {
+    private GlobalOverview overview(Rights rights, Map<String, String> query) {
+        List<NamespaceStatus> all = Stream.concat(Shells.known(rights).stream(), namespaces.stream())
+                .filter(rights::enter).distinct().sorted().map(name -> new NamespaceStatus(name, NONE, 0, 0)).toList();
+        return new GlobalOverview(1, all.size(), 0, NONE, List.of(),
+                all.stream().skip(Integer.parseInt(query.getOrDefault("offset", "0")))
+                        .limit(Integer.parseInt(query.getOrDefault("limit", "100"))).toList());
+    }
+
+    private void fail() {
         if (failure != null) {
             throw failure;
         }
     }
 
-    void aboutToChange() {
-        Runnable interference = beforeChange;
-        beforeChange = null;
-        if (interference != null) {
-            interference.run();
-        }
-    }
-
-    Instant now() {
-        return clock.instant();
-    }
-
     /** A problem as the server would answer. */
     public static RefusedException refused(int status, String code, String detail, @Nullable Duration retryAfter) {
-        return new RefusedException(problem(status, code, detail, List.of()), retryAfter, null);
-    }
-
-    static RefusedException invalid(String field, @Nullable String value, String expected) {
-        Problem.Violation violation = new Problem.Violation(field, value, expected, null, null);
-        return new RefusedException(
-                problem(400, "invalid-argument", field + ": expected " + expected, List.of(violation)), null, null);
-    }
-
-    static Problem problem(int status, String code, String detail, List<Problem.Violation> violations) {
-        return new Problem(URI.create("https://roster.dev/problems/" + code), code, status, detail, "/api/v1", code,
-                "request-1", null, violations, null, null, null);
-    }
-
-    /** One page of a list whose cursor is a position. */
-    static <T> Page<T> page(long revision, List<T> all, Roster.ListQuery query) {
-        int from = query.cursor() == null ? 0 : Integer.parseInt(query.cursor());
-        int to = Math.min(all.size(), from + query.limit());
-        return new Page<>(revision, all.subList(from, to), to < all.size() ? Integer.toString(to) : null);
+        return new RefusedException(new Problem(URI.create("https://roster.dev/problems/" + code), code, status, detail,
+                "/api/v1", code, "request-1", null, List.of(), null, null, null), retryAfter, null);
     }
 }

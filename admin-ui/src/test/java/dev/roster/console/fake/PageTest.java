@@ -3,8 +3,6 @@ package dev.roster.console.fake;
 import dev.roster.api.security.Role;
 import dev.roster.console.ConsoleConfiguration;
 import dev.roster.console.browser.Browser;
-import dev.roster.console.gateway.AccessToken;
-import dev.roster.console.gateway.Roster;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -46,12 +44,6 @@ public abstract class PageTest {
     /** Another browser, with cookies of its own. */
     protected Browser newBrowser() {
         return new Browser(port);
-    }
-
-    /** The server as a user sees it, past the console. */
-    protected Roster as(String user) {
-        return server.as(
-                new AccessToken(server.signIn(user, "correct horse battery", Duration.ofHours(1)).secret()));
     }
 
     @EnableAutoConfiguration(exclude = UserDetailsServiceAutoConfiguration.class)

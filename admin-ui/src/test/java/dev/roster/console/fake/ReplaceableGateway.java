@@ -5,7 +5,6 @@ import dev.roster.api.security.IssuedToken;
 import dev.roster.console.gateway.AccessToken;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.Gateway;
-import dev.roster.console.gateway.Roster;
 import dev.roster.console.gateway.SessionStore;
 import java.time.Duration;
 import java.util.Optional;
@@ -30,18 +29,13 @@ final class ReplaceableGateway implements Gateway {
     }
 
     @Override
-    public Roster as(@Nullable AccessToken token) {
-        return present.as(token);
-    }
-
-    @Override
     public Api api(@Nullable AccessToken token) {
         return present.api(token);
     }
 
     @Override
-    public Roster as(String user, String password) {
-        return present.as(user, password);
+    public Api api(String user, String password) {
+        return present.api(user, password);
     }
 
     @Override

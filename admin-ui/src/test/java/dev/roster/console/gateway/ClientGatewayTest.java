@@ -10,7 +10,6 @@ import dev.roster.api.config.PublishRequest;
 import dev.roster.api.security.IssuedToken;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
-import dev.roster.console.gateway.Roster.ListQuery;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -76,9 +75,11 @@ class ClientGatewayTest {
     void asksInTheNameOfOneUserAtATime() {
         body = "{\"revision\": 1, \"items\": []}";
 
-        gateway.as(new AccessToken("rst_one")).listNamespaces();
-        gateway.as(new AccessToken("rst_two")).listApplications("ns", new ListQuery(10, "c/d"));
-        gateway.as(null).listApplications("ns", new ListQuery(10, null));
+        gateway.api(new AccessToken("rst_one")).tell(ApiCall.get("/namespaces"));
+        gateway.api(new AccessToken("rst_two"))
+                .tell(ApiCall.get("/namespaces/ns/applications").query("limit", 10).query("cursor", "c/d"));
+        gateway.api(null)
+                .tell(ApiCall.get("/namespaces/ns/applications").query("limit", 10).query("cursor", null));
 
         assertThat(requests).containsExactly("GET /api/v1/namespaces Bearer rst_one - -",
                 "GET /api/v1/namespaces/ns/applications?limit=10&cursor=c%2Fd Bearer rst_two - -",
@@ -106,7 +107,7 @@ class ClientGatewayTest {
     void showsThePasswordWithTheCallItself() {
         body = "{\"revision\": 1, \"items\": []}";
 
-        gateway.as("mira", "a password").listNamespaces();
+        gateway.api("mira", "a password").tell(ApiCall.get("/namespaces"));
 
         assertThat(requests).singleElement().asString().startsWith("GET /api/v1/namespaces Basic ");
     }
@@ -151,7 +152,7 @@ class ClientGatewayTest {
     void tellsAServerThatIsAwayFromOneThatRefuses() {
         server.stop(0);
 
-        assertThatThrownBy(() -> gateway.as(null).cluster()).isInstanceOfSatisfying(ServerAwayException.class,
+        assertThatThrownBy(() -> gateway.api(null).tell(ApiCall.get("/cluster"))).isInstanceOfSatisfying(ServerAwayException.class,
                 e -> assertThat(e.outcomeUnknown()).isFalse());
     }
 

@@ -6,7 +6,6 @@ import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.console.fake.PageTest;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -152,8 +151,8 @@ class LayoutTest extends PageTest {
         server.namespaces.add("shop");
         server.namespaces.add("stock");
         server.addUser("eve", Role.NONE, "correct horse battery");
-        as("admin").putGrants("shop", "user:eve", List.of(new Grant(Role.READER, Kind.SERVICES, "orders")), 0);
-        as("admin").putGrants("tools", "user:eve", List.of(new Grant(Role.EDITOR, Kind.ITEMS, "probe-*")), 0);
+        server.grant("eve", "shop", new Grant(Role.READER, Kind.SERVICES, "orders"));
+        server.grant("eve", "tools", new Grant(Role.EDITOR, Kind.ITEMS, "probe-*"));
 
         browser.signIn("eve");
         assertThat(browser.link("Overview").attr("href")).isEqualTo("/console/ns/shop");
@@ -172,7 +171,7 @@ class LayoutTest extends PageTest {
     @Test
     void saysWhatIsMissingAndWhoCanGiveIt() {
         server.addUser("eve", Role.NONE, "correct horse battery");
-        as("admin").putGrants("shop", "user:eve", List.of(new Grant(Role.READER)), 0);
+        server.grant("eve", "shop", new Grant(Role.READER));
         browser.signIn("eve").open("/console/ns/stock");
         assertThat(browser.status()).isEqualTo(403);
         assertThat(browser.page().select("main").text()).contains("You need: Reader in the whole namespace",
@@ -183,12 +182,11 @@ class LayoutTest extends PageTest {
     @Test
     void followsRightsWhileASessionGoesOn() {
         server.addUser("eve", Role.NONE, "correct horse battery");
-        as("admin").putGrants("shop", "user:eve", List.of(new Grant(Role.ADMIN)), 0);
+        server.grant("eve", "shop", new Grant(Role.ADMIN));
         browser.signIn("eve");
         assertThat(browser.page().select(".nav a").eachText()).contains("Access");
 
-        as("admin").putGrants("shop", "user:eve", List.of(new Grant(Role.READER)),
-                as("admin").getGrants("shop", "user:eve").revision());
+        server.grant("eve", "shop", new Grant(Role.READER));
 
         assertThat(browser.open("/console").select(".nav a").eachText()).contains("Services").doesNotContain("Access");
     }

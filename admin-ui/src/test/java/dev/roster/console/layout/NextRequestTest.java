@@ -2,10 +2,13 @@ package dev.roster.console.layout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.api.security.Group;
 import dev.roster.api.security.Role;
 import dev.roster.console.browser.Browser;
 import dev.roster.console.fake.FakeRoster;
 import dev.roster.console.fake.PageTest;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,6 +39,7 @@ class NextRequestTest extends PageTest {
 
     @Test
     void carriesANewTokenEncryptedForItsSession() {
+        server.respond("POST /tokens", server.signIn("admin", "correct horse battery", Duration.ofHours(1)));
         browser.open("/console/tokens");
         browser.pressOnly(browser.page().selectFirst("form:has(#description) button"),
                 Map.of("description", "ci", "password", "correct horse battery"));
@@ -96,6 +100,9 @@ class NextRequestTest extends PageTest {
     }
 
     private void createGroup() {
+        Group group = new Group("payments", null, List.of(), NOW, 1);
+        server.respond("PUT /groups/payments", group);
+        server.respond("GET /groups", List.of(group));
         browser.open("/console/groups");
         browser.pressOnly(browser.page().selectFirst("form:has(#members) button"), Map.of("name", "payments"));
     }

@@ -2,11 +2,9 @@ package dev.roster.console.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.roster.api.security.User;
 import dev.roster.console.browser.Browser;
 import dev.roster.console.fake.FakeRoster;
 import dev.roster.console.fake.PageTest;
-import dev.roster.console.gateway.Roster.ListQuery;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -187,17 +185,6 @@ class SignInTest extends PageTest {
     }
 
     @Test
-    void refusesAFormWithoutItsCsrfToken() {
-        browser.signIn("admin");
-        browser.post("/console/users", Map.of("name", "eve", "role", "ADMIN", "password", "correct horse battery"));
-
-        assertThat(browser.status()).isEqualTo(403);
-        assertThat(browser.page().select("h1").text()).isEqualTo("This form is no longer valid");
-        assertThat(as("admin").listUsers(new ListQuery(100, null)).items()).extracting(User::name)
-                .doesNotContain("eve");
-    }
-
-    @Test
     void refusesToSignOutByALink() {
         browser.signIn("admin");
         browser.get("/console/sign-out");
@@ -246,6 +233,18 @@ class SignInTest extends PageTest {
         browser.submit(FORM, Map.of("username", "admin", "password", "correct horse battery"));
 
         assertThat(browser.status()).isEqualTo(503);
+    }
+
+    @Test
+    void reportsTooManyAttemptsAtChangingThePassword() {
+        browser.signIn("reader").open("/console/account");
+        for (int i = 0; i < 6; i++) {
+            browser.submit("form[action=/console/account/password]",
+                    Map.of("current", "wrong", "password", "a new long password", "repeated", "a new long password"));
+        }
+
+        assertThat(browser.status()).isEqualTo(429);
+        assertThat(browser.page().select("#current-error").text()).startsWith("Too many wrong passwords.");
     }
 
     private static String csrf(Browser browser) {

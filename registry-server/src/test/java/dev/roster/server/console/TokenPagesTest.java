@@ -1,4 +1,4 @@
-package dev.roster.console.access;
+package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,17 +6,16 @@ import dev.roster.api.security.Grant;
 import dev.roster.api.security.NamespaceGrants;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.Token;
-import dev.roster.api.security.TokenUse;
-import dev.roster.console.fake.PageTest;
-import dev.roster.console.gateway.Roster.ListQuery;
+import dev.roster.client.ApiCall;
+import dev.roster.client.Credentials;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class TokensTest extends PageTest {
+class TokenPagesTest extends AdministrationTest {
     private static final String FORM = "form[action=/console/tokens]";
-    private static final String PASSWORD = "correct horse battery";
 
     @Test
     void showsTheSecretOnce() {
@@ -31,7 +30,10 @@ class TokensTest extends PageTest {
         assertThat(browser.rows("table"))
                 .anySatisfy(row -> assertThat(row).startsWith("CI <b> created 3 minutes ago", "mira", "Reader", "none",
                         "in 29 days"));
-        assertThat(browser.page().select("td time").eachAttr("title")).contains("2026-12-21 09:27:00 UTC");
+        Instant end = admin.security().tokens(ALL).items().stream().map(Token::expiresAt).max(Instant::compareTo)
+                .orElseThrow();
+        assertThat(browser.page().select("td time").eachAttr("title"))
+                .contains("%1$tF %1$tT UTC".formatted(end.atZone(ZoneOffset.UTC)));
     }
 
     @Test
@@ -125,7 +127,7 @@ class TokensTest extends PageTest {
 
         assertThat(browser.notice()).isEqualTo("Token revoked.");
         assertThat(browser.rows("table")).hasSize(1);
-        assertThat(server.revoked()).hasSize(1);
+        assertThat(admin.security().tokens(ALL).items()).extracting(Token::description).containsExactly("console");
     }
 
     @Test
@@ -150,8 +152,8 @@ class TokensTest extends PageTest {
 
     @Test
     void limitsATokenToWhatItsMakerMayThere() {
-        server.addUser("eve", Role.NONE, PASSWORD);
-        as("admin").putGrants("shop", "user:eve", List.of(new Grant(Role.EDITOR, Grant.Kind.ITEMS, "orders-*")), 0);
+        addUser("eve", Role.NONE);
+        putGrants("shop", "user:eve", List.of(new Grant(Role.EDITOR, Grant.Kind.ITEMS, "orders-*")));
         browser.signIn("eve").open("/console/tokens");
 
         browser.submit(FORM, Map.of("description", "CI", "places", "shop stock", "password", PASSWORD));
@@ -160,7 +162,7 @@ class TokensTest extends PageTest {
         assertThat(browser.page().select("#description-error")).isEmpty();
         browser.submit(FORM, Map.of("role", "READER", "places", "shop", "password", PASSWORD));
 
-        assertThat(as("eve").listTokens(new ListQuery(10, null)).items()).filteredOn(Token::description, "CI")
+        assertThat(admin.security().tokens(ALL).items()).filteredOn(Token::description, "CI")
                 .singleElement().extracting(Token::grants).isEqualTo(List.of(new NamespaceGrants("shop",
                         List.of(new Grant(Role.READER, Grant.Kind.ITEMS, "orders-*")))));
     }
@@ -173,8 +175,9 @@ class TokensTest extends PageTest {
                 .satisfies(row -> assertThat(row).contains("no record"));
         assertThat(browser.page().select("form[action$=/narrow]")).isEmpty();
 
-        Instant last = Instant.parse("2026-11-21T09:00:00Z");
-        server.use("CI", new TokenUse(last, "192.0.2.7", Role.READER, false, List.of("shop", "stock"), true));
+        Credentials token = Credentials.token(browser.page().select("#secret").val());
+        List.of("shop", "stock").forEach(
+                namespace -> admin.as(() -> token).api().tell(ApiCall.get("/namespaces/{ns}/services", namespace)));
         browser.open("/console/tokens");
         assertThat(browser.page().select("form[action$=/narrow]").text())
                 .isEqualTo("highest role used: Reader in shop, stock Remove unused permissions");

@@ -1,13 +1,12 @@
-package dev.roster.console.account;
+package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.console.browser.Browser;
-import dev.roster.console.fake.PageTest;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class AccountTest extends PageTest {
+class AccountPagesTest extends AdministrationTest {
     private static final String NEW = "a new long password";
 
     @Test
@@ -57,17 +56,6 @@ class AccountTest extends PageTest {
         change("correct horse battery", "short", "short");
 
         assertThat(browser.page().select("#password-error").text()).startsWith("The password must have 12");
-    }
-
-    @Test
-    void letsNobodyGuess() {
-        browser.signIn("reader").open("/console/account");
-        for (int i = 0; i < 6; i++) {
-            change("wrong", NEW, NEW);
-        }
-
-        assertThat(browser.status()).isEqualTo(429);
-        assertThat(browser.page().select("#current-error").text()).startsWith("Too many wrong passwords.");
     }
 
     @Test

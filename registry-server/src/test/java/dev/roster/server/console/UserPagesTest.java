@@ -1,25 +1,26 @@
-package dev.roster.console.access;
+package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.GroupRequest;
 import dev.roster.api.security.Role;
-import dev.roster.console.fake.PageTest;
+import dev.roster.api.security.User;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class UsersTest extends PageTest {
+class UserPagesTest extends AdministrationTest {
     private static final String WHEN = "3 minutes ago";
 
     @Test
     void listsUsers() {
         browser.signIn("admin").open("/console/users");
 
-        assertThat(browser.rows("table")).containsExactly(List.of("admin you", "Admin", "none", WHEN),
+        assertThat(browser.rows("table").getFirst()).startsWith("admin you", "Admin", "none");
+        assertThat(browser.rows("table")).hasSize(3).endsWith(
                 List.of("mira", "Editor", "none", WHEN), List.of("reader", "Reader", "none", WHEN));
     }
 
@@ -61,7 +62,7 @@ class UsersTest extends PageTest {
         browser.signIn("admin").open("/console/users");
         browser.submit("form[action=/console/users]",
                 Map.of("name", "No Name", "role", "EDITOR", "password", "correct horse battery"));
-        assertThat(browser.page().select("#name-error").text()).contains("1 to 63 characters");
+        assertThat(browser.page().select("#name-error").text()).contains("1 to 63 lower-case letters");
         assertThat(browser.page().select("#name").val()).isEqualTo("No Name");
         assertThat(browser.page().select("#role option[selected]").val()).isEqualTo("EDITOR");
 
@@ -94,9 +95,9 @@ class UsersTest extends PageTest {
                 Map.of("secrets", "SOME", "namespaces", " shop,stock  orders a "));
         assertThat(browser.notice()).isEqualTo("Secret access of “mira” changed.");
         assertThat(browser.page().select("#secrets option[selected]").val()).isEqualTo("SOME");
-        assertThat(browser.page().select("#namespaces").val()).isEqualTo("shop, stock, orders, a");
+        assertThat(browser.page().select("#namespaces").val()).isEqualTo("a, orders, shop, stock");
         assertThat(browser.open("/console/users").select("tr:contains(mira) td").get(1).text())
-                .isEqualTo("shop stock orders and 1 more");
+                .isEqualTo("a orders shop and 1 more");
 
         browser.open("/console/users/mira");
         browser.press(browser.button("Change role"), Map.of("role", "READER"));
@@ -118,7 +119,7 @@ class UsersTest extends PageTest {
         assertThat(browser.page().select("#namespaces").val()).as("what was typed is kept").isEqualTo("shop");
 
         browser.press(browser.button("Change secret access"), Map.of("secrets", "SOME", "namespaces", "No Name!"));
-        assertThat(browser.page().select("#namespaces-error").text()).contains("1 to 63 characters");
+        assertThat(browser.page().select("#namespaces-error").text()).contains("1 to 63 lower-case letters");
         assertThat(browser.open("/console/users").select("tr:contains(mira) td").get(1).text()).isEqualTo("none");
     }
 
@@ -190,17 +191,28 @@ class UsersTest extends PageTest {
 
     @Test
     void showsWhatAUserWasGrantedWhere() {
-        as("admin").putGroup("payments", new GroupRequest(Role.READER, List.of("mira"), 0L));
-        as("admin").putGrants("shop", "group:payments", List.of(new Grant(Role.ADMIN)), 0);
-        as("admin").putGrants("stock", "user:mira", List.of(new Grant(Role.EDITOR, Grant.Kind.ITEMS, "orders")), 0);
+        admin.grants().putGroup("payments", new GroupRequest(Role.READER, List.of("mira"), 0L));
+        putGrants("shop", "group:payments", List.of(new Grant(Role.ADMIN)));
+        putGrants("stock", "user:mira", List.of(new Grant(Role.EDITOR, Grant.Kind.ITEMS, "orders")));
 
         browser.signIn("admin").open("/console/users/mira");
 
         assertThat(browser.page().select(".card-note").text()).isEqualTo("Member of payments – Reader");
         assertThat(browser.rows("table")).containsExactly(
-                List.of("shop", "Admin in the whole namespace", "payments group"),
-                List.of("stock", "Editor on the item orders", "mira user"));
+                List.of("stock", "Editor on the item orders", "mira user"),
+                List.of("shop", "Admin in the whole namespace", "payments group"));
         assertThat(browser.open("/console/users/reader").select(".card-empty").text())
                 .isEqualTo("No grants in any namespace.");
+    }
+
+    @Test
+    void refusesAFormWithoutItsCsrfToken() {
+        browser.signIn("admin");
+        browser.post("/console/users", Map.of("name", "eve", "role", "ADMIN", "password", "correct horse battery"));
+
+        assertThat(browser.status()).isEqualTo(403);
+        assertThat(browser.page().select("h1").text()).isEqualTo("This form is no longer valid");
+        assertThat(admin.security().users(ALL).items()).extracting(User::name)
+                .doesNotContain("eve");
     }
 }

@@ -1,16 +1,15 @@
-package dev.roster.console.access;
+package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Quota;
 import dev.roster.api.security.Role;
-import dev.roster.console.fake.PageTest;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class QuotaTest extends PageTest {
+class QuotaPagesTest extends AdministrationTest {
     private static final String PAGE = "/console/ns/shop/access/quota";
     private static final String FORM = "form[action=/console/ns/shop/access/quota]";
 
@@ -23,10 +22,10 @@ class QuotaTest extends PageTest {
         browser.submit(FORM, Map.of("items", " 500 "));
         assertThat(browser.notice()).isEqualTo("Quota saved.");
         assertThat(browser.page().select("#items").val()).isEqualTo("500");
-        assertThat(as("admin").quota("shop")).isEqualTo(new Quota(null, 500, null, null));
+        assertThat(admin.grants().quota("shop")).isEqualTo(new Quota(null, 500, null, null));
 
         browser.submit(FORM, Map.of("items", ""));
-        assertThat(as("admin").quota("shop")).isEqualTo(new Quota(null, null, null, null));
+        assertThat(admin.grants().quota("shop")).isEqualTo(new Quota(null, null, null, null));
     }
 
     @Test
@@ -36,7 +35,7 @@ class QuotaTest extends PageTest {
 
         browser.submit(FORM, Map.of("items", "5"));
 
-        assertThat(as("admin").quota("shop")).isEqualTo(new Quota(null, 5, null, null, 1000, 1L << 32));
+        assertThat(admin.grants().quota("shop")).isEqualTo(new Quota(null, 5, null, null, 1000, 1L << 32));
     }
 
     @Test
@@ -47,13 +46,13 @@ class QuotaTest extends PageTest {
         assertThat(browser.status()).isEqualTo(400);
         assertThat(browser.page().select("#streams-error").text()).startsWith("Enter a whole number from 1");
         assertThat(browser.page().select("#instances").val()).isEqualTo("20");
-        assertThat(as("admin").quota("shop").instances()).isNull();
+        assertThat(admin.grants().quota("shop").instances()).isNull();
     }
 
     @Test
     void showsItToAdminsOfTheNamespace() {
-        server.addUser("eve", Role.NONE, "correct horse battery");
-        as("admin").putGrants("shop", "user:eve", List.of(new Grant(Role.ADMIN)), 0);
+        addUser("eve", Role.NONE);
+        putGrants("shop", "user:eve", List.of(new Grant(Role.ADMIN)));
         browser.signIn("eve").open(PAGE);
 
         assertThat(browser.page().select("#items[readonly]")).hasSize(1);

@@ -1,16 +1,18 @@
-package dev.roster.console.access;
+package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Role;
-import dev.roster.console.fake.PageTest;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-class ApplicationsTest extends PageTest {
+class ApplicationAccessPagesTest extends AdministrationTest {
     private static final String PAGE = "/console/ns/shop/applications";
     private static final String FORM = "form[action=/console/ns/shop/applications]";
     private static final String TOKENS = "form[action=/console/ns/shop/applications/orders/tokens]";
@@ -32,13 +34,15 @@ class ApplicationsTest extends PageTest {
         assertThat(browser.page().select("#renewableFor option").eachText()).contains("1 year", "10 years");
         assertThat(browser.open("/console/tokens").select("tr:contains(orders) > *").eachText()).containsExactly(
                 "orders in production created 3 minutes ago", "shop:orders created by admin", "Application", "shop",
-                "in 89 days renewable until 2027-11-22",
+                "in 89 days renewable until " + LocalDate.ofInstant(admin.security().tokens(ALL).items().stream()
+                        .flatMap(token -> Stream.ofNullable(token.renewableUntil())).findFirst().orElseThrow(),
+                        ZoneOffset.UTC),
                 "no record", "Revoke");
     }
 
     @Test
     void asksForThePassword() {
-        as("admin").putApplication("shop", "orders", new ApplicationRequest(List.of()));
+        admin.grants().putApplication("shop", "orders", new ApplicationRequest(List.of()));
         browser.signIn("admin").open(PAGE + "/orders");
 
         browser.submit(TOKENS,
@@ -53,7 +57,7 @@ class ApplicationsTest extends PageTest {
 
     @Test
     void saysWhatIsWrongWithAField() {
-        as("admin").putApplication("shop", "orders", new ApplicationRequest(List.of("eu")));
+        admin.grants().putApplication("shop", "orders", new ApplicationRequest(List.of("eu")));
         browser.signIn("admin").open(PAGE);
 
         browser.submit(FORM, Map.of("name", "orders", "profiles", ""));
@@ -70,7 +74,7 @@ class ApplicationsTest extends PageTest {
 
     @Test
     void changesProfiles() {
-        as("admin").putApplication("shop", "orders", new ApplicationRequest(List.of("eu")));
+        admin.grants().putApplication("shop", "orders", new ApplicationRequest(List.of("eu")));
         browser.signIn("admin").open(PAGE);
         browser.click("orders");
 
@@ -85,9 +89,9 @@ class ApplicationsTest extends PageTest {
 
     @Test
     void makesNoneByChangingOneThatIsGone() {
-        as("admin").putApplication("shop", "orders", new ApplicationRequest(List.of("eu")));
+        admin.grants().putApplication("shop", "orders", new ApplicationRequest(List.of("eu")));
         browser.signIn("admin").open(PAGE + "/orders");
-        as("admin").deleteApplication("shop", "orders");
+        admin.grants().deleteApplication("shop", "orders");
 
         browser.press(browser.button("Save profiles"), Map.of("profiles", "us"));
 
@@ -97,9 +101,9 @@ class ApplicationsTest extends PageTest {
 
     @Test
     void showsWhatWasGrantedBesides() {
-        as("admin").putApplication("shop", "orders", new ApplicationRequest(List.of()));
-        as("admin").putGrants("shop", "application:shop:orders",
-                List.of(new Grant(Role.READER, Grant.Kind.ITEMS, null)), 0);
+        admin.grants().putApplication("shop", "orders", new ApplicationRequest(List.of()));
+        putGrants("shop", "application:shop:orders",
+                List.of(new Grant(Role.READER, Grant.Kind.ITEMS, null)));
         browser.signIn("admin").open(PAGE + "/orders");
         assertThat(browser.page().select(".grant").text()).isEqualTo("Reader on all items");
 
@@ -112,7 +116,7 @@ class ApplicationsTest extends PageTest {
 
     @Test
     void deletesAfterAConfirmation() {
-        as("admin").putApplication("shop", "orders", new ApplicationRequest(List.of()));
+        admin.grants().putApplication("shop", "orders", new ApplicationRequest(List.of()));
         browser.signIn("admin").open(PAGE + "/orders");
         browser.click("Delete…");
         browser.press(browser.button("Delete application"), Map.of());

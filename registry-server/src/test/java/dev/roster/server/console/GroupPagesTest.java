@@ -1,11 +1,10 @@
-package dev.roster.console.access;
+package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.GroupRequest;
 import dev.roster.api.security.Role;
-import dev.roster.console.fake.PageTest;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -13,12 +12,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class GroupsTest extends PageTest {
+class GroupPagesTest extends AdministrationTest {
     private static final String FORM = "form[action=/console/groups]";
 
     @Test
     void makesAGroupWhoseMembersMayWhatItMay() {
-        server.addUser("eve", Role.NONE, "correct horse battery");
+        addUser("eve", Role.NONE);
         browser.signIn("admin").open("/console/groups");
         assertThat(browser.page().select(".card-empty").text()).isEqualTo("No groups yet.");
 
@@ -32,7 +31,7 @@ class GroupsTest extends PageTest {
 
     @Test
     void keepsWhatWasTypedWhenSomethingIsWrong() {
-        as("admin").putGroup("payments", new GroupRequest(Role.READER, List.of("mira"), 0L));
+        admin.grants().putGroup("payments", new GroupRequest(Role.READER, List.of("mira"), 0L));
         browser.signIn("admin").open("/console/groups");
 
         browser.submit(FORM, Map.of("name", "payments", "role", "ADMIN", "members", "reader"));
@@ -45,13 +44,13 @@ class GroupsTest extends PageTest {
         assertThat(browser.page().select("#members").text()).isEqualTo("mira nobody");
 
         browser.submit(FORM, Map.of("name", "No Name", "members", ""));
-        assertThat(browser.page().select("#name-error").text()).contains("1 to 63 characters");
+        assertThat(browser.page().select("#name-error").text()).contains("1 to 63 lower-case letters");
         assertThat(browser.page().select("#members-error")).isEmpty();
     }
 
     @Test
     void changesRoleAndMembers() {
-        as("admin").putGroup("payments", new GroupRequest(Role.NONE, List.of("mira", "reader"), 0L));
+        admin.grants().putGroup("payments", new GroupRequest(Role.NONE, List.of("mira", "reader"), 0L));
         browser.signIn("admin").open("/console/groups");
         browser.click("payments");
         assertThat(browser.page().select("#members").text()).isEqualTo("mira reader");
@@ -69,9 +68,9 @@ class GroupsTest extends PageTest {
 
     @Test
     void keepsWhatOthersHaveChangedMeanwhile() {
-        as("admin").putGroup("payments", new GroupRequest(Role.NONE, List.of("mira", "reader"), 0L));
+        admin.grants().putGroup("payments", new GroupRequest(Role.NONE, List.of("mira", "reader"), 0L));
         browser.signIn("admin").open("/console/groups/payments");
-        as("admin").putGroup("payments", new GroupRequest(Role.NONE, List.of("reader"), null));
+        admin.grants().putGroup("payments", new GroupRequest(Role.NONE, List.of("reader"), null));
 
         browser.press(browser.button("Save group"), Map.of("members", "mira reader admin"));
 
@@ -81,8 +80,8 @@ class GroupsTest extends PageTest {
 
     @Test
     void showsWhatAGroupWasGranted() {
-        as("admin").putGroup("payments", new GroupRequest(Role.NONE, List.of(), 0L));
-        as("admin").putGrants("shop", "group:payments", List.of(new Grant(Role.EDITOR)), 0);
+        admin.grants().putGroup("payments", new GroupRequest(Role.NONE, List.of(), 0L));
+        putGrants("shop", "group:payments", List.of(new Grant(Role.EDITOR)));
 
         browser.signIn("admin").open("/console/groups/payments");
 
@@ -94,7 +93,7 @@ class GroupsTest extends PageTest {
 
     @Test
     void deletesAfterAConfirmation() {
-        as("admin").putGroup("payments", new GroupRequest(Role.NONE, List.of("mira"), 0L));
+        admin.grants().putGroup("payments", new GroupRequest(Role.NONE, List.of("mira"), 0L));
         browser.signIn("admin").open("/console/groups/payments");
         browser.click("Delete…");
         assertThat(browser.page().select(".notice").text()).startsWith("Its member loses the group’s permissions.");
@@ -109,7 +108,7 @@ class GroupsTest extends PageTest {
     @Test
     void showsLongListsInPages() {
         IntStream.range(0, 120)
-                .forEach(i -> as("admin").putGroup("team-%03d".formatted(i), new GroupRequest(null, List.of(), 0L)));
+                .forEach(i -> admin.grants().putGroup("team-%03d".formatted(i), new GroupRequest(null, List.of(), 0L)));
         browser.signIn("admin").open("/console/groups");
         assertThat(browser.rows("table")).hasSize(100);
 
@@ -121,7 +120,7 @@ class GroupsTest extends PageTest {
     @ParameterizedTest
     @ValueSource(strings = {"/console/groups", "/console/groups/payments", "/console/groups/payments/delete"})
     void areForAdminsOfEverythingOnly(String page) {
-        as("admin").putGrants("default", "user:mira", List.of(new Grant(Role.ADMIN)), 0);
+        putGrants("default", "user:mira", List.of(new Grant(Role.ADMIN)));
         browser.signIn("mira");
         assertThat(browser.page().select("nav a").eachText()).contains("Access").doesNotContain("Groups", "Users");
 

@@ -1,4 +1,4 @@
-package dev.roster.console.access;
+package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,8 +7,6 @@ import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.GroupRequest;
 import dev.roster.api.security.Role;
-import dev.roster.console.fake.PageTest;
-import dev.roster.console.gateway.Roster.ListQuery;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -17,13 +15,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class GrantsTest extends PageTest {
+class GrantPagesTest extends AdministrationTest {
     private static final String PAGE = "/console/ns/shop/access";
     private static final String FORM = "form[action=/console/ns/shop/access]";
 
     @BeforeEach
     void addEve() {
-        server.addUser("eve", Role.NONE, "correct horse battery");
+        addUser("eve", Role.NONE);
     }
 
     @Test
@@ -95,9 +93,9 @@ class GrantsTest extends PageTest {
 
     @Test
     void givesRightsToGroupsAndApplications() {
-        as("admin").putGroup("payments", new GroupRequest(Role.NONE, List.of("eve"), 0L));
-        as("admin").putApplication("shop", "orders", new ApplicationRequest(List.of()));
-        as("admin").putApplication("tools", "probe", new ApplicationRequest(List.of()));
+        admin.grants().putGroup("payments", new GroupRequest(Role.NONE, List.of("eve"), 0L));
+        admin.grants().putApplication("shop", "orders", new ApplicationRequest(List.of()));
+        admin.grants().putApplication("tools", "probe", new ApplicationRequest(List.of()));
         browser.signIn("admin").open(PAGE);
 
         browser.submit(FORM, Map.of("who", "group", "name", "payments", "role", "ADMIN"));
@@ -133,7 +131,7 @@ class GrantsTest extends PageTest {
         assertThat(browser.page().select("#name-error").text())
                 .startsWith("No user, group or application has this name.");
         assertThat(browser.page().select("#who option[selected]").val()).isEqualTo("group");
-        assertThat(as("admin").listGrantsOf("user:eve", new ListQuery(10, null))
+        assertThat(admin.grants().grantsOf("user:eve", ALL)
                 .items()).isEmpty();
     }
 
@@ -160,8 +158,7 @@ class GrantsTest extends PageTest {
     void takesNothingAwayThatOthersHaveChangedMeanwhile() {
         grant("user:eve", new Grant(Role.READER), new Grant(Role.EDITOR, Kind.ITEMS, "a"));
         browser.signIn("admin").open(PAGE + "/user:eve");
-        as("admin").putGrants("shop", "user:eve", List.of(new Grant(Role.EDITOR)),
-                as("admin").getGrants("shop", "user:eve").revision());
+        putGrants("shop", "user:eve", List.of(new Grant(Role.EDITOR)));
 
         browser.press(browser.button("Revoke all"), Map.of());
 
@@ -172,8 +169,8 @@ class GrantsTest extends PageTest {
     @Test
     void overwritesNothingThatIsGivenAtTheSameMoment() {
         browser.signIn("admin").open(PAGE);
-        var other = as("admin");
-        server.interfere(() -> other.putGrants("shop", "user:eve", List.of(new Grant(Role.ADMIN)), 0));
+        before("PUT /api/v1/namespaces/shop/grants/user:eve",
+                () -> putGrants("shop", "user:eve", List.of(new Grant(Role.ADMIN))));
 
         browser.submit(FORM, Map.of("name", "eve", "role", "READER"));
 
@@ -183,7 +180,7 @@ class GrantsTest extends PageTest {
 
     @Test
     void tellsWhoMayAndWhy() {
-        as("admin").putApplication("shop", "orders", new ApplicationRequest(List.of()));
+        admin.grants().putApplication("shop", "orders", new ApplicationRequest(List.of()));
         grant("user:eve", new Grant(Role.EDITOR, Kind.SERVICES, "order*"));
         browser.signIn("admin").open(PAGE);
         browser.click("Check access");
@@ -194,7 +191,7 @@ class GrantsTest extends PageTest {
         assertThat(browser.page().select("#answer-title").text()).isEqualTo("Reader on the service orders");
         assertThat(browser.rows("table")).containsExactly(List.of("admin user", "Admin in all namespaces"),
                 List.of("mira user", "Editor in all namespaces"), List.of("reader user", "Reader in all namespaces"),
-                List.of("orders application", "Reader by default, as an application"),
+                List.of("orders application", "Application by default, as an application"),
                 List.of("eve user", "Editor on services order*"));
 
         browser.press(browser.button("Show who has access"), Map.of("kind", "", "things", "orders"));
@@ -219,7 +216,7 @@ class GrantsTest extends PageTest {
     @ValueSource(strings = {PAGE, PAGE + "/user:eve", PAGE + "/who", "/console/ns/shop/applications",
             "/console/ns/shop/applications/orders"})
     void isForAdminsOfTheNamespace(String page) {
-        as("admin").putGrants("stock", "user:eve", List.of(new Grant(Role.ADMIN)), 0);
+        putGrants("stock", "user:eve", List.of(new Grant(Role.ADMIN)));
         browser.signIn("eve").open("/console/ns/stock");
         assertThat(browser.page().select("nav a").eachText()).contains("Access", "Applications");
         assertThat(browser.open(page.replace("shop", "stock")).select(".problem-status").text()).isNotEqualTo("403");
@@ -234,10 +231,10 @@ class GrantsTest extends PageTest {
     }
 
     private void grant(String holder, Grant... grants) {
-        as("admin").putGrants("shop", holder, List.of(grants), 0);
+        putGrants("shop", holder, List.of(grants));
     }
 
     private List<Grant> granted(String holder) {
-        return as("admin").getGrants("shop", holder).grants();
+        return admin.grants().getGrants("shop", holder).grants();
     }
 }
