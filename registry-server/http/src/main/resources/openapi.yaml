@@ -4234,13 +4234,13 @@ paths:
                 total: 1
                 inNeed: 1
                 counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, expiringTokens: 0}
                 findings:
                   - {namespace: production, name: orders, concern: {kind: down, instances: 1, total: 3, detail: '', shared: [], text: 1 of 3 instances is down}}
                 namespaces:
                   - name: production
                     counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0}
+                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, expiringTokens: 0}
                     servicesDown: 1
                     requiredApprovals: 2
         '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -4275,7 +4275,7 @@ paths:
                 namespace: default
                 revision: 42
                 counts: {services: 302, servicesInNeed: 0, instances: 1556, healthyInstances: 1555, items: 84, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0, expiringTokens: 0}
                 services: []
                 items: []
                 changeSets: []
@@ -9969,6 +9969,15 @@ components:
         owners: {$ref: '#/components/schemas/ValueCounts'}
         ineffectiveItems: {type: array, items: {$ref: '#/components/schemas/AdoptionSummary'}, description: 'Items without errors of which a client reports a property that is not known to be in effect, first the untried ones'}
         regressions: {type: array, items: {$ref: '#/components/schemas/ChangeRegression'}, description: 'Publications after which requests began to fail, the newest first'}
+        tokens: {type: array, items: {$ref: '#/components/schemas/ExpiringToken'}, description: 'Tokens that are in use and about to expire, the next first'}
+    ExpiringToken:
+      type: object
+      description: A token that an application uses and that is about to expire; of several, the first to expire
+      required: [application, expiresAt, lastUsedAt]
+      properties:
+        application: {type: string}
+        expiresAt: {type: string, format: date-time, description: 'When the application loses access; for a token that is being renewed, when renewal ends'}
+        lastUsedAt: {type: string, format: date-time, description: 'When it was last presented, to the hour if that was to another member'}
     GlobalOverview:
       type: object
       required: [revision, total, inNeed, counts, findings, namespaces]
@@ -9984,17 +9993,18 @@ components:
           $ref: '#/components/schemas/ClusterSpace'
     Finding:
       type: object
-      description: Something that needs attention. It has exactly one of concern, item, changeSet, lock and regression.
+      description: Something that needs attention. It has exactly one of concern, item, changeSet, lock, regression and token.
       required: [namespace, name]
       properties:
         namespace: {type: string, description: 'Its namespace'}
-        name: {type: string, description: 'The name of the service, item or lock, or the title of the change set'}
+        name: {type: string, description: 'The name of the service, item, lock or application, or the title of the change set'}
         concern: {$ref: '#/components/schemas/ServiceConcern'}
         item: {$ref: '#/components/schemas/AdoptionSummary'}
         changeSet: {$ref: '#/components/schemas/ChangeSet'}
         lock: {$ref: '#/components/schemas/ClaimSummary'}
         originalName: {type: string, description: 'The service''s name in another protocol, absent unless it differs'}
         regression: {$ref: '#/components/schemas/ChangeRegression'}
+        token: {$ref: '#/components/schemas/ExpiringToken'}
     NamespaceStatus:
       type: object
       required: [name, counts, servicesDown]
@@ -10005,7 +10015,7 @@ components:
         requiredApprovals: {type: integer, format: int32, description: 'Approvals that a publication needs, 0 for none; absent if the caller may read no items'}
     OverviewCounts:
       type: object
-      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions]
+      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions, expiringTokens]
       properties:
         services: {type: integer, format: int32, description: 'All services'}
         servicesInNeed: {type: integer, format: int32, description: 'Services that need attention'}
@@ -10022,6 +10032,7 @@ components:
         ineffectiveItems: {type: integer, format: int32, description: 'Items without errors of which a client reports a property that is not known to be in effect'}
         untriedItems: {type: integer, format: int32, description: 'Those of them for which a client waits for a restart, or overrides a property that the version changed'}
         regressions: {type: integer, format: int32, description: 'Publications after which requests began to fail'}
+        expiringTokens: {type: integer, format: int32, description: 'Applications that use a token that is about to expire'}
     RecentChanges:
       type: object
       required: [revision, instancesSince, changes]

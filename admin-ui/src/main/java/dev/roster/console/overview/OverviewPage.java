@@ -3,6 +3,7 @@ package dev.roster.console.overview;
 import dev.roster.api.config.AdoptionSummary;
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetVerdict;
+import dev.roster.api.overview.ExpiringToken;
 import dev.roster.api.overview.Finding;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.OverviewCounts;
@@ -29,7 +30,7 @@ record OverviewPage(Overview state, @Nullable String owner, long keys, List<Rece
         return owner == null && keys + counts.services() + counts.items() + counts.attention() + counts.underWay() == 0;
     }
 
-    /** What needs attention: publications, services, items, change sets and locks, each the worst first. */
+    /** What needs attention: publications, services, items, change sets, locks and tokens, each the worst first. */
     public List<FindingRow> findings() {
         String ns = state.namespace();
         return Stream
@@ -39,7 +40,9 @@ record OverviewPage(Overview state, @Nullable String owner, long keys, List<Rece
                                 .map(one -> Finding.of(ns, one.name(), one.concern())
                                         .withOriginalName(one.originalName())),
                         Stream.concat(state.items().stream(), untried().stream()).map(item -> Finding.of(ns, item)),
-                        failed().stream().map(set -> Finding.of(ns, set)), state.locks().stream().map(Finding::of))
+                        failed().stream().map(set -> Finding.of(ns, set)), state.locks().stream().map(Finding::of),
+                        Objects.requireNonNullElse(state.tokens(), List.<ExpiringToken>of()).stream()
+                                .map(one -> Finding.of(ns, one)))
                 .flatMap(Function.identity()).map(FindingRow::new).toList();
     }
 

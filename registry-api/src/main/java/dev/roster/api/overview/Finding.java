@@ -8,20 +8,28 @@ import dev.roster.api.rollout.ChangeRegression;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that needs attention. Exactly one of concern, item, change set, lock and regression is set.
+ * Something that needs attention. Exactly one of concern, item, change set, lock, regression and token is set.
  *
  * @param namespace its namespace
- * @param name the name of the service, item or lock, or the title of the change set
+ * @param name the name of the service, item, lock or application, or the title of the change set
  * @param concern why a service needs attention
  * @param item an item that a client could not apply; if none has failed, a client needs a restart or overrides a change
  * @param changeSet a change set that was not published at its scheduled time
  * @param lock a lock that has been held for long while others wait
  * @param originalName the service's name in another protocol, null unless it differs
  * @param regression a publication after which requests began to fail
+ * @param token a token that is in use and about to expire
  */
 public record Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
         @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock, @Nullable String originalName,
-        @Nullable ChangeRegression regression) {
+        @Nullable ChangeRegression regression, @Nullable ExpiringToken token) {
+
+    /** Creates one that is not about a token. */
+    public Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
+            @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock, @Nullable String originalName,
+            @Nullable ChangeRegression regression) {
+        this(namespace, name, concern, item, changeSet, lock, originalName, regression, null);
+    }
 
     /** Creates one that is not about a regression. */
     public Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
@@ -42,7 +50,7 @@ public record Finding(String namespace, String name, @Nullable ServiceConcern co
 
     /** Returns a copy with the original name of its service. */
     public Finding withOriginalName(@Nullable String original) {
-        return new Finding(namespace, name, concern, item, changeSet, lock, original, regression);
+        return new Finding(namespace, name, concern, item, changeSet, lock, original, regression, token);
     }
 
     /** Returns the finding about an item. */
@@ -58,6 +66,11 @@ public record Finding(String namespace, String name, @Nullable ServiceConcern co
     /** Returns the finding about a publication. */
     public static Finding of(String namespace, ChangeRegression regression) {
         return new Finding(namespace, regression.item(), null, null, null, null, null, regression);
+    }
+
+    /** Returns the finding about an application's token. */
+    public static Finding of(String namespace, ExpiringToken token) {
+        return new Finding(namespace, token.application(), null, null, null, null, null, null, token);
     }
 
     /** Returns the finding about a lock. */

@@ -19,10 +19,21 @@ package dev.roster.api.overview;
  * @param untriedItems those of them for which a client waits for a restart, or overrides a property that the version
  *     changed
  * @param regressions publications after which requests began to fail
+ * @param expiringTokens applications that use a token that is about to expire
  */
 public record OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
         int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
-        int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions) {
+        int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions,
+        int expiringTokens) {
+
+    /** Creates counts without tokens. */
+    public OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
+            int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
+            int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions) {
+        this(services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets,
+                waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems,
+                untriedItems, regressions, 0);
+    }
 
     /** Creates counts without regressions. */
     public OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
@@ -41,9 +52,10 @@ public record OverviewCounts(int services, int servicesInNeed, int instances, in
                 waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, 0, 0);
     }
 
-    /** Returns how many services, items, change sets, locks and publications need attention. */
+    /** Returns how many services, items, change sets, locks, publications and tokens need attention. */
     public int attention() {
-        return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks + regressions;
+        return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks + regressions
+                + expiringTokens;
     }
 
     /** Returns how many change sets and gray releases are on their way to everybody. */

@@ -25,6 +25,7 @@ import dev.roster.server.security.Quotas;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.StoreAuthenticator;
 import dev.roster.server.security.StoredReauthorization;
+import dev.roster.server.security.TokenExpiries;
 import dev.roster.server.security.TokenUses;
 import dev.roster.server.security.Tokens;
 import dev.roster.server.security.UsedTokens;
@@ -55,7 +56,7 @@ import org.springframework.security.web.firewall.StrictHttpFirewall;
 /** Connects the security feature with the store and with Spring Security. */
 @Configuration(proxyBeanMethods = false)
 @Import({Users.class, UsedTokens.class, TokenUses.class, Tokens.class, CallerResolver.class, Groups.class, Quotas.class,
-        Grants.class, Applications.class, ConsoleSessions.class})
+        Grants.class, Applications.class, ConsoleSessions.class, TokenExpiries.class})
 class SecurityConfiguration {
     private static final String PASSWORD_FILE = "admin-password";
 

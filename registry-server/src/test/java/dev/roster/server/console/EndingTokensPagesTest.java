@@ -2,8 +2,8 @@ package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Base64;
+import dev.roster.api.security.IssuedToken;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class EndingTokensPagesTest extends ConsoleTest {
@@ -27,14 +27,26 @@ class EndingTokensPagesTest extends ConsoleTest {
         assertThat(browser.page().select("tr:contains(expires soon) th .name").eachText()).containsExactly("orders");
     }
 
-    private void issue(String application, String renewableFor) {
+    @Test
+    void listsATokenInUseOnBothOverviewsForThoseWhoReadItsApplication() {
+        String orders = issue("orders", "P3D");
+        send(withToken(get("/api/v1/identity"), issue("stock", "P3D")));
+        browser.signIn(userWith("{\"role\":\"editor\",\"kind\":\"owner\",\"name\":\"orders\"}"));
+        assertThat(browser.page().select("[aria-labelledby=attention]")).as("unused, or of others").isEmpty();
+
+        send(withToken(get("/api/v1/identity"), orders));
+
+        for (String page : List.of("/console", "/console/ns/" + namespace)) {
+            assertThat(browser.open(page).select("[aria-labelledby=attention] tbody tr").eachText()).singleElement()
+                    .asString().contains("orders", "Its token expires in 2 days");
+        }
+        assertThat(browser.link("Replace the token").attr("href")).endsWith("/applications/orders");
+    }
+
+    private String issue(String application, String renewableFor) {
         call("PUT", "/applications/" + application, "{}");
-        String password = "Basic "
-                + Base64.getEncoder().encodeToString(("admin:" + adminPassword()).getBytes(StandardCharsets.UTF_8));
-        assertThat(
-                send(json(here("/applications/" + application + "/tokens").setHeader("Authorization", password), "POST",
-                        "{\"description\":\"" + application + "\",\"renewableFor\":\"" + renewableFor + "\"}"))
-                        .statusCode())
-                .isEqualTo(201);
+        return read(call("POST", "/applications/" + application + "/tokens",
+                "{\"description\":\"" + application + "\",\"renewableFor\":\"" + renewableFor + "\"}"),
+                IssuedToken.class).secret();
     }
 }

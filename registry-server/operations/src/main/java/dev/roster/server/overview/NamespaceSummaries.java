@@ -15,6 +15,7 @@ import dev.roster.server.rollout.watch.Regression;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.TokenExpiries;
 import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,11 +39,12 @@ public final class NamespaceSummaries {
     private final ClaimDirectory claims;
     private final Emergencies emergencies;
     private final HostMaintenances hosts;
+    private final TokenExpiries tokens;
     private final InstantSource clock;
 
     public NamespaceSummaries(Store store, HealthSurvey survey, ItemAdoptions items, ChangeSets changeSets,
             GrayReleases grayReleases, ClaimDirectory claims, Emergencies emergencies, HostMaintenances hosts,
-            InstantSource clock) {
+            TokenExpiries tokens, InstantSource clock) {
         this.store = store;
         this.survey = survey;
         this.items = items;
@@ -51,6 +53,7 @@ public final class NamespaceSummaries {
         this.claims = claims;
         this.emergencies = emergencies;
         this.hosts = hosts;
+        this.tokens = tokens;
         this.clock = clock;
     }
 
@@ -62,7 +65,7 @@ public final class NamespaceSummaries {
 
     /**
      * Returns what the caller may read of many namespaces, by name. Adds those in which the caller has a grant, so that
-     * their presence does not reveal hidden content, and those with only locks, change sets or calls.
+     * their presence does not reveal hidden content, and those with only locks, change sets, calls or tokens.
      *
      * @param withContent the namespaces with services, items or keys
      * @param contains text that names must contain
@@ -70,7 +73,7 @@ public final class NamespaceSummaries {
     public List<NamespaceHealth> ofAll(Caller caller, List<NamespaceName> withContent, String contains) {
         List<NamespaceName> names = Stream
                 .of(withContent, caller.rights().granted().keySet(), claims.namespacesWithLocks(),
-                        changeSets.namespaces(), survey.namespacesWithMissingServices())
+                        changeSets.namespaces(), survey.namespacesWithMissingServices(), tokens.namespaces(caller))
                 .<NamespaceName>flatMap(Collection::stream).filter(name -> name.value().contains(contains))
                 .filter(name -> caller.rights().allowSomewhere(Role.READER, name, null)).distinct().sorted().toList();
         Map<NamespaceName, List<ItemAdoption>> reported = items.reported(caller, names);
@@ -92,7 +95,7 @@ public final class NamespaceSummaries {
                 grayReleases.active(caller, namespace), longHeld(caller, namespace),
                 readsItems ? emergencies.waiting(caller, namespace).versions() : List.of(),
                 readsServices ? hosts.list(caller, namespace).hosts() : List.of(),
-                Regression.open(store.view(), caller, namespace));
+                Regression.open(store.view(), caller, namespace), tokens.in(caller, namespace));
     }
 
     /** The store does not record when a lock was acquired, so the holder's waiting time counts too. */

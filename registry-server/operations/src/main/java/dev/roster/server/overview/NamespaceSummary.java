@@ -10,6 +10,7 @@ import dev.roster.server.registry.HealthIssue;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.ServiceHealth;
 import dev.roster.server.rollout.watch.Regression;
+import dev.roster.server.security.TokenExpiries;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -33,11 +34,12 @@ import java.util.stream.Stream;
  * @param emergencies versions that were published without review and wait for one
  * @param maintenance hosts in maintenance
  * @param regressions publications after which requests began to fail, the newest first
+ * @param tokens those that are in use and about to expire, the next first
  */
 public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> items, List<ChangeSet> changeSets,
         int approvals,
         List<GrayRelease> grayReleases, List<OrderedClaims> locks, List<Unreviewed> emergencies,
-        List<HostMaintenance> maintenance, List<Regression> regressions) {
+        List<HostMaintenance> maintenance, List<Regression> regressions, List<TokenExpiries.Expiry> tokens) {
 
     private static final Set<ChangeSet.Status> WAITING = Set.of(ChangeSet.Status.IN_REVIEW, ChangeSet.Status.APPROVED,
             ChangeSet.Status.SCHEDULED);
@@ -83,7 +85,8 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                 only(grayReleases, release -> owner.equals(owners.get(release.item().name()))),
                 only(locks, lock -> owner.equals(lock.claims().getFirst().owner())),
                 only(emergencies, version -> owner.equals(owners.get(version.item().name()))), maintenance,
-                only(regressions, one -> owner.equals(owners.get(one.item().name()))));
+                only(regressions, one -> owner.equals(owners.get(one.item().name()))),
+                only(tokens, token -> ownerOf(token).filter(owner::equals).isPresent()));
     }
 
     /** Returns for each owner how much needs attention in {@linkplain #of its part}. */
@@ -96,8 +99,14 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                 .forEach(item -> Optional.ofNullable(item.details().owner()).ifPresent(count));
         failedChangeSets().forEach(set -> ownersOf(set, owners).forEach(count));
         regressions.forEach(one -> Optional.ofNullable(owners.get(one.item().name())).ifPresent(count));
+        tokens.forEach(token -> ownerOf(token).ifPresent(count));
         locks.forEach(lock -> count.accept(lock.claims().getFirst().owner()));
         return ServiceHealth.Distribution.of(counts);
+    }
+
+    private Optional<String> ownerOf(TokenExpiries.Expiry token) {
+        return services.stream().filter(service -> service.key().name().value().equals(token.application()))
+                .findFirst().map(ServiceHealth::owner);
     }
 
     private Map<ItemName, String> itemOwners() {

@@ -1,5 +1,7 @@
 package dev.roster.server.overview;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.Emergencies;
@@ -37,13 +39,15 @@ import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.TokenExpiries;
+import dev.roster.server.security.TokenUses;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 class NamespaceSummariesTest {
     private static final Caller EDITOR = Callers.of(Role.EDITOR);
     private static final NamespaceName SPACE = NamespaceName.DEFAULT;
@@ -62,7 +66,8 @@ class NamespaceSummariesTest {
             new GrayReleases(local.store, releases, new ChangeSetPublisher(local.store, releases, local.clock), reports,
                     local.clock),
             new ClaimDirectory(local.store), new Emergencies(local.store, local.clock),
-            new HostMaintenances(local.store, local.clock), local.clock);
+            new HostMaintenances(local.store, local.clock),
+            new TokenExpiries(local.store, new TokenUses(local.store, local.clock), local.clock), local.clock);
 
     @AfterEach
     void close() {

@@ -53,7 +53,7 @@ final class GlobalOverviewController {
 
     /** Worst first. Failures come before the lesser issues of services, which can be many. */
     private enum Severity {
-        SERVICE_DOWN, REGRESSION, ITEM_FAILED, CHANGE_SET_FAILED, SERVICE_WARNING, ITEM_NOT_APPLIED, LOCK_HELD
+        SERVICE_DOWN, REGRESSION, ITEM_FAILED, CHANGE_SET_FAILED, TOKEN, SERVICE_WARNING, ITEM_NOT_APPLIED, LOCK_HELD
     }
 
     /** A finding whose record is created only if it is listed; {@code rank} orders those of one severity. */
@@ -141,6 +141,8 @@ final class GlobalOverviewController {
                 -item.states().notApplied(), () -> Finding.of(name, AdoptionRecords.summary(item)))));
         summary.locks().forEach(lock -> found
                 .add(new Ranked(Severity.LOCK_HELD, 0, () -> Finding.of(CoordinationRecords.summary(lock)))));
+        summary.tokens().forEach(token -> found
+                .add(new Ranked(Severity.TOKEN, 0, () -> Finding.of(name, OverviewController.token(token)))));
         return found;
     }
 
@@ -154,6 +156,7 @@ final class GlobalOverviewController {
                 sum.applyAsInt(OverviewCounts::waitingChangeSets), sum.applyAsInt(OverviewCounts::grayReleases),
                 sum.applyAsInt(OverviewCounts::longHeldLocks), sum.applyAsInt(OverviewCounts::emergencies),
                 sum.applyAsInt(OverviewCounts::hostsInMaintenance), sum.applyAsInt(OverviewCounts::ineffectiveItems),
-                sum.applyAsInt(OverviewCounts::untriedItems), sum.applyAsInt(OverviewCounts::regressions));
+                sum.applyAsInt(OverviewCounts::untriedItems), sum.applyAsInt(OverviewCounts::regressions),
+                sum.applyAsInt(OverviewCounts::expiringTokens));
     }
 }

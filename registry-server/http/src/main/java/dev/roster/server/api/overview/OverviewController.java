@@ -1,5 +1,6 @@
 package dev.roster.server.api.overview;
 
+import dev.roster.api.overview.ExpiringToken;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.OverviewCounts;
 import dev.roster.api.rollout.ChangeRegression;
@@ -21,6 +22,7 @@ import dev.roster.server.registry.ServiceName;
 import dev.roster.server.rollout.watch.Regression;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.TokenExpiries;
 import dev.roster.server.subscriber.SubscriberCounts;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
@@ -84,7 +86,8 @@ final class OverviewController {
                 first(shown.locks(), limit, CoordinationRecords::summary),
                 first(shown.maintenance(), limit, one -> Objects.requireNonNull(RegistryRecords.maintenance(one))),
                 HealthRecords.counts(all.owners()), first(shown.ineffectiveItems(), limit, AdoptionRecords::summary),
-                first(shown.regressions(), limit, OverviewController::regression));
+                first(shown.regressions(), limit, OverviewController::regression),
+                first(shown.tokens(), limit, OverviewController::token));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
     }
 
@@ -95,12 +98,16 @@ final class OverviewController {
                 shown.failedItems().size(), shown.failedChangeSets().size(), shown.waitingChangeSets().size(),
                 shown.grayReleases().size(), shown.locks().size(), shown.emergencies().size(),
                 shown.maintenance().size(), shown.ineffectiveItems().size(), shown.untriedItems().size(),
-                shown.regressions().size());
+                shown.regressions().size(), shown.tokens().size());
     }
 
     static ChangeRegression regression(Regression one) {
         return new ChangeRegression(one.item().name().value(), one.version(), one.service().value(), one.at(),
                 one.evidence(), one.undone(), one.notUndoneBecause());
+    }
+
+    static ExpiringToken token(TokenExpiries.Expiry expiry) {
+        return new ExpiringToken(expiry.application(), expiry.at(), expiry.lastUsed());
     }
 
     private static <T, R> List<R> first(List<T> all, int limit, Function<T, R> record) {
