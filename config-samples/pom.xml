@@ -25,5 +25,6 @@
         <module>orders</module>
         <module>inventory</module>
         <module>rollouts</module>
+        <module>demo</module>
     </modules>
 </project>

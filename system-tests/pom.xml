@@ -513,6 +513,20 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>demo-sample</artifactId>
+            <version>${project.version}</version>
+            <!-- Only so that it is built first. -->
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>orders-sample</artifactId>
             <classifier>exec</classifier>
             <scope>test</scope>

@@ -31,6 +31,7 @@ import javax.net.ssl.TrustManagerFactory;
  * <pre>
  * leader URLS PASSWORD-FILES [OPTION…]                             prints the id of the member that leads
  * prepare-samples URLS PASSWORD-FILES TOKEN-FILE FOLDER [OPTION…]  writes a token for the samples and publishes their configuration
+ * prepare-demo URLS PASSWORD-FILES TOKEN-FOLDER FOLDER [OPTION…]   does the same for the demo's applications and namespaces
  * </pre>
  *
  * URLS and PASSWORD-FILES are lists with commas; the first server that answers and the first file that exists are used. Options are those
@@ -44,6 +45,8 @@ final class LauncherCalls {
     private static final Pattern SECRET = Pattern.compile("\"secret\"\\s*:\\s*\"([^\"]+)\"");
     private static final Map<String, String> FORMATS = Map.of("yaml", "yaml", "yml", "yaml", "properties", "properties",
             "json", "json", "txt", "text");
+
+    private static final List<String> DEMO_NAMESPACES = List.of("staging", "production");
 
     private static final List<String> OPTIONS = List.of("url", "ca-file", "user", "password-file", "token-file");
 
@@ -105,6 +108,8 @@ final class LauncherCalls {
                     System.out.println(new LauncherCalls(args[1], args[2], options(all.subList(3, args.length))).leader());
                 case "prepare-samples" -> new LauncherCalls(args[1], args[2], options(all.subList(5, args.length)))
                         .prepareSamples(Path.of(args[3]), Path.of(args[4]));
+                case "prepare-demo" -> new LauncherCalls(args[1], args[2], options(all.subList(5, args.length)))
+                        .prepareDemo(Path.of(args[3]), Path.of(args[4]));
                 default -> throw new Refused("unknown command " + args[0]);
             }
         } catch (Refused e) {
@@ -132,25 +137,64 @@ final class LauncherCalls {
     }
 
     private void prepareSamples(Path tokenFile, Path folder) throws IOException, Refused, InterruptedException {
-        var answer = expect(call("POST", "/api/v1/tokens",
-                "{\"description\": \"samples\", \"role\": \"application\", \"ttl\": \"P30D\"}"), 200, 201);
-        var secret = SECRET.matcher(answer);
+        saveToken(tokenFile, call("POST", "/api/v1/tokens",
+                "{\"description\": \"samples\", \"role\": \"application\", \"ttl\": \"P30D\"}"));
+        System.out.println("roster: the samples' token, valid for 30 days, is in " + tokenFile);
+        publishAll("default", folder);
+    }
+
+    /**
+     * Real applications must neither read the demo's items nor call its instances, so it takes only namespaces that are
+     * empty or have its marker.
+     */
+    private void prepareDemo(Path tokens, Path folder) throws IOException, Refused, InterruptedException {
+        var used = expect(call("GET", "/api/v1/namespaces", null), 200);
+        for (var namespace : DEMO_NAMESPACES) {
+            if (used.contains(quote(namespace)) && call("GET", marker(namespace), null).statusCode() != 200) {
+                throw new Refused("the namespace " + namespace + " is already in use, so nothing was changed; give the"
+                        + " demo a server of its own with 'ROSTER_DATA=data/demo bin/roster start'");
+            }
+        }
+        Files.createDirectories(tokens);
+        for (var namespace : DEMO_NAMESPACES) {
+            if (!used.contains(quote(namespace))) {
+                expect(call("PUT", marker(namespace), "created by bin/roster samples --demo"), 200, 201);
+            }
+            publishAll(namespace, folder);
+            for (var name : List.of("orders", "inventory")) {
+                var application = "/api/v1/namespaces/" + namespace + "/applications/" + name;
+                expect(call("PUT", application, "{}"), 200);
+                saveToken(tokens.resolve(name + "-" + namespace + ".token"),
+                        call("POST", application + "/tokens", "{\"description\": \"demo\", \"ttl\": \"P30D\"}"));
+            }
+        }
+    }
+
+    /** A key, because an item would be listed as an application. */
+    private static String marker(String namespace) {
+        return "/api/v1/namespaces/" + namespace + "/keys/roster-demo";
+    }
+
+    private static void saveToken(Path tokenFile, HttpResponse<String> response) throws IOException, Refused {
+        var secret = SECRET.matcher(expect(response, 200, 201));
         if (!secret.find()) {
             throw new Refused("the server returned no token");
         }
         Files.deleteIfExists(tokenFile);
         Files.createFile(tokenFile, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(tokenFile, secret.group(1) + "\n");
-        System.out.println("roster: the samples' token, valid for 30 days, is in " + tokenFile);
+    }
+
+    private void publishAll(String namespace, Path folder) throws IOException, Refused, InterruptedException {
         try (var files = Files.list(folder)) {
             for (var file : files.sorted().toList()) {
-                publish(file);
+                publish(namespace, file);
             }
         }
     }
 
     /** Publishes a file under its name without extension; what is published already stays as somebody may have edited it. */
-    private void publish(Path file) throws IOException, Refused, InterruptedException {
+    private void publish(String namespace, Path file) throws IOException, Refused, InterruptedException {
         var name = file.getFileName().toString();
         var dot = name.lastIndexOf('.');
         var format = FORMATS.get(name.substring(dot + 1));
@@ -158,14 +202,14 @@ final class LauncherCalls {
             return;
         }
         var item = name.substring(0, dot);
-        var path = "/api/v1/namespaces/default/configs/" + item;
+        var path = "/api/v1/namespaces/" + namespace + "/configs/" + item;
         if (call("GET", path, null).statusCode() == 200) {
-            System.out.println("roster: configuration " + item + " already exists and was not changed");
+            System.out.println("roster: configuration " + item + " already exists in " + namespace + " and was not changed");
             return;
         }
         expect(call("PUT", path, "{\"format\": \"" + format + "\", \"content\": " + quote(Files.readString(file))
                 + ", \"comment\": \"first version of the sample\"}"), 200, 201);
-        System.out.println("roster: configuration " + item + " published");
+        System.out.println("roster: configuration " + item + " published in " + namespace);
     }
 
     /** Sends a request to the first server that answers; one that has no leader counts as not answering. */

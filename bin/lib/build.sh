@@ -132,3 +132,10 @@ build_samples() {
     "config-samples/orders/target/orders-sample-$(project_version)-exec.jar" "$sample_sources"
   unlock_build
 }
+
+build_demo() {
+  find_jdk
+  lock_build
+  build demo config-samples/demo config-samples/demo/target/demo-sample.jar "$sample_sources"
+  unlock_build
+}

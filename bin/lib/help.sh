@@ -22,6 +22,7 @@ Run and build:
   agent --roster.agent.servers=… [--property=value …]
                                 serve this host's programs, also while the servers are down (docs/operating/agent.md)
   samples [--url=… …]           start the two sample applications against the running server
+  samples --demo [--url=… …]    start a shop with live traffic in staging and production, to break and undo
   stop                          stop everything that this script started
   certificates FOLDER HOST…     create an authority, and one certificate for these members (docs/operating/tls.md)
   build                         build the server, if its sources changed, and a cache that makes starts faster

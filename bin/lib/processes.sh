@@ -4,6 +4,8 @@
 # Those that run behind this script, as ' name:pid …'.
 started=''
 
+demo_processes='orders-staging orders-production inventory-staging inventory-production'
+
 # command_of PID: the command line of a process, empty if it has ended (also while nobody has collected its exit code).
 command_of() {
   if [ -d /proc/self ]; then
@@ -115,7 +117,7 @@ stop_all() {
   stopped=0
   failed=0
   # Samples first: they deregister while there is still a server.
-  for name in orders inventory server member-1 member-2 member-3; do
+  for name in $demo_processes orders inventory server member-1 member-2 member-3; do
     pid=$(running "$name") || continue
     say "stopping $name (process $pid)"
     kill -TERM "$pid" 2>/dev/null || true

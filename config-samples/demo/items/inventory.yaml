@@ -1,0 +1,3 @@
+inventory:
+  # Any number is harmless.
+  stock: 25

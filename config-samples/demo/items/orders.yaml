@@ -1,0 +1,3 @@
+orders:
+  # With 0, every order fails.
+  max-items: 10
