@@ -1,11 +1,14 @@
 package dev.roster.console.access;
 
+import dev.roster.api.overview.ExpiringToken;
+import dev.roster.api.overview.Overview;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
-import dev.roster.api.security.ApplicationTokenRequest;
-import dev.roster.api.security.IssuedToken;
+import dev.roster.api.security.Grant;
 import dev.roster.api.security.Role;
+import dev.roster.api.security.Token;
 import dev.roster.client.ApiCall;
+import dev.roster.client.TokenLife;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.RefusedException;
@@ -15,8 +18,12 @@ import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -35,9 +42,7 @@ class ApplicationsController {
     private static final String LIST = "redirect:/console/ns/{ns}/applications";
     private static final String APPLICATION = LIST + "/{application}";
     private static final int PAGE_SIZE = 100;
-    /** For how long tokens can be renewed; zero is never. */
-    private static final List<Duration> RENEWABLE = List.of(Duration.ZERO, Duration.ofDays(90), Duration.ofDays(366),
-            Duration.ofDays(1096), Duration.ofDays(3660));
+    private static final int MAX_FINDINGS = 200;
 
     private final Gateway gateway;
     private final Moments moments;
@@ -54,7 +59,7 @@ class ApplicationsController {
 
     @ModelAttribute("renewable")
     List<Duration> renewable() {
-        return RENEWABLE;
+        return TokenForm.RENEWABLE;
     }
 
     @GetMapping
@@ -64,45 +69,27 @@ class ApplicationsController {
         return page(ns, cursor, api, model);
     }
 
+    /** Takes the form of an earlier release's page to the one that replaced it. */
     @PostMapping
-    String create(@PathVariable String ns, @RequestParam String name, @RequestParam(defaultValue = "") String profiles,
-            Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
-        String wanted = name.strip();
-        Flaw flaw;
-        try {
-            if (find(api, ns, wanted).isEmpty()) {
-                api.tell(ApiCall.put("/namespaces/{ns}/applications/{application}", ns, wanted).body(new ApplicationRequest(Names.in(profiles))));
-                Flash.done(redirect, "applications.created", wanted);
-                redirect.addAttribute("ns", ns).addAttribute("application", wanted);
-                return APPLICATION;
-            }
-            // PUT would change that one, which is not what this form says.
-            flaw = Flaw.of("name", "applications.flaw.exists");
-        } catch (RefusedException e) {
-            flaw = Flaw.of(e, "name");
-        }
-        response.setStatus(400);
-        model.addAttribute("flaw", flaw);
-        model.addAttribute("name", wanted);
-        model.addAttribute("profiles", profiles);
-        return page(ns, null, api, model);
+    String create(@PathVariable String ns, @RequestParam String name, RedirectAttributes redirect) {
+        redirect.addAttribute("environments", ns).addAttribute("name", name);
+        return "redirect:/console/onboarding";
     }
 
     @GetMapping("/{application}")
-    String application(@PathVariable String ns, @PathVariable String application, Rights rights, Api api,
-            Model model, HttpServletResponse response) {
-        rights.require(Role.ADMIN, ns);
-        model.addAttribute("form", TokenForm.EMPTY);
-        return page("console/access/application", ns, application, api, model, response);
+    String application(@PathVariable String ns, @PathVariable String application, Rights rights, Api api, Model model) {
+        model.addAttribute("form", TokenForm.of(application, false));
+        return tab(ns, application, rights, api, model);
     }
 
     @PostMapping("/{application}")
     String change(@PathVariable String ns, @PathVariable String application,
-            @RequestParam(defaultValue = "") String profiles, Api api, Model model,
+            @RequestParam(defaultValue = "") String profiles, Rights rights, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
         redirect.addAttribute("ns", ns).addAttribute("application", application);
         if (find(api, ns, application).isEmpty()) {
-            // PUT would make one, and the page says that it is gone.
+            // PUT would create it again.
+            Flash.problem(redirect, "applications.gone");
             return APPLICATION;
         }
         try {
@@ -110,9 +97,9 @@ class ApplicationsController {
             Flash.done(redirect, "applications.changed", application);
         } catch (RefusedException e) {
             model.addAttribute("flaw", Flaw.of(e, "profiles")).addAttribute("typed", profiles)
-                    .addAttribute("form", TokenForm.EMPTY);
+                    .addAttribute("form", TokenForm.of(application, false));
             response.setStatus(400);
-            return page("console/access/application", ns, application, api, model, response);
+            return tab(ns, application, rights, api, model);
         }
         return APPLICATION;
     }
@@ -121,13 +108,12 @@ class ApplicationsController {
     String issue(@PathVariable String ns, @PathVariable String application, @RequestParam String description,
             @RequestParam Duration lifetime, @RequestParam(defaultValue = "false") boolean secrets,
             @RequestParam(defaultValue = "PT0S") Duration renewableFor,
-            @RequestParam(defaultValue = "") String password, ConsoleUser user, Api api, Model model,
+            @RequestParam(defaultValue = "") String password, ConsoleUser user, Rights rights, Api api, Model model,
             HttpServletResponse response, RedirectAttributes redirect) {
         TokenForm form = new TokenForm(description.strip(), lifetime, secrets, renewableFor);
         try {
             Api maker = user.token() == null ? api : gateway.api(user.name(), password);
-            Flash.issued(redirect, maker.ask(ApiCall.post("/namespaces/{ns}/applications/{application}/tokens", ns, application).body(new ApplicationTokenRequest(
-                    form.description(), lifetime, secrets, renewableFor.isZero() ? null : renewableFor)), IssuedToken.class));
+            Flash.issued(redirect, form.issue(maker, ns, application));
             redirect.addAttribute("ns", ns).addAttribute("application", application);
             return APPLICATION;
         } catch (RefusedException e) {
@@ -135,14 +121,19 @@ class ApplicationsController {
             response.setStatus(400);
         }
         model.addAttribute("form", form);
-        return page("console/access/application", ns, application, api, model, response);
+        return tab(ns, application, rights, api, model);
     }
 
     @GetMapping("/{application}/delete")
     String confirmDeletion(@PathVariable String ns, @PathVariable String application, Rights rights, Api api,
             Model model, HttpServletResponse response) {
         rights.require(Role.ADMIN, ns);
-        return page("console/access/application-delete", ns, application, api, model, response);
+        model.addAttribute("name", application);
+        if (find(api, ns, application).isEmpty()) {
+            response.setStatus(404);
+            return "console/access/application-gone";
+        }
+        return "console/access/application-delete";
     }
 
     @PostMapping("/{application}/delete")
@@ -172,17 +163,35 @@ class ApplicationsController {
         return "console/access/applications";
     }
 
-    private String page(String view, String ns, String name, Api api, Model model,
-            HttpServletResponse response) {
-        model.addAttribute("name", name);
-        Optional<Application> found = find(api, ns, name);
-        if (found.isEmpty()) {
-            response.setStatus(404);
-            return "console/access/application-gone";
+    static List<Token> tokens(Api api, String ns, String name) {
+        return api.all(ApiCall.get("/tokens"), Token.class)
+                .filter(token -> (ns + ":" + name).equals(token.application()))
+                .sorted(Comparator.comparing(Token::createdAt).reversed()).toList();
+    }
+
+    /** The server lists grants, service accounts and tokens only for admins; other users see their own access. */
+    private String tab(String ns, String name, Rights rights, Api api, Model model) {
+        List<Grant> own = ApplicationGrants.of(rights, ns, name);
+        if (own.isEmpty() && !rights.may(Role.READER, ns, Grant.Kind.ITEMS, name)) {
+            rights.require(Role.READER, ns, Grant.Kind.SERVICES, name);
         }
-        model.addAttribute("present", found.get());
-        model.addAttribute("held", Held.find(api, ns, "application:" + ns + ":" + name));
-        model.addAttribute("end", EndingTokens.byApplication(api, ns, moments.now()).get(name));
-        return view;
+        Overview overview = api.ask(ApiCall.get("/namespaces/{ns}/overview", ns).query("limit", MAX_FINDINGS),
+                Overview.class);
+        Optional<Instant> end = Objects.requireNonNullElse(overview.tokens(), List.<ExpiringToken>of()).stream()
+                .filter(token -> token.application().equals(name)).map(ExpiringToken::expiresAt).findFirst();
+        boolean admin = rights.may(Role.ADMIN, ns);
+        if (admin) {
+            model.addAttribute("held", Held.find(api, ns, "application:" + ns + ":" + name));
+            List<Token> tokens = tokens(api, ns, name);
+            Set<String> ending = EndingTokens.among(tokens, moments.now());
+            end = end.or(() -> tokens.stream().filter(token -> ending.contains(token.id()))
+                    .map(token -> TokenLife.of(token).end()).min(Instant::compareTo));
+            model.addAttribute("tokens", tokens).addAttribute("ending", ending);
+            model.addAttribute("present", find(api, ns, name).orElse(null));
+            model.addAttribute("holders", ApplicationGrants.list(api, rights, ns, name));
+        }
+        model.addAttribute("name", name).addAttribute("admin", admin).addAttribute("own", own);
+        model.addAttribute("end", end.orElse(null));
+        return "console/access/application";
     }
 }

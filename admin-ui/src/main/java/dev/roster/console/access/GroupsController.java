@@ -127,7 +127,7 @@ class GroupsController {
         return view;
     }
 
-    private static Optional<Group> find(Api api, String name) {
+    static Optional<Group> find(Api api, String name) {
         return api.all(ApiCall.get("/groups"), Group.class).filter(group -> group.name().equals(name)).findFirst();
     }
 

@@ -71,8 +71,8 @@ record Held(List<Grant> grants, long revision) {
     /** Returns the grants without the one at a position of the stored list, or without its role and name on all kinds. */
     List<Grant> without(int index, boolean allKinds) {
         Grant revoked = grants.get(index);
-        return grants.stream().filter(grant -> !(grant.role() == revoked.role()
-                && Objects.equals(grant.name(), revoked.name()) && (allKinds || grant.kind() == revoked.kind())))
-                .toList();
+        List<Grant> gone = Grant
+                .expand(List.of(allKinds ? new Grant(revoked.role(), Grant.Kind.ALL, revoked.name()) : revoked));
+        return grants.stream().filter(grant -> !gone.contains(grant)).toList();
     }
 }

@@ -1,5 +1,9 @@
 package dev.roster.console.access;
 
+import dev.roster.api.security.ApplicationTokenRequest;
+import dev.roster.api.security.IssuedToken;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import java.time.Duration;
 import java.util.List;
@@ -14,14 +18,31 @@ import java.util.List;
  */
 record TokenForm(String description, Duration lifetime, boolean secrets, Duration renewableFor) {
 
+    private static final Duration YEAR = Duration.ofDays(365);
+
     /** From which people choose how long a token is valid. */
     static final List<Duration> LIFETIMES = List.of(Duration.ofHours(1), Duration.ofHours(12), Duration.ofDays(7),
-            Duration.ofDays(30), Duration.ofDays(90), Duration.ofDays(366));
+            Duration.ofDays(30), Duration.ofDays(90), YEAR);
 
-    /** How long it is valid if nobody chooses. */
+    /** The default for a user's token. */
     static final Duration DEFAULT_LIFETIME = Duration.ofDays(30);
 
-    static final TokenForm EMPTY = new TokenForm("", DEFAULT_LIFETIME, false, Duration.ZERO);
+    /** For how long tokens can be renewed; zero is never. */
+    static final List<Duration> RENEWABLE = List.of(Duration.ZERO, Duration.ofDays(90), Duration.ofDays(366),
+            YEAR.multipliedBy(3), Duration.ofDays(3660));
+
+    /** Returns the defaults: renewable, and valid for a year, as with the command {@code app}. */
+    static TokenForm of(String application, boolean secrets) {
+        return new TokenForm(application, YEAR, secrets, YEAR.multipliedBy(3));
+    }
+
+    IssuedToken issue(Api withPassword, String namespace, String application) {
+        return withPassword.ask(
+                ApiCall.post("/namespaces/{ns}/applications/{application}/tokens", namespace, application)
+                        .body(new ApplicationTokenRequest(description, lifetime, secrets,
+                                renewableFor.isZero() ? null : renewableFor)),
+                IssuedToken.class);
+    }
 
     /** Returns why a token was not made, if that is due to the form. */
     static Flaw flaw(RefusedException e) {

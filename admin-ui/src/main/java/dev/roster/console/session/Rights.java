@@ -108,7 +108,8 @@ public record Rights(Role highest, Role everywhere, List<NamespaceGrants> grants
         return held.compareTo(needed) >= 0;
     }
 
-    private static boolean covers(@Nullable String granted, String name) {
+    /** Whether the name or prefix of a grant covers a name; null covers all. */
+    public static boolean covers(@Nullable String granted, String name) {
         if (granted == null) {
             return true;
         }

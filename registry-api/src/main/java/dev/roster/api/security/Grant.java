@@ -30,7 +30,8 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
     /** Reverses {@link #expand} for display: grants of one role and name that cover every kind become one. */
     public static List<Grant> collapse(List<Grant> grants) {
         Set<Grant> all = Set.copyOf(grants);
-        return grants.stream().map(grant -> grant.name != null && grant.onEachKind().allMatch(all::contains)
+        return grants.stream().map(grant -> grant.name != null && grant.onEachKind().anyMatch(grant::equals)
+                && grant.onEachKind().allMatch(all::contains)
                 ? new Grant(grant.role, Kind.ALL, grant.name)
                 : grant).distinct().toList();
     }

@@ -3,7 +3,9 @@ package dev.roster.server.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.security.ApplicationRequest;
+import dev.roster.api.security.ApplicationTokenRequest;
 import dev.roster.api.security.Grant;
+import dev.roster.api.security.GroupRequest;
 import dev.roster.api.security.Role;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -14,14 +16,14 @@ import org.junit.jupiter.api.Test;
 
 class ApplicationAccessPagesTest extends AdministrationTest {
     private static final String PAGE = "/console/ns/shop/applications";
-    private static final String FORM = "form[action=/console/ns/shop/applications]";
     private static final String TOKENS = "form[action=/console/ns/shop/applications/orders/tokens]";
 
     @Test
-    void makesAnApplicationWithItsToken() {
-        browser.signIn("admin").open(PAGE);
-        browser.submit(FORM, Map.of("name", " orders ", "profiles", "production, eu"));
-        assertThat(browser.notice()).startsWith("Application “orders” created.");
+    void issuesAToken() {
+        admin.grants().putApplication("shop", "orders", new ApplicationRequest(List.of("production", "eu")));
+        browser.signIn("admin").open(PAGE + "/orders");
+        assertThat(browser.page().select("#lifetime [selected], #renewableFor [selected]").eachText())
+                .containsExactly("1 year", "3 years");
         assertThat(browser.page().select("#profiles").val()).isEqualTo("production, eu");
 
         browser.submit(TOKENS, Map.of("description", "orders in production", "lifetime", "PT2160H", "renewableFor",
@@ -56,20 +58,50 @@ class ApplicationAccessPagesTest extends AdministrationTest {
     }
 
     @Test
-    void saysWhatIsWrongWithAField() {
-        admin.grants().putApplication("shop", "orders", new ApplicationRequest(List.of("eu")));
-        browser.signIn("admin").open(PAGE);
+    void listsOnlyItsOwnTeamGrantsAndTokens() {
+        admin.grants().putGroup("payments", new GroupRequest(null, List.of("mira")));
+        putGrants("shop", "user:mira", List.of(new Grant(Role.EDITOR, Grant.Kind.ALL, "ord*")));
+        putGrants("shop", "user:reader", List.of(new Grant(Role.EDITOR, Grant.Kind.OWNER, "stock")));
+        putGrants("shop", "group:payments", List.of(new Grant(Role.EDITOR, Grant.Kind.OWNER, "orders")));
+        for (String name : List.of("orders", "stock")) {
+            admin.grants().putApplication("shop", name, new ApplicationRequest(null));
+            admin.grants().issueToken("shop", name, new ApplicationTokenRequest("<b>" + name, null, null, null));
+        }
 
-        browser.submit(FORM, Map.of("name", "orders", "profiles", ""));
-        assertThat(browser.status()).isEqualTo(400);
-        assertThat(browser.page().select("#name-error").text())
-                .startsWith("An application with this name already exists.");
-        assertThat(browser.rows("table").getFirst()).as("nothing is changed").startsWith("orders", "eu");
+        browser.signIn("admin").open(PAGE + "/orders");
 
-        browser.submit(FORM, Map.of("name", "stock", "profiles", "pro/d"));
-        assertThat(browser.page().select("#profiles-error").text()).contains("1 to 63 letters");
-        assertThat(browser.page().select("#name-error")).isEmpty();
-        assertThat(browser.page().select("#profiles").val()).isEqualTo("pro/d");
+        assertThat(browser.rows("table")).containsExactly(
+                List.of("payments group mira", "Editor as an owner of orders", "Edit"),
+                List.of("mira user", "Editor on all kinds of resources named ord*", "Edit"),
+                List.of("<b>orders created 3 minutes ago", "none", "in 11 hours", "no record", "Revoke"));
+    }
+
+    @Test
+    void showsAnOwnerTheirAccessAndNoOtherApplication() {
+        addUser("eve", Role.NONE);
+        putGrants("shop", "user:eve", List.of(new Grant(Role.EDITOR, Grant.Kind.OWNER, "orders"),
+                new Grant(Role.EDITOR, Grant.Kind.ON_CALL, "orders")));
+
+        browser.signIn("eve").open(PAGE + "/orders");
+
+        assertThat(browser.page().select(".grant").eachText()).containsExactly("Editor as an owner of orders",
+                "Editor on call for orders");
+        assertThat(browser.page().select(".access pre").text()).contains("name: orders\n");
+        assertThat(browser.page().select(".access form")).isEmpty();
+        browser.open(PAGE + "/stock");
+        assertThat(browser.status()).isEqualTo(403);
+    }
+
+    @Test
+    void offersToSetUpAnApplicationWithoutServiceAccount() {
+        browser.signIn("admin").open(PAGE + "/orders");
+        assertThat(browser.status()).isEqualTo(200);
+
+        browser.click("Set it up");
+        browser.submit("#onboarding", Map.of("password", PASSWORD));
+
+        assertThat(browser.click("Access and tokens").select("[aria-labelledby=tokens-title] tbody tr")).hasSize(1);
+        assertThat(browser.location()).isEqualTo(PAGE + "/orders");
     }
 
     @Test
@@ -95,8 +127,8 @@ class ApplicationAccessPagesTest extends AdministrationTest {
 
         browser.press(browser.button("Save profiles"), Map.of("profiles", "us"));
 
-        assertThat(browser.status()).isEqualTo(404);
-        assertThat(browser.page().select("h2").text()).isEqualTo("Application not found");
+        assertThat(admin.grants().applications("shop", ALL).items()).isEmpty();
+        assertThat(browser.notice()).isEqualTo("Application not found");
     }
 
     @Test

@@ -23,7 +23,8 @@ class EndingTokensPagesTest extends ConsoleTest {
         open("/applications/orders");
         assertThat(browser.page().select("#ending").text()).startsWith("A token of this application expires at 2");
 
-        browser.click("Show tokens");
+        assertThat(browser.page().select("tr:contains(expires soon) th .name").eachText()).containsExactly("orders");
+        browser.open("/console/tokens");
         assertThat(browser.page().select("tr:contains(expires soon) th .name").eachText()).containsExactly("orders");
     }
 
@@ -40,7 +41,7 @@ class EndingTokensPagesTest extends ConsoleTest {
             assertThat(browser.open(page).select("[aria-labelledby=attention] tbody tr").eachText()).singleElement()
                     .asString().contains("orders", "Its token expires in 2 days");
         }
-        assertThat(browser.link("Replace the token").attr("href")).endsWith("/applications/orders");
+        assertThat(browser.click("Replace the token").select("#ending").text()).startsWith("A token of this");
     }
 
     private String issue(String application, String renewableFor) {

@@ -200,6 +200,19 @@ class GrantPagesTest extends AdministrationTest {
     }
 
     @Test
+    void keepsAnOwnerApartFromAGrantOnAllKindsOfTheSameName() {
+        Grant owner = new Grant(Role.EDITOR, Kind.OWNER, "orders");
+        grant("user:eve", new Grant(Role.EDITOR, Kind.ALL, "orders"), owner);
+        browser.signIn("admin").open(PAGE);
+
+        browser.submit(FORM, Map.of("name", "eve", "role", "READER"));
+        browser.click("Edit");
+        browser.press(browser.page().selectFirst("button[aria-label='Revoke grant 1']"), Map.of());
+
+        assertThat(granted("user:eve")).containsExactly(owner, new Grant(Role.READER));
+    }
+
+    @Test
     void cutsLongLists() {
         grant("user:eve", IntStream.range(0, 50).mapToObj(i -> new Grant(Role.READER, Kind.ITEMS, "item-" + i))
                 .toArray(Grant[]::new));
@@ -214,7 +227,7 @@ class GrantPagesTest extends AdministrationTest {
 
     @ParameterizedTest
     @ValueSource(strings = {PAGE, PAGE + "/user:eve", PAGE + "/who", "/console/ns/shop/applications",
-            "/console/ns/shop/applications/orders"})
+            "/console/ns/shop/applications/orders/delete"})
     void isForAdminsOfTheNamespace(String page) {
         putGrants("stock", "user:eve", List.of(new Grant(Role.ADMIN)));
         browser.signIn("eve").open("/console/ns/stock");

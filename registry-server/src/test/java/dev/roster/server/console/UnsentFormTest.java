@@ -33,22 +33,23 @@ class UnsentFormTest extends ConsoleTest {
     void offersAnyOtherFormAgainAlsoWhenTheTokenWasRevoked() {
         String name = user(namespace + "-admin", "admin");
         browser.signIn(name);
-        open("/applications");
+        open("/access/quota");
         send(asAdmin("/api/v1/users/" + name).DELETE());
 
-        browser.press(browser.button("Create application"), Map.of("name", "billing"));
+        browser.submit("form:has(#items)", Map.of("items", "4711"));
         signInAgain("admin", adminPassword());
-        assertThat(send(here("/applications")).body()).doesNotContain("billing");
-
+        assertThat(send(here("/quota")).body()).doesNotContain("4711");
         browser.press(browser.button("Send it again"), Map.of());
-        assertThat(send(here("/applications")).body()).contains("billing");
+
+        assertThat(send(here("/quota")).body()).contains("4711");
     }
 
     @Test
     void offersAStaleFormAgainOnlyIfItIsOurs() {
         signInAsAdmin();
-        String path = "/console/ns/" + namespace + "/applications";
-        Map<String, String> form = Map.of("_csrf", "stale", "name", "billing");
+        call("PUT", "/applications/orders", "{}");
+        String path = "/console/ns/" + namespace + "/applications" + "/orders";
+        Map<String, String> form = Map.of("_csrf", "stale", "profiles", "billing");
 
         assertThat(browser.post(path, form).html()).doesNotContain("billing");
         assertThat(browser.with("Origin", "http://127.0.0.1:1").post(path, form).html()).doesNotContain("billing");

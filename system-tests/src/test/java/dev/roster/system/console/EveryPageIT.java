@@ -116,7 +116,7 @@ class EveryPageIT {
                         "/cluster/notifications", "/cluster/space",
                         "/protocols", "/agents", "/datacenters", "/audit",
                         "/users",
-                        "/users/cart-team", "/groups",
+                        "/users/cart-team", "/groups", "/onboarding",
                         "/groups/reviewers", "/tokens", "/account", "/api", "/api/registerInstance",
                         "/api/schemas/Instance"));
     }

@@ -177,10 +177,13 @@ class ConsoleIT {
     void givesAnApplicationATokenOfItsOwn() {
         try (ConsoleBrowser console = chromium.window(roster.address(), false)) {
             console.signIn("admin", roster.adminPassword());
-            console.open("/console/ns/default/applications");
+            console.open("/console/onboarding?environments=default");
             console.page().getByLabel("Name", new Page.GetByLabelOptions().setExact(true)).fill("billing");
             console.page().getByLabel("Profiles").fill("production, eu");
+            console.page().getByLabel("Current password").fill(roster.adminPassword());
             console.press("Create application");
+            assertThat(console.page().locator("#secret-default")).hasValue(Pattern.compile("rst_.+"));
+            console.open("/console/ns/default/applications/billing");
             console.page().getByLabel("Description").fill("billing in production");
             console.page().getByLabel("Renewable for").selectOption("PT8784H");
             console.page().getByLabel("Current password").fill(roster.adminPassword());

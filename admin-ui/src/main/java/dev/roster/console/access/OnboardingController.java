@@ -1,0 +1,84 @@
+package dev.roster.console.access;
+
+import dev.roster.api.security.Role;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.Gateway;
+import dev.roster.console.layout.Environments;
+import dev.roster.console.layout.Shell;
+import dev.roster.console.session.ConsoleUser;
+import dev.roster.console.session.Rights;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.util.MultiValueMap;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** One form for an application with its team, grants and tokens in several environments. */
+@Controller
+@RequestMapping("/console/onboarding")
+class OnboardingController {
+    private static final String VIEW = "console/access/onboarding";
+    /** Namespaces with a checkbox; others are typed. */
+    private static final int OFFERED = 12;
+
+    private final Gateway gateway;
+
+    OnboardingController(Gateway gateway) {
+        this.gateway = gateway;
+    }
+
+    /** A link may fill in the name and the environments, but not who gets access. */
+    @GetMapping
+    String form(@RequestParam(defaultValue = "") String name, @RequestParam(defaultValue = "") String environments,
+            Rights rights, Model model) {
+        show(new OnboardingForm(name, Names.in(environments), "", List.of(), false, List.of(), false), rights, model);
+        return VIEW;
+    }
+
+    /** Responds without a redirect, because the tokens and outcomes would not fit into a cookie. */
+    @PostMapping
+    String create(@RequestParam MultiValueMap<String, String> fields, @RequestParam(defaultValue = "") String password,
+            ConsoleUser user, Rights rights, Api api, Model model, HttpServletResponse response) {
+        OnboardingForm form = OnboardingForm.of(fields);
+        show(form, rights, model);
+        Onboarding onboarding = new Onboarding(form, rights, api,
+                user.tokenId() == null ? null : gateway.api(user.name(), password));
+        Optional<Flaw> flaw = onboarding.check();
+        if (flaw.isPresent()) {
+            response.setStatus(400);
+            model.addAttribute("flaw", flaw.get());
+            return VIEW;
+        }
+        List<Onboarding.Step> group = onboarding.createGroup();
+        List<Onboarding.Result> results = form.environments().stream()
+                .map(ns -> onboarding.createIn(ns, allDone(group))).toList();
+        model.addAttribute("group", group).addAttribute("results", results);
+        model.addAttribute("complete", results.stream().allMatch(result -> allDone(result.steps())));
+        return VIEW;
+    }
+
+    private static boolean allDone(List<Onboarding.Step> steps) {
+        return steps.stream().allMatch(Onboarding.Step::isDone);
+    }
+
+    private static void show(OnboardingForm form, Rights rights, Model model) {
+        Shell shell = (Shell) Objects.requireNonNull(model.getAttribute("shell"));
+        String here = shell.namespace();
+        if (rights.highest() != Role.ADMIN) {
+            rights.require(Role.ADMIN, here);
+        }
+        List<String> offered = Stream.concat(Stream.of(here), Environments.nearest(here, shell.namespaces()).stream())
+                .filter(ns -> rights.may(Role.ADMIN, ns)).limit(OFFERED).toList();
+        model.addAttribute("form", form).addAttribute("offered", Environments.inOrder(offered));
+        model.addAttribute("others",
+                form.environments().stream().filter(ns -> !offered.contains(ns)).collect(Collectors.joining(", ")));
+    }
+}
