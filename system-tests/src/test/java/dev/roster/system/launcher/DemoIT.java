@@ -68,7 +68,6 @@ class DemoIT {
         launcher.destroy();
         assertThat(launcher.waitFor(PATIENCE)).isTrue();
         assertThat(applications).noneMatch(ProcessHandle::isAlive);
-        System.out.println(output());
 
         launch();
         await().atMost(PATIENCE).untilAsserted(
@@ -77,7 +76,7 @@ class DemoIT {
 
     @Test
     void leavesANamespaceInUseAlone() throws Exception {
-        server.client().inNamespace("production").configs().publish("billing", 0,
+        server.client().inNamespace("production").configs().create("billing",
                 new PublishRequest(ConfigFormat.YAML, "a: 1", null));
 
         launch();
