@@ -78,7 +78,6 @@ class ApplicationsController {
 
     @GetMapping("/{application}")
     String application(@PathVariable String ns, @PathVariable String application, Rights rights, Api api, Model model) {
-        model.addAttribute("form", TokenForm.of(application, false));
         return tab(ns, application, rights, api, model);
     }
 
@@ -96,8 +95,7 @@ class ApplicationsController {
             api.tell(ApiCall.put("/namespaces/{ns}/applications/{application}", ns, application).body(new ApplicationRequest(Names.in(profiles))));
             Flash.done(redirect, "applications.changed", application);
         } catch (RefusedException e) {
-            model.addAttribute("flaw", Flaw.of(e, "profiles")).addAttribute("typed", profiles)
-                    .addAttribute("form", TokenForm.of(application, false));
+            model.addAttribute("flaw", Flaw.of(e, "profiles")).addAttribute("typed", profiles);
             response.setStatus(400);
             return tab(ns, application, rights, api, model);
         }
@@ -186,6 +184,9 @@ class ApplicationsController {
             Set<String> ending = EndingTokens.among(tokens, moments.now());
             end = end.or(() -> tokens.stream().filter(token -> ending.contains(token.id()))
                     .map(token -> TokenLife.of(token).end()).min(Instant::compareTo));
+            // An application that reads secrets would not start with a replacement that masks them.
+            model.asMap().putIfAbsent("form",
+                    TokenForm.of(name, tokens.stream().anyMatch(token -> token.secretNamespaces().contains(ns))));
             model.addAttribute("tokens", tokens).addAttribute("ending", ending);
             model.addAttribute("present", find(api, ns, name).orElse(null));
             model.addAttribute("holders", ApplicationGrants.list(api, rights, ns, name));

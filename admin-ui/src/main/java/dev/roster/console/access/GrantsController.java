@@ -43,10 +43,12 @@ class GrantsController {
     }
 
     @GetMapping
-    String list(@PathVariable String ns, @RequestParam(required = false) @Nullable String cursor, Rights rights,
+    String list(@PathVariable String ns, @RequestParam(required = false) @Nullable String cursor,
+            @RequestParam(defaultValue = "") String ownerOf, Rights rights,
             Api api, Model model) {
         rights.require(Role.ADMIN, ns);
-        model.addAttribute("form", GrantForm.EMPTY);
+        model.addAttribute("form",
+                ownerOf.isEmpty() ? GrantForm.EMPTY : new GrantForm("group", "", Role.EDITOR, Kind.OWNER, ownerOf));
         return page(ns, cursor, api, model);
     }
 

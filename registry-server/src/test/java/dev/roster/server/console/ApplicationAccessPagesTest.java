@@ -33,6 +33,7 @@ class ApplicationAccessPagesTest extends AdministrationTest {
         assertThat(browser.page().select(".secret pre").text()).contains("name: orders\n", "namespace: shop\n",
                 "import: \"optional:roster:\"\n", "token-file: token");
         assertThat(browser.open(PAGE + "/orders").select("#secret")).as("shown once").isEmpty();
+        assertThat(browser.page().select("#secrets [selected]").val()).as("for its replacement").isEqualTo("true");
         assertThat(browser.page().select("#renewableFor option").eachText()).contains("1 year", "10 years");
         assertThat(browser.open("/console/tokens").select("tr:contains(orders) > *").eachText()).containsExactly(
                 "orders in production created 3 minutes ago", "shop:orders created by admin", "Application", "shop",
@@ -90,6 +91,16 @@ class ApplicationAccessPagesTest extends AdministrationTest {
         assertThat(browser.page().select(".access form")).isEmpty();
         browser.open(PAGE + "/stock");
         assertThat(browser.status()).isEqualTo(403);
+    }
+
+    @Test
+    void addsAnOwner() {
+        browser.signIn("admin").open(PAGE + "/orders");
+
+        browser.click("Add owners");
+        browser.press(browser.button("Grant access"), Map.of("who", "user", "name", "reader"));
+
+        assertThat(browser.open(PAGE + "/orders").select(".grant").text()).isEqualTo("Editor as an owner of orders");
     }
 
     @Test
