@@ -27,7 +27,6 @@ public final class Moments {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
     private static final int LAST_YEAR = 9999;
     private static final int YEAR_DAYS = 365;
-    private static final int LEAP_YEAR_DAYS = 366;
     private static final Duration JUST_NOW = Duration.ofSeconds(5);
 
     private final MessageSource messages;
@@ -116,11 +115,12 @@ public final class Moments {
     /** For example {@code 12 hours}, {@code 2 days 3 hours} or {@code 10 years}, to the second. */
     public String inWords(Duration duration) {
         long days = duration.toDays();
-        // Limits count a year as 366 days, so that it is never cut short.
-        int year = days % LEAP_YEAR_DAYS == 0 ? LEAP_YEAR_DAYS : YEAR_DAYS;
+        // Limits add up to one leap day per year, so that a year is never cut short.
+        long years = days / YEAR_DAYS;
+        long rest = days % YEAR_DAYS;
         StringJoiner text = new StringJoiner(" ").setEmptyValue(message("moment.seconds", 0));
-        add(text, days / year, "moment.years");
-        add(text, days % year, "moment.days");
+        add(text, years, "moment.years");
+        add(text, rest <= years ? 0 : rest, "moment.days");
         add(text, duration.toHoursPart(), "moment.hours");
         add(text, duration.toMinutesPart(), "moment.minutes");
         add(text, duration.toSecondsPart(), "moment.seconds");

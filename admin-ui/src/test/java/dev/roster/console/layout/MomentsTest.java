@@ -48,6 +48,7 @@ class MomentsTest {
     @ParameterizedTest
     @CsvSource({"PT0S,0 s", "PT30S,30 s", "PT90S,1 min 30 s", "PT12H,12 h", "PT24H,1 day", "PT0.5S,500 ms",
             "P30D,30 days", "P365D,1 year", "P366D,1 year", "P400D,1 year 35 days", "P3660D,10 years",
+            "P1096D,3 years",
             "PT25H1S,1 day 1 hour 1 second"})
     void showsDurations(Duration duration, String expected) {
         LocaleContextHolder.setLocale(Locale.ENGLISH);

@@ -63,6 +63,28 @@ class WordingTest {
     }
 
     @Test
+    void rulesAreRoutingRules() {
+        assertThat(find(Pattern.compile("(?i)\\brules?\\b"), 0, 1, 2))
+                .as("flags have targeting, a namespace has policies, a service has settings")
+                .allMatch(text -> text.contains("routing") || text.contains("Routing"));
+    }
+
+    @Test
+    void onlyRolloutsArePromoted() {
+        Pattern rollout = Pattern.compile("(?i)canary|rollout|gray|^release\\.");
+        assertThat(find(Pattern.compile("(?i)promot"), 0, 1, 2))
+                .as("configuration is copied, a member is made a voter, a data center is made primary")
+                .allMatch(rollout.asPredicate());
+    }
+
+    @Test
+    void noneOfOneClientHasNoPluralVerb() {
+        assertThat(english.stringPropertyNames())
+                .map(key -> texts.getMessage(key, new Object[]{0, 1, 1, 1, 1, 1, 1, 1}, Locale.ENGLISH))
+                .noneMatch(Pattern.compile("of 1 client (have|are)").asPredicate());
+    }
+
+    @Test
     void thePluralCheckFindsWhatItShould() {
         assertThat(List.of("1 drafts", "0 of 1 healthy instances", "3 item(s)")).allMatch(ONE_AND_PLURAL.asPredicate());
         assertThat(List.of("1 draft", "21 drafts", "Version 1 changes", "1 client calls"))

@@ -49,7 +49,7 @@ class ClusterPagesTest extends ConsoleTest {
         browser.click("Remove…");
         browser.press(browser.button("Remove member"), Map.of());
 
-        assertThat(added).contains("roster.cluster.member=member-2").doesNotContain("Promote to voter…");
+        assertThat(added).contains("roster.cluster.member=member-2").doesNotContain("Make voter…");
         assertThat(browser.rows("#members")).hasSize(1);
         assertThat(shown()).doesNotContain("Remove…");
         await().atMost(PATIENCE).untilAsserted(() -> assertThat(browser.open("/console/audit?what=cluster")

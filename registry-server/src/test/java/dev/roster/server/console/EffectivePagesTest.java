@@ -68,7 +68,7 @@ class EffectivePagesTest extends CatalogTest {
                 .isEqualTo("url jdbc:${HOST} HOST depends on the application's environment orders:1");
         assertThat(browser.rows("#documents table"))
                 .containsExactly(List.of("orders:3", "no", "cloud platform kubernetes"));
-        assertThat(textOf("main")).contains("Resolved by the rules of Spring Boot", "3.5.1, whose rules may differ");
+        assertThat(textOf("main")).contains("Resolved as in Spring Boot", "3.5.1, which may resolve it");
     }
 
     @Test

@@ -20,7 +20,7 @@ class ItemPagesTest extends CatalogTest {
         open("/configs/orders");
 
         assertThat(textOf(".verdict"))
-                .isEqualTo("2 of 4 clients have loaded the current or the gray version. 2 clients do not report whether"
+                .isEqualTo("2 of 4 clients loaded the current or the gray version. 2 clients do not report whether"
                         + " it is in effect. orders-4 could not apply version 2. 1 has not loaded it yet.");
         assertThat(browser.rows("#clients[data-live] table")).extracting(row -> String.join("|", row.subList(0, 3)))
                 .containsExactly(

@@ -30,18 +30,18 @@ class PromotionPagesTest extends ChangesTest {
         assertThat(shown("#differences")).contains("Removes the property",
                 "you may not read the secrets of " + namespace);
         assertThat(browser.page().select("[name=property]").eachAttr("value")).containsExactly("old", "pool", "url");
-        push("Preview promotion");
+        push("Preview copy");
         assertThat(shown(".notice")).isEqualTo("Select at least one property or item.");
 
-        push("Preview promotion", Map.of("property", "pool"));
+        push("Preview copy", Map.of("property", "pool"));
         assertThat(shown(".diff ins")).isEqualTo("pool: 20");
         browser.click("Change the selection");
         assertThat(browser.page().select("[name=property][checked]").eachAttr("value")).containsExactly("pool");
-        push("Preview promotion");
+        push("Preview copy");
         push("Request review");
 
         assertThat(browser.location()).endsWith("/ns/" + target + "/changes/1");
-        assertThat(shown("h1")).isEqualTo("Promote orders from " + namespace + " #1");
+        assertThat(shown("h1")).isEqualTo("Copy orders from " + namespace + " #1");
         assertThat(audited("config.promote", target)).contains("promoted from " + namespace + ": pool");
         assertThat(audited("config.promote", namespace)).contains("\"from\":\"" + namespace + "\"");
     }
@@ -58,7 +58,7 @@ class PromotionPagesTest extends ChangesTest {
 
     @Test
     void showsTheNewStateAndKeepsTheSelectionWhenASideHasChanged() {
-        push("Preview promotion", Map.of("property", "pool"));
+        push("Preview copy", Map.of("property", "pool"));
         change("PUT", "/configs/orders", 1, "{'format':'yaml','content':'pool: 99'}");
 
         push("Request review");
@@ -78,10 +78,10 @@ class PromotionPagesTest extends ChangesTest {
         assertThat(audited("config.mark-environment-specific", target)).contains("properties of " + target + "/orders");
 
         open("/compare?to=" + target);
-        push("Preview promotion", Map.of("item", "orders"));
+        push("Preview copy", Map.of("item", "orders"));
         assertThat(shown(".diff ins")).isEqualTo("pool: 20");
-        assertThat(shown(".promoted li")).isEqualTo("url Not promoted: it is environment-specific. "
-                + "key Not promoted: you may not read the secrets of " + namespace + ".");
+        assertThat(shown(".promoted li")).isEqualTo("url Not copied: it is environment-specific. "
+                + "key Not copied: you may not read the secrets of " + namespace + ".");
 
         open("/compare?application=orders&show=specific&to=" + target);
         push("Remove mark: url");

@@ -32,7 +32,7 @@ class ReleasePagesTest extends ChangesTest {
         report("a", 2, 2, "");
         report("b", 1, 1, "");
         open(PAGE);
-        assertThat(shown(".verdict")).startsWith("No errors so far: 1 of 2 clients has loaded it.")
+        assertThat(shown(".verdict")).startsWith("No errors so far: 1 of 2 clients loaded it.")
                 .contains("1 client does not report whether it is in effect.", "The next step starts at");
 
         report("c", 2, 1, "{\"property\":\"timeout\",\"message\":\"too long\"}");

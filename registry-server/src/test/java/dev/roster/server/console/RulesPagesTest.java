@@ -14,12 +14,12 @@ class RulesPagesTest extends ChangesTest {
         assertThat(browser.rows("#namespaces"))
                 .contains(List.of(namespace, "No findings", "0", "0 of 0", "1", "Admin", "No review needed"));
         open("/rules");
-        push("Change review rules…", Map.of("required", "true", "approvals", "2"));
+        push("Change review policy…", Map.of("required", "true", "approvals", "2"));
         assertThat(shown(".question")).contains("Current Editors can publish without review.",
                 "New Every change needs 2 approvals.");
         assertThat(stored("/publish-rules")).contains("\"reviewRequired\":false");
 
-        push("Change review rules");
+        push("Change review policy");
 
         assertThat(shown(".verdict")).isEqualTo("Every change needs 2 approvals.");
     }
@@ -43,11 +43,11 @@ class RulesPagesTest extends ChangesTest {
         open("/rules?change=REVIEW&required=true&approvals=1");
         requireApprovals(3);
 
-        push("Change review rules");
+        push("Change review policy");
 
         assertThat(shown(".question")).contains("Current Every change needs 3 approvals.",
                 "New Every change needs 1 approval.");
-        push("Change review rules");
+        push("Change review policy");
         assertThat(stored("/publish-rules")).contains("\"approvals\":1");
     }
 

@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Rules of a service, persistent instances and the maintenance of hosts. */
 class ServiceFormsPagesTest extends ConsoleTest {
     private static final String DEFINITION = "/services/orders/definition";
-    private static final String SAVE = "Save owner and rules";
+    private static final String SAVE = "Save owner and settings";
 
     @BeforeEach
     void registerOne() {
@@ -33,7 +33,7 @@ class ServiceFormsPagesTest extends ConsoleTest {
         assertThat(send(here(DEFINITION)).body()).contains("orders-team", "PT30S", "\"tier\":\"1\"",
                 "\"protectionThreshold\":0.5");
         browser.click("Change");
-        press("Remove owner and rules", Map.of());
+        press("Remove owner and settings", Map.of());
         assertThat(browser.page().select("#rail").text()).contains("It has no owner");
     }
 
@@ -47,7 +47,7 @@ class ServiceFormsPagesTest extends ConsoleTest {
         open(DEFINITION);
         press(SAVE, Map.of());
 
-        assertThat(browser.notice()).isEqualTo("Owner and rules saved.");
+        assertThat(browser.notice()).isEqualTo("Owner and settings saved.");
         assertThat(read(send(here(DEFINITION)), ServiceDefinition.class)).usingRecursiveComparison()
                 .ignoringFields("revision", "definedAt").isEqualTo(before);
     }

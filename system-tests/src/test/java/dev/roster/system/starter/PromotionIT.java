@@ -78,20 +78,20 @@ class PromotionIT {
             inspect(author, "compare");
             keys++;
             page.keyboard().press("Enter");
-            assertThat(page.locator("h1")).hasText("Promote from staging to production");
+            assertThat(page.locator("h1")).hasText("Copy from staging to production");
             inspect(author, "preview");
             click(button(page, "Request review"));
             assertThat(page.locator("main")).containsText("requested review");
-            System.out.printf("Promote three of six differences, author: %d clicks, %d keys%n", clicks, keys);
+            System.out.printf("Copy three of six differences, author: %d clicks, %d keys%n", clicks, keys);
             assertThat(basket.get("/observed")).isEqualTo(before);
 
             clicks = 0;
             reviewer.signIn("reviewer", PASSWORD);
             reviewer.open("/console/ns/production/changes");
-            click(reviewer.page().getByText("Promote basket from staging").first());
+            click(reviewer.page().getByText("Copy basket from staging").first());
             click(button(reviewer.page(), "Approve 1 item"));
             click(button(reviewer.page(), "Publish 1 item"));
-            System.out.printf("Promote three of six differences, reviewer: %d clicks, 0 keys%n", clicks);
+            System.out.printf("Copy three of six differences, reviewer: %d clicks, 0 keys%n", clicks);
 
             await().atMost(Application.PATIENCE).until(() -> !basket.get("/observed").equals(before));
             assertThat(basket.get("/observed")).isEqualTo("{api-key=production-key, currencies.0=EUR, currencies.1=CHF,"
@@ -104,8 +104,8 @@ class PromotionIT {
             author.open("/console/ns/staging/compare");
             page.getByRole(AriaRole.CHECKBOX).check();
             inspect(author, "items");
-            click(button(page, "Preview promotion"));
-            assertThat(page.locator(".promoted")).containsText("basket.database Not promoted");
+            click(button(page, "Preview copy"));
+            assertThat(page.locator(".promoted")).containsText("basket.database Not copied");
             inspect(author, "item-preview");
         }
     }

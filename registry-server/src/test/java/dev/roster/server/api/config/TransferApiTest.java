@@ -106,7 +106,7 @@ class TransferApiTest extends ServerTest {
         assertThat(report.items().getFirst())
                 .isEqualTo(new ConfigImportItem("orders.yml", "orders", ConfigImportItem.Outcome.CREATED,
                         dev.roster.api.config.ConfigFormat.YAML, "UTF-8", "file", 1L, null, null, null, null));
-        assertThat(report.recognizedBy()).isEqualTo("nothing of another source");
+        assertThat(report.recognizedBy()).isEqualTo("no known export format");
         assertThat(report.items().getLast().takenFor()).isEqualTo("no extension of a document");
         assertThat(read(send(asAdmin(BASE + "import-1/configs/orders")), ConfigItem.class).comment())
                 .isEqualTo("moved");

@@ -136,7 +136,7 @@ final class ArchiveReader {
         }
         return NacosReader.hasLayout(entries)
                 ? new Recognized(ImportSource.NACOS, "folders named as groups of Nacos")
-                : new Recognized(ImportSource.FILES, "nothing of another source");
+                : new Recognized(ImportSource.FILES, "no known export format");
     }
 
     /**
