@@ -23,6 +23,6 @@ class CanaryActionController {
         api.tell(ApiCall.post(CallsCard.API_PATH + "/canary/actions", ns, service)
                 .body(new CanaryActionRequest(action, version)));
         Flash.done(redirect, "canary.done." + action, version);
-        return "redirect:/console/ns/{ns}/services/{service}";
+        return "redirect:/console/ns/{ns}/services/{service}/routing";
     }
 }

@@ -89,7 +89,8 @@ class ChangesController {
         Overview overview = api.ask(ApiCall.get("/namespaces/{namespace}/overview", ns).query("limit", Slice.ROWS),
                 Overview.class);
         RolloutList rollouts = RolloutRow.read(ns, overview, api);
-        model.addAttribute("rollouts", RolloutRow.of(rollouts, overview)).addAttribute("active", rollouts.active());
+        model.addAttribute("rollouts", RolloutRow.of(ns, rollouts, overview, api));
+        model.addAttribute("active", rollouts.active());
         model.addAttribute("unreviewed", overview.counts().emergencies());
         model.addAttribute("rules", Progress.rules(ns, api));
         return "console/changes/list";

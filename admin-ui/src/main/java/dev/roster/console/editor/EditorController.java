@@ -39,7 +39,8 @@ class EditorController {
     @GetMapping
     ModelAndView open(@PathVariable String ns, @RequestParam(defaultValue = "") String item,
             @RequestParam(defaultValue = "") String name, @RequestParam(required = false) @Nullable Long version,
-            @RequestParam(defaultValue = "0") long set, Rights rights, Api api) {
+            @RequestParam(defaultValue = "0") long set, @RequestParam(required = false) @Nullable Way way,
+            Rights rights, Api api) {
         String named = (item.isEmpty() ? name : item).strip();
         rights.require(Role.EDITOR, ns, Kind.ITEMS, named);
         Item edited = new Item(api, ns, item.strip());
@@ -52,7 +53,7 @@ class EditorController {
         }
         EditorPage page = new EditorPage(edited,
                 begun.orElseGet(() -> EditForm.of(named, situation.version(), situation.current())),
-                NextStep.first(situation).forDraft(set, situation.draftSavedAt()), messages);
+                NextStep.first(situation).by(way).forDraft(set, situation.draftSavedAt()), messages);
         ModelAndView shown = begun.isPresent() ? page.checked(situation, false) : page.untouched(situation);
         // Nothing was asked for that could have been refused.
         shown.setStatus(HttpStatus.OK);

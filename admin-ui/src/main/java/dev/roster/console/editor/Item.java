@@ -2,7 +2,10 @@ package dev.roster.console.editor;
 
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetDraft;
+import dev.roster.api.config.ConfigCheck;
+import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.PublishRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import java.util.Optional;
@@ -37,6 +40,10 @@ record Item(Api api, String namespace, String name) {
     /** Empty for 0, and for a version that the history no longer holds. */
     Optional<ConfigItem> findVersion(long version) {
         return version < 1 ? Optional.empty() : api.find(version(version), ConfigItem.class, "version-not-found");
+    }
+
+    ConfigCheck check(ConfigFormat format, String text) {
+        return api.ask(post("/check").body(new PublishRequest(format, text, null)), ConfigCheck.class);
     }
 
     ChangeSet getSet(long id) {

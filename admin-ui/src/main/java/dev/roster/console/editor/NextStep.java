@@ -32,6 +32,10 @@ record NextStep(@Nullable Way way, Long set, String seen, Long into, String at, 
                 draft == null ? "" : Objects.requireNonNullElse(draft.comment(), ""), "");
     }
 
+    NextStep by(@Nullable Way chosen) {
+        return new NextStep(chosen, set, seen, into, at, comment, emergency);
+    }
+
     /** The same for another draft; for none if {@code otherSet} is 0. */
     NextStep forDraft(long otherSet, String savedAt) {
         return new NextStep(way, otherSet, savedAt, 0L, at, comment, emergency);

@@ -4,7 +4,6 @@ import dev.roster.api.config.ConfigCheck;
 import dev.roster.api.config.ConfigComparison;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
-import dev.roster.api.config.PublishRequest;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.diff.Merge;
 import dev.roster.console.gateway.RefusedException;
@@ -35,8 +34,7 @@ record Preview(DiffView diff, boolean unchanged, @Nullable ConfigCheck check, @N
             flaw = new EditFlaw(409, "content", "editor.flaw.conflict", null, mark, 1);
         } else {
             try {
-                check = item.api().ask(item.post("/check").body(new PublishRequest(form.format(), text, null)),
-                        ConfigCheck.class);
+                check = item.check(form.format(), text);
             } catch (RefusedException e) {
                 flaw = EditFlaw.of(e);
             } catch (ServerAwayException e) {

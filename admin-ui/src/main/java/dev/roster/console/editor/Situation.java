@@ -90,6 +90,10 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
         return current == null ? 0 : current.version();
     }
 
+    public boolean isRouting() {
+        return RoutingRules.serviceOf(name).isPresent();
+    }
+
     String content() {
         return current == null ? "" : current.content();
     }
@@ -162,7 +166,7 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
             boolean afterReview = rules.reviewRequired() && (way == Way.SCHEDULE || way == Way.GRAY);
             String key = "way." + way + (afterReview ? ".reviewed" : "");
             if (planned && obstacle == null && way == Way.PUBLISH && action == Action.PUBLISH && current != null
-                    && RoutingRules.serviceOf(name).isEmpty()) {
+                    && !isRouting()) {
                 return new Offer(way, true, way == chosen, "way.PUBLISH.planned", "way.PUBLISH.planned.button");
             }
             return new Offer(way, obstacle == null, way == chosen,
@@ -178,7 +182,7 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
                 : Stream.of(Way.values()).filter(way -> way != Way.GRAY || action == Action.PUBLISH).toList();
     }
 
-    private Way usual() {
+    Way usual() {
         if (set != null) {
             return reopens() && rules.reviewRequired() ? Way.REVIEW : Way.DRAFT;
         }

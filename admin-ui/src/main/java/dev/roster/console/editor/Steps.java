@@ -14,12 +14,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The plan of a gray release, as its form holds it.
+ * The plan of a rollout, as its form holds it. A canary uses only the percentages.
  *
  * @param rows one for each step; those that choose nobody are left out of the plan
  * @param automatic whether steps follow each other without being asked for
  */
-record Steps(List<Row> rows, boolean automatic, String minClients, String maxErrors, String maxUnhealthy) {
+public record Steps(List<Row> rows, boolean automatic, String minClients, String maxErrors, String maxUnhealthy) {
     /** The limits of the API. */
     private static final int MAX_ROWS = 20;
     private static final int MAX_MINUTES = 30 * 24 * 60;
@@ -58,21 +58,33 @@ record Steps(List<Row> rows, boolean automatic, String minClients, String maxErr
                 true, client == null ? "0" : "1", "0", "0");
     }
 
-    /** Reads a form, in which the fields of a step end with its number. */
-    static Steps of(Map<String, String> fields) {
-        List<Row> rows = IntStream.rangeClosed(1, MAX_ROWS).filter(n -> fields.containsKey("minutes" + n))
+    /** Returns the steps of a canary. */
+    public static Steps ofPercentages(List<Integer> percentages) {
+        return new Steps(percentages.stream().map(one -> new Row("", "", "", one.toString(), "")).toList(), true, "",
+                "", "");
+    }
+
+    /** Returns the percentages that are filled in. */
+    public List<String> percentages() {
+        return rows.stream().map(Row::percentage).filter(one -> !one.isEmpty()).toList();
+    }
+
+    /** Reads a form, in which the fields of a step end with its number. Adds a step if that button was pressed. */
+    public static Steps of(Map<String, String> fields) {
+        List<Row> rows = IntStream.rangeClosed(1, MAX_ROWS).filter(n -> fields.containsKey("percentage" + n))
                 .mapToObj(n -> new Row(text(fields, "instances" + n), text(fields, "addresses" + n),
                         text(fields, "labels" + n), text(fields, "percentage" + n), text(fields, "minutes" + n)))
                 .toList();
-        return new Steps(rows, !"false".equals(fields.get("automatic")), text(fields, "minClients"),
+        Steps steps = new Steps(rows, !"false".equals(fields.get("automatic")), text(fields, "minClients"),
                 text(fields, "maxErrors"), text(fields, "maxUnhealthy"));
+        return fields.containsKey("longer") ? steps.longer() : steps;
     }
 
     public boolean full() {
         return rows.size() == MAX_ROWS;
     }
 
-    Steps longer() {
+    private Steps longer() {
         return new Steps(
                 Stream.concat(rows.stream(), Stream.of(new Row("", "", "", "", "10"))).limit(MAX_ROWS).toList(),
                 automatic, minClients, maxErrors, maxUnhealthy);

@@ -61,8 +61,7 @@ class StepsController {
             Api api, RedirectAttributes redirect) {
         rights.require(Role.EDITOR, ns, Kind.ITEMS, form.name());
         Item item = new Item(api, ns, form.name());
-        boolean longer = fields.containsKey("longer");
-        Steps steps = longer ? Steps.of(fields).longer() : Steps.of(fields);
+        Steps steps = Steps.of(fields);
         ModelAndView again = page(form, step, compared, steps);
         try {
             Situation situation = Situation.of(item, step.set());
@@ -74,7 +73,7 @@ class StepsController {
                         false);
             }
             compare(again, situation, form);
-            if (longer) {
+            if (fields.containsKey("longer")) {
                 return again;
             }
             Optional<EditFlaw> flaw = steps.findFlaw();
@@ -133,7 +132,7 @@ class StepsController {
                 DiffView.between(situation.content(), LineEnds.like(situation.current(), form.content()), false));
     }
 
-    private static ModelAndView refused(ModelAndView page, EditFlaw flaw) {
+    static ModelAndView refused(ModelAndView page, EditFlaw flaw) {
         page.setStatus(HttpStatusCode.valueOf(flaw.status()));
         return page.addObject("flaw", flaw);
     }

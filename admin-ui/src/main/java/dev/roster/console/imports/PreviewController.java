@@ -5,6 +5,7 @@ import dev.roster.api.config.ConfigImportItem;
 import dev.roster.api.config.ConfigImportItem.Outcome;
 import dev.roster.api.config.ConfigImportReport;
 import dev.roster.api.config.PublishRules;
+import dev.roster.api.rollout.RolloutList;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
@@ -22,6 +23,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
@@ -114,7 +117,7 @@ class PreviewController {
         if (sent.containsKey("do")) {
             try {
                 if (previewOf(ns, origin, null, api).fingerprint().equals(sent.get("seen"))) {
-                    return told(ask(ns, origin, terms(sent), api), redirect);
+                    return told(ask(ns, origin, terms(sent), api), api, redirect);
                 }
                 response.setStatus(HttpStatus.CONFLICT.value());
                 model.addAttribute("moved", true);
@@ -153,13 +156,25 @@ class PreviewController {
         return new Preview(ask(ns, origin, Terms.preview(documentsOf), api), origin.settings());
     }
 
-    private static String told(ConfigImportReport report, RedirectAttributes redirect) {
+    private static String told(ConfigImportReport report, Api api, RedirectAttributes redirect) {
         if (report.changeSet() != null) {
             Flash.done(redirect, "set.drafted.done", report.created() + report.changed());
             return "redirect:/console/ns/{ns}/changes/" + report.changeSet();
         }
-        Flash.done(redirect, "imports.done", report.created(), report.changed(), report.skipped() + report.malformed());
-        return "redirect:/console/ns/{ns}/configs";
+        boolean staged = isStaged(report, api);
+        Flash.done(redirect, staged ? "imports.staged" : "imports.done", report.created(), report.changed(),
+                report.skipped() + report.malformed());
+        return "redirect:/console/ns/{ns}/" + (staged ? "changes" : "configs");
+    }
+
+    /** An item in a gray release cannot be imported, so an active one is the import's. The newest are listed first. */
+    private static boolean isStaged(ConfigImportReport report, Api api) {
+        Set<String> written = report.items().stream()
+                .filter(item -> item.outcome() == Outcome.CHANGED || item.outcome() == Outcome.CREATED)
+                .map(ConfigImportItem::name).collect(Collectors.toSet());
+        return api.askIfSupported(ApiCall.get("/namespaces/{namespace}/rollouts", report.namespace()),
+                RolloutList.class).stream().flatMap(list -> list.items().stream().limit(list.active()))
+                .anyMatch(one -> one.kind().equals("gray_release") && written.contains(one.name()));
     }
 
     private static ConfigImportReport ask(String ns, Origin origin, Terms terms, Api api) {

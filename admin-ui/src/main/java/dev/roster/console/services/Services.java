@@ -11,6 +11,7 @@ import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.session.Rights;
+import dev.roster.routing.Lanes;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,5 +67,11 @@ public final class Services {
     /** Whether the user may change every service of a namespace, as the maintenance of a host needs. */
     public static boolean editsAll(String ns, Rights rights) {
         return rights.may(Role.EDITOR, ns, Kind.SERVICES, "*");
+    }
+
+    /** Whether the user knows an application by its configuration, but may not see its service. */
+    public static boolean readsOnlyConfiguration(String ns, String service, Rights rights) {
+        return !rights.may(Role.READER, ns, Kind.SERVICES, Lanes.baselineOf(service))
+                && rights.may(Role.READER, ns, Kind.ITEMS, service);
     }
 }

@@ -16,7 +16,6 @@ import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.access.DeniedAccess;
-import dev.roster.console.canary.CallsCard;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.kubernetes.KubernetesView;
@@ -24,6 +23,7 @@ import dev.roster.console.layout.Flash;
 import dev.roster.console.loglevels.LogLevelCard;
 import dev.roster.console.session.Rights;
 import dev.roster.routing.Lanes;
+import dev.roster.routing.RoutingRules;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Locale;
@@ -64,12 +64,13 @@ class ServicesController {
 
     @GetMapping("/{service}")
     String service(@PathVariable String ns, @PathVariable String service, InstanceFilter filter,
-            @RequestParam(defaultValue = "1") int page, Rights rights, Api api, Model model,
-            HttpServletResponse response) {
+            @RequestParam(defaultValue = "1") int page, Rights rights, Api api, Model model) {
         offer(ns, service, rights, model);
+        if (Services.readsOnlyConfiguration(ns, service, rights)) {
+            return "console/services/hidden";
+        }
         ServiceInstances found = Services.find(ns, service, api).orElse(null);
         if (found == null) {
-            response.setStatus(404);
             found = new ServiceInstances(ns, service, 0, null, new Protection(false, 0, 0, 0, null), List.of());
         }
         Protection protection = found.protection();
@@ -82,10 +83,12 @@ class ServicesController {
         model.addAttribute("ignored", IgnoredSettingRow.of(found.instances()));
         nacosName(found).ifPresent(name -> model.addAttribute("nacosName", name));
         model.addAttribute("health", Services.health(ns, List.of(service), api).get(service));
-        model.addAttribute("traffic", Traffic.of(found.instances(), protection.threshold()));
+        Traffic traffic = Traffic.of(found.instances(), protection.threshold());
+        RoutingRules rules = PublishedRules.of(ns, service, api);
+        model.addAttribute("traffic", traffic).addAttribute("plan", rules.canary());
+        model.addAttribute("bypassed", traffic.bypassed(found, rules));
         model.addAttribute("needed", (int) Math.ceil(protection.threshold() * protection.serving()));
         model.addAttribute("instances", instances);
-        model.addAttribute("callsCard", CallsCard.of(ns, service, rights, api));
         model.addAttribute("followers", Followers.of(ns, service, lastChange(found.instances(), history), api));
         if (rights.maySome(Role.READER, ns, Kind.ITEMS)) {
             model.addAttribute("config", ServiceItems.of(ns, service, api));

@@ -2,13 +2,22 @@ package dev.roster.console.services;
 
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceStatus;
+import dev.roster.api.registry.ServiceInstances;
+import dev.roster.routing.InstanceLabels;
+import dev.roster.routing.KnownVersions;
+import dev.roster.routing.Routes;
+import dev.roster.routing.RoutingRule;
+import dev.roster.routing.RoutingRule.Share;
+import dev.roster.routing.RoutingRules;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -65,5 +74,22 @@ public record Traffic(int total, int healthy, boolean guarded, Map<String, Doubl
     /** What an instance takes, from 0 to 1. */
     public double share(String id) {
         return shares.getOrDefault(id, 0.0);
+    }
+
+    /** The ids of the instances that could take traffic, but to which routing rules and canaries send none. */
+    Set<String> bypassed(ServiceInstances service, RoutingRules rules) {
+        List<Instance> serving = service.instances().stream().filter(one -> shares.containsKey(one.id())).toList();
+        Routes<Instance> routes = new Routes<>(rules, KnownVersions.of(service), serving, InstanceLabels::of);
+        Set<String> bypassed = new HashSet<>(shares.keySet());
+        Consumer<Share<Instance>> reach = share -> share.instances().forEach(one -> bypassed.remove(one.id()));
+        for (RoutingRule rule : rules.rules()) {
+            List<Share<Instance>> active = routes.of(rule);
+            active.forEach(reach);
+            if (rule.isUnconditional() && !active.isEmpty()) {
+                return bypassed;
+            }
+        }
+        routes.withoutRule().forEach(reach);
+        return bypassed;
     }
 }

@@ -40,21 +40,28 @@ class CanaryPagesTest extends ConsoleTest {
         assertThat(browser.page().select("#calls figure:eq(1) .series-0").attr("d")).contains(" 0.0");
         assertThat(browser.page().select("#calls figure:eq(1) .series-1").attr("d")).contains(" 80.0");
 
+        open(ORDERS);
+        assertThat(browser.page().select("#verdict").text()).contains("1 of 2 receives traffic",
+                "Routing sends no requests to 1 instance");
+
+        open(ORDERS + "/routing");
         browser.press(browser.button("Restart at step 1"), Map.of());
         browser.press(browser.button("Promote to 100% now"), Map.of());
         assertThat(card("canary")).contains("Promoted at", ": 100% of requests", "Decided by admin");
+        open("/changes");
+        assertThat(browser.page().select("#releases").text()).contains("Decided by admin");
     }
 
     @Test
     void whereReviewIsRequiredAnEditorMayRollBackButNotPromote() {
         send(json(here("/publish-rules").header("If-Match", "*"), "PUT", "{\"reviewRequired\":true}"));
         browser.signIn(userWith("{\"role\":\"editor\"}"));
-        open(ORDERS);
+        open(ORDERS + "/routing");
 
         browser.press(browser.button("Promote to 100% now"), Map.of());
         assertThat(browser.status()).isEqualTo(403);
 
-        open(ORDERS);
+        open(ORDERS + "/routing");
         browser.press(browser.button("Roll back"), Map.of());
         assertThat(card("canary")).contains("Rolled back");
         assertThat(send(json(here("/configs/roster.routing.orders/check"), "POST",
@@ -63,7 +70,7 @@ class CanaryPagesTest extends ConsoleTest {
     }
 
     private String card(String id) {
-        open(ORDERS);
+        open(ORDERS + "/routing");
         return browser.page().select("#" + id).text();
     }
 }

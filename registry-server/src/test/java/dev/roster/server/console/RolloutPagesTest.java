@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +45,23 @@ class RolloutPagesTest extends ConsoleTest {
         assertThat(send(here("/configs/stock/gray-releases/2")).body()).contains("\"together\":[\"orders\"]");
         assertThat(send(here("/rollouts")).body()).contains("\"active\":0");
         assertThat(send(here("/configs/stock")).body()).contains("size: 1");
+        open("/changes");
+        assertThat(browser.page().select("#releases .words").eachText()).hasSize(2)
+                .allMatch(verdict -> verdict.startsWith("Decided by admin."));
+    }
+
+    @Test
+    void anImportReportsThatItIsStaged() {
+        String target = namespace;
+        namespace = target + "-source";
+        publish("orders", "size: 2");
+        namespace = target;
+        open("/imports/preview?copy=" + target + "-source");
+
+        browser.press(browser.page().selectFirst("[value=publish]"), Map.of("conflict", "NEW_VERSION"));
+
+        assertThat(browser.notice()).contains("The default plan releases this import in steps", "1 updated");
+        assertThat(browser.page().select("#releases").text()).contains("orders 2 gray release");
     }
 
     @Test

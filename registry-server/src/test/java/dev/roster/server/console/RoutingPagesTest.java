@@ -111,7 +111,7 @@ class RoutingPagesTest extends ConsoleTest {
     void showsRulesLanesAndCallersThatIgnoreThem() throws Exception {
         signInAsAdmin();
         open("/services/orders/routing");
-        assertThat(browser.page().select("#rules, #edit-rules").text()).contains("No rules", "Add rules");
+        assertThat(browser.page().select("#rules, #add-rule").text()).contains("No rules", "Add rule");
 
         register("orders", "a", ",\"version\":\"1\"");
         register("orders.roster-lanes", "laptop", ",\"metadata\":{\"lane\":\"blue\"}");
@@ -123,7 +123,7 @@ class RoutingPagesTest extends ConsoleTest {
         }
 
         assertThat(browser.page().select("#rules tbody").text()).isEqualTo("1. X-Beta: a, b From web"
-                + " 5% version=2 No instance: falls back 95% all other instances (1 instance)");
+                + " 5% version=2 No instance: falls back 95% all other instances (1 instance) Edit rule 1");
         assertThat(browser.page().select("#lanes tbody").text()).isEqualTo("blue laptop 127.0.0.1:8080");
         assertThat(browser.page().select("#other-callers tbody th").eachText()).containsExactly("ignores");
     }

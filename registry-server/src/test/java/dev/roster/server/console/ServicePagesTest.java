@@ -144,7 +144,7 @@ class ServicePagesTest extends ConsoleTest {
         assertThat(browser.status()).isEqualTo(404);
 
         browser.click("Instances of orders");
-        assertThat(browser.status()).isEqualTo(404);
+        assertThat(browser.status()).isEqualTo(200);
         assertThat(shown(".empty h2")).isEqualTo("No instance is registered");
         List<String> regions = browser.page().select("[data-live]").eachAttr("id");
         register("orders", "a", "");

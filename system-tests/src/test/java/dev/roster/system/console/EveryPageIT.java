@@ -79,6 +79,7 @@ class EveryPageIT {
                 "/services?q=ordrs", "/services/orders", "/services/orders/instances/orders-9",
                 "/services/checkout/instances/checkout-0",
                 "/services/orders/subscribers", "/services/orders/routing",
+                "/services/orders/routing/rule", "/changes/rollout", "/changes/rollout?service=orders",
                 "/services/orders/definition", "/services/mail-relay", "/registration",
                 "/maintenance?do=end&host=10.20.4.17",
                 "/configs/orders", "/configs/orders/history", "/configs/orders/compare?from=41&to=42",
