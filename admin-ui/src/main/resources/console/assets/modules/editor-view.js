@@ -88,6 +88,11 @@ export class CodeEditor {
     this.#view.dispatch({ effects: this.#language.reconfigure(extensions) });
   }
 
+  /** Whether the list of completions is open. */
+  get completing() {
+    return this.#view.contentDOM.hasAttribute('aria-controls');
+  }
+
   focus() {
     this.#view.focus();
   }

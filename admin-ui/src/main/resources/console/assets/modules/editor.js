@@ -145,6 +145,9 @@ async function check() {
   loadProperties();
   const { signal } = request = new AbortController();
   const result = await send(signal);
+  // A half-typed key is a syntax error, which is not worth reporting while completion offers the rest.
+  const broken = result instanceof Document && result.getElementById('content-error');
+  while (broken && editor.completing && !signal.aborted) await new Promise(resolve => { setTimeout(resolve, PAUSE_MS); });
   if (signal.aborted) return;
   if (result instanceof Document) show(result);
   else report(result);

@@ -10,6 +10,7 @@ import dev.roster.api.config.PropertyMark;
 import dev.roster.api.config.PublishRules;
 import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
+import dev.roster.console.editor.Impact;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Address;
@@ -20,6 +21,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -89,6 +91,7 @@ class ComparisonController {
             }
             model.addAttribute("sides", sides).addAttribute("form", form).addAttribute("revision", revision);
             model.addAttribute("all", all);
+            model.addAttribute("impact", impact(to, result, api));
             model.addAttribute("drafts", result.drafts().stream().map(DraftView::of).toList());
             model.addAttribute("rules",
                     api.ask(ApiCall.get("/namespaces/{namespace}/publish-rules", to), PublishRules.class));
@@ -99,6 +102,16 @@ class ComparisonController {
                     && e.problem().violations().stream().anyMatch(one -> one.field().equals("revision")));
             return ComparisonPage.show(ns, form, shell, api, model, response);
         }
+    }
+
+    /** The result has the rejections, also of new items. Only the restarts need checks. */
+    private static Impact impact(String to, PromotionResult result, Api api) {
+        Impact checked = Impact.of(api, to, result.drafts().stream()
+                .filter(draft -> draft.before() != null && draft.after() != null)
+                .map(draft -> new Impact.Document(draft.item(), null, () -> Optional.ofNullable(draft.after())))
+                .toList());
+        return new Impact(Objects.requireNonNullElse(result.rejections(), List.of()), checked.restarts(),
+                checked.complete());
     }
 
     /** Marks a property as environment-specific, or removes the marks that cover it. */

@@ -7,6 +7,7 @@ import dev.roster.api.config.GrayRelease;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
+import dev.roster.console.editor.Impact;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
@@ -16,10 +17,12 @@ import dev.roster.console.layout.Slice;
 import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;
 import jakarta.servlet.http.HttpServletResponse;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -48,7 +51,8 @@ class ChangeSetController {
     }
 
     /** What the forms of the page have fields for. */
-    record Typed(@Nullable String comment, @Nullable String at, @Nullable String emergency) {}
+    record Typed(@Nullable String comment, @Nullable String at, @Nullable String emergency,
+            @Nullable String accept) {}
 
     @GetMapping
     String show(@PathVariable String ns, @PathVariable long id,
@@ -65,6 +69,7 @@ class ChangeSetController {
                 rights.may(Role.ADMIN, ns));
         model.addAttribute("set", set).addAttribute("progress", progress).addAttribute("views", views);
         model.addAttribute("question", progress.offers(step, item) ? step : null).addAttribute("item", item);
+        model.addAttribute("impact", progress.finished() ? Impact.NONE : DraftView.impact(set, drafts, api));
         if (set.drafts().isEmpty()) {
             model.addAttribute("release", release(ns, set, api).orElse(null));
         }
@@ -86,6 +91,11 @@ class ChangeSetController {
         ApiCall call = step.equals("remove") && item.matches(Documents.NAME)
                 ? ApiCall.delete(SET + "/drafts/{item}", ns, id, item)
                 : ApiCall.post(SET + "/actions", ns, id).body(request(step, item, typed));
+        if (!isConfirmed(ns, id, step, item, typed, api)) {
+            response.setStatus(HttpStatus.CONFLICT.value());
+            model.addAttribute("unconfirmed", true);
+            return show(ns, id, step, item, 0, user, rights, api, model);
+        }
         try {
             api.tell(call.replacing(number));
             Flash.done(redirect, "set." + step + ".done", item);
@@ -95,6 +105,16 @@ class ChangeSetController {
             model.addAttribute("seen", number).addAttribute("untimely", step.equals("schedule") && e.status() == 400);
             return show(ns, id, step, item, 0, user, rights, api, model);
         }
+    }
+
+    /** An approval needs it too: with a requested time, it is the last step before publication. */
+    private static boolean isConfirmed(String ns, long id, String step, String item, Typed typed, Api api) {
+        if (!EnumSet.of(Action.PUBLISH, Action.SCHEDULE, Action.APPROVE).contains(ACTIONS.get(step))) {
+            return true;
+        }
+        ChangeSet set = api.ask(ApiCall.get(SET, ns, id), ChangeSet.class);
+        Impact impact = DraftView.impact(set, Draft.of(set, api), api);
+        return impact.allows(typed.accept()) || (step.equals("part") && !impact.rejects(item));
     }
 
     private ChangeSetActionRequest request(String step, String item, Typed typed) {

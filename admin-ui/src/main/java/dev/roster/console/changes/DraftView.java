@@ -7,9 +7,11 @@ import dev.roster.api.config.ConfigCheck;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
+import dev.roster.console.editor.Impact;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Slice;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,6 +57,17 @@ record DraftView(Draft draft, @Nullable DiffView diff, ConfigCheck check) {
             }
         }
         return new Slice<>(views, wanted.from(), wanted.total());
+    }
+
+    /** Covers the drafts of all pages, since they are published together. */
+    static Impact impact(ChangeSet set, List<Draft> drafts, Api api) {
+        Documents documents = new Documents(set.namespace(), api);
+        return Impact.of(api, set.namespace(), drafts.stream()
+                .filter(draft -> draft.present() == null || draft.clients() > 0)
+                .sorted(Comparator.comparing(draft -> draft.present() == null)).map(Draft::saved)
+                .filter(saved -> saved.action() != ConfigChangeRequest.Action.DELETE)
+                .map(saved -> new Impact.Document(saved.name(), saved.format(), () -> after(set, saved, documents)))
+                .toList());
     }
 
     public boolean hasFindings() {

@@ -9,6 +9,7 @@ import dev.roster.api.config.DraftRequest;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
+import dev.roster.console.editor.Impact;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Flash;
@@ -60,10 +61,22 @@ class ReplaceController {
         Replacement replacement = wish.replacement();
         model.addAttribute("changing", !replacement.with().equals(replacement.value()));
         if (replacement.valid()) {
-            model.addAttribute("found",
-                    Occurrences.find(ns, replacement, Objects.requireNonNullElse(wish.after(), ""), rights, api));
+            Occurrences found = Occurrences.find(ns, replacement, Objects.requireNonNullElse(wish.after(), ""), rights,
+                    api);
+            model.addAttribute("found", found).addAttribute("impact", impact(ns, replacement, found, api));
         }
         return "console/changes/replace";
+    }
+
+    private static Impact impact(String ns, Replacement replacement, Occurrences found, Api api) {
+        if (replacement.with().equals(replacement.value())) {
+            return Impact.NONE;
+        }
+        Documents documents = new Documents(ns, api);
+        return Impact.of(api, ns, found.items().stream().filter(Occurrences.Item::editable)
+                .map(item -> new Impact.Document(item.name(), null, () -> documents.version(item.name(), item.version())
+                        .filter(text -> replacement.bytesAfter(text) <= Occurrences.MAX_BYTES).map(replacement::apply)))
+                .toList());
     }
 
     @PostMapping

@@ -24,6 +24,11 @@ record EditFlaw(int status, String field, @Nullable String key, @Nullable Proble
         return new EditFlaw(400, field, key, null, null, null);
     }
 
+    /** Clients will reject the change, and the user has not confirmed that. */
+    static EditFlaw unconfirmed() {
+        return new EditFlaw(409, "", "impact.unconfirmed", null, null, null);
+    }
+
     /** Something is no longer as the page showed it. */
     static EditFlaw outdated(String key) {
         return new EditFlaw(409, "", key, null, null, null);

@@ -99,6 +99,7 @@ class EditorController {
     @PostMapping("/submit")
     ModelAndView submit(@PathVariable String ns, EditForm form, NextStep step,
             @RequestParam(defaultValue = "") String compared, @RequestParam(defaultValue = "false") boolean urgent,
+            @RequestParam(defaultValue = "") String accept,
             @RequestParam(defaultValue = "false") boolean split, Rights rights, Api api, RedirectAttributes redirect) {
         Item item = new Item(api, ns, form.name());
         EditorPage again = new EditorPage(item, form, step, messages);
@@ -117,6 +118,9 @@ class EditorController {
             Optional<EditFlaw> flaw = submissions.findFlaw(situation, Action.PUBLISH, step, urgent);
             if (flaw.isPresent()) {
                 return again.with(flaw.get()).checked(situation, split);
+            }
+            if (step.publishes(urgent) && !Impact.of(item, form.format(), form.content()).allows(accept)) {
+                return again.with(EditFlaw.unconfirmed()).checked(situation, split);
             }
             if (step.way() == Way.GRAY && !situation.rules().reviewRequired()) {
                 return StepsController.proposal(item, situation, form, step);

@@ -85,13 +85,17 @@ final class EditorPage {
         // Publishing finds more than a check does: secrets at the wrong place.
         boolean broken = flaw != null && flaw.field().equals("content");
         ConfigCheck check = preview.check();
+        Impact impact = Impact.NONE;
         if (check != null && !broken) {
+            impact = preview.unchanged() ? impact : Impact.of(form.name(), form.content(), check, situation.clients());
             page.addObject("assistance", Assistance.of(form, check, situation.clients(), phrases));
         }
         boolean ready = preview.publishable() && !preview.unchanged() && !broken;
         return page.addObject("form", form.onto(situation.version())).addObject("preview", preview)
                 .addObject("ready", ready).addObject("compared", ready ? form.fingerprint(situation) : "")
-                .addObject("verdict", verdict(situation, preview.unchanged(), ready));
+                .addObject("impact", impact).addObject("verdict", ready && impact.rejects(form.name())
+                        ? "editor.verdict.rejected"
+                        : verdict(situation, preview.unchanged(), ready));
     }
 
     private void show(Situation situation) {

@@ -1,5 +1,6 @@
 package dev.roster.console.editor;
 
+import dev.roster.api.config.ClientRejection;
 import dev.roster.api.config.ConfigCheck;
 import dev.roster.api.config.ConfigDifference;
 import dev.roster.api.config.ConfigOverride;
@@ -42,7 +43,7 @@ final class Forecast {
 
     /** The most urgent comes first. */
     enum Kind {
-        RESTART, OVERRIDDEN, UNKNOWN, LIVE, UNUSED
+        REJECTED, RESTART, OVERRIDDEN, UNKNOWN, LIVE, UNUSED
     }
 
     /** @param detail the evidence, in sentences */
@@ -50,6 +51,7 @@ final class Forecast {
         /** Returns the class of its mark. Only what all clients have reported is green. */
         public String style() {
             return switch (kind) {
+                case REJECTED -> "down";
                 case RESTART, OVERRIDDEN -> "warning";
                 case UNKNOWN, UNUSED -> "starting";
                 case LIVE -> "up";
@@ -80,7 +82,15 @@ final class Forecast {
         return Positions.relaxed(SUFFIX.matcher(name).replaceFirst(""));
     }
 
+    /** A client rejects a version as a whole, so none of its changes applies there. */
     Effect of(ConfigDifference difference) {
+        List<ClientRejection> rejections = check.rejections();
+        return rejections == null || rejections.isEmpty()
+                ? ifAccepted(difference)
+                : new Effect(Kind.REJECTED, phrases.message("effect.REJECTED"), phrases.message("effect.REJECTED.all"));
+    }
+
+    Effect ifAccepted(ConfigDifference difference) {
         int total = Math.max(clients.clients(), reports.size());
         if (total == 0) {
             return new Effect(Kind.UNKNOWN, phrases.message("effect.UNKNOWN"), phrases.message("effect.no-clients"));

@@ -5,9 +5,11 @@ import dev.roster.api.config.ChangeSetDraft;
 import dev.roster.api.config.ConfigCheck;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.ItemClients;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
+import java.util.List;
 import java.util.Optional;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
@@ -40,6 +42,15 @@ record Item(Api api, String namespace, String name) {
     /** Empty for 0, and for a version that the history no longer holds. */
     Optional<ConfigItem> findVersion(long version) {
         return version < 1 ? Optional.empty() : api.find(version(version), ConfigItem.class, "version-not-found");
+    }
+
+    /** Empty if the item does not exist. */
+    Optional<ItemClients> findClients() {
+        return api.find(get("/clients"), ItemClients.class, "config-not-found");
+    }
+
+    ItemClients noClients() {
+        return new ItemClients(namespace, name, 0, 0, List.of(), true);
     }
 
     ConfigCheck check(ConfigFormat format, String text) {

@@ -32,6 +32,11 @@ record NextStep(@Nullable Way way, Long set, String seen, Long into, String at, 
                 draft == null ? "" : Objects.requireNonNullElse(draft.comment(), ""), "");
     }
 
+    /** Whether the change goes live without a further page, which could ask to confirm its {@link Impact}. */
+    boolean publishes(boolean urgent) {
+        return urgent || way == Way.PUBLISH || way == Way.SCHEDULE;
+    }
+
     NextStep by(@Nullable Way chosen) {
         return new NextStep(chosen, set, seen, into, at, comment, emergency);
     }

@@ -52,13 +52,13 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
         Api api = item.api();
         ConfigItem current = item.name().isEmpty() ? null : item.findCurrent().orElse(null);
         GrayRelease release = null;
-        ItemClients clients = new ItemClients(item.namespace(), item.name(), 0, 0, List.of(), true);
+        ItemClients clients = item.noClients();
         if (current != null) {
             release = api.list(item.get("/gray-releases"), GrayRelease.class).items().stream()
                     .filter(each -> each.status() == GrayRelease.Status.RUNNING
                             || each.status() == GrayRelease.Status.PAUSED)
                     .findFirst().orElse(null);
-            clients = api.find(item.get("/clients"), ItemClients.class, "config-not-found").orElse(clients);
+            clients = item.findClients().orElse(clients);
         }
         List<ChangeSetSummary> pending = api.list(
                 ApiCall.get(Item.SETS, item.namespace()).query("pending", true).query("limit", MAX_SETS),

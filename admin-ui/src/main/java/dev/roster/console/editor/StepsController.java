@@ -72,13 +72,17 @@ class StepsController {
                         situation,
                         false);
             }
-            compare(again, situation, form);
+            Impact impact = Impact.of(item, form.format(), form.content());
+            compare(again, situation, form).addObject("impact", impact);
             if (fields.containsKey("longer")) {
                 return again;
             }
             Optional<EditFlaw> flaw = steps.findFlaw();
             if (flaw.isPresent()) {
                 return refused(again, flaw.get());
+            }
+            if (!impact.allows(fields.get("accept"))) {
+                return refused(again, EditFlaw.unconfirmed());
             }
             GrayRelease release = api.ask(item.post("/gray-releases").replacing(form.base())
                     .body(steps.request(step.set(), form.change(situation, step))), GrayRelease.class);
@@ -98,7 +102,8 @@ class StepsController {
                 .min(Comparator.comparing(client -> client.state() == ClientState.NEEDS_RESTART))
                 .map(client -> Steps.proposal(States.id(client), zone(item, client)))
                 .orElseGet(() -> Steps.proposal(null, null));
-        return compare(page(form, step, form.fingerprint(situation), steps), situation, form);
+        return compare(page(form, step, form.fingerprint(situation), steps), situation, form)
+                .addObject("impact", Impact.of(item, form.format(), form.content()));
     }
 
     private static @Nullable String zone(Item item, ItemClient client) {

@@ -46,6 +46,14 @@ record Undo(Item item, Action action, Situation situation, long base, @Nullable 
                 step.commentOrNull());
     }
 
+    Impact impact() {
+        return impact(to == null ? null : item.getVersion(to));
+    }
+
+    private Impact impact(@Nullable ConfigItem target) {
+        return target == null ? Impact.NONE : Impact.of(item, target.format(), target.content());
+    }
+
     ModelAndView preview(boolean split, RedirectAttributes redirect) {
         return possible() ? page(NextStep.first(situation), split) : elsewhere(redirect);
     }
@@ -67,6 +75,7 @@ record Undo(Item item, Action action, Situation situation, long base, @Nullable 
                 .addObject("path", action.name().replace("_", "").toLowerCase(Locale.ROOT))
                 .addObject("situation", situation).addObject("step", step).addObject("ready", true)
                 .addObject("offers", situation.offers(step.way(), action))
+                .addObject("impact", impact(target))
                 .addObject("shown", target == null ? situation.current() : target)
                 .addObject("diff",
                         DiffView.between(situation.content(), target == null ? "" : target.content(), split));

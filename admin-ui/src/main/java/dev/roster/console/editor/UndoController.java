@@ -32,8 +32,9 @@ class UndoController {
      * @param base the version that its page showed as the last one
      * @param urgent whether to publish without review
      * @param reopens whether its page warned that the change set loses its approvals
+     * @param accept the rejections that the user has confirmed
      */
-    record Confirmation(long base, @Nullable Boolean urgent, @Nullable Boolean reopens) {}
+    record Confirmation(long base, @Nullable Boolean urgent, @Nullable Boolean reopens, @Nullable String accept) {}
 
     @GetMapping("/rollback")
     ModelAndView previewRollback(@PathVariable String ns, @PathVariable String item, @RequestParam long to,
@@ -83,6 +84,9 @@ class UndoController {
                 : EditFlaw.outdated("undo.stale");
         if (flaw == null && situation.reopens() && !Boolean.TRUE.equals(form.reopens())) {
             flaw = EditFlaw.outdated("undo.reopens");
+        }
+        if (flaw == null && step.publishes(urgent) && !undo.impact().allows(form.accept())) {
+            flaw = EditFlaw.unconfirmed();
         }
         if (flaw == null) {
             try {

@@ -1,17 +1,23 @@
 package dev.roster.console.imports;
 
+import dev.roster.api.config.ConfigCopyRequest.Conflict;
 import dev.roster.api.config.ConfigImportItem;
 import dev.roster.api.config.ConfigImportItem.Outcome;
 import dev.roster.api.config.ConfigImportReport;
 import dev.roster.console.diff.DiffView;
+import dev.roster.console.editor.Impact;
+import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Slice;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What would become of each entry while nothing is decided about items that differ. */
@@ -27,6 +33,28 @@ record Preview(ConfigImportReport report, String settings) {
     /** How many items change at most. */
     public int changes() {
         return report.created() + report.conflicting();
+    }
+
+    /** What running clients will do if all new and differing items are imported. */
+    Impact impact(Api api) {
+        return Impact.of(api, report.namespace(), Stream.concat(items(Outcome.CONFLICT), items(Outcome.CREATED))
+                .map(item -> new Impact.Document(Objects.requireNonNull(item.name()), item.format(),
+                        () -> Optional.ofNullable(item.after())))
+                .toList());
+    }
+
+    /** Whether clients will reject nothing that these terms publish, or the user has confirmed it. */
+    boolean isConfirmed(Origin.Terms terms, @Nullable String accept, Api api) {
+        if (terms.changeSet() != null) {
+            return true;
+        }
+        Impact impact = impact(api);
+        return impact.allows(accept) || (terms.conflict() == Conflict.SKIP
+                && items(Outcome.CREATED).noneMatch(item -> impact.rejects(Objects.requireNonNull(item.name()))));
+    }
+
+    private Stream<ConfigImportItem> items(Outcome outcome) {
+        return report.items().stream().filter(item -> item.outcome() == outcome);
     }
 
     public int decisions() {

@@ -116,11 +116,13 @@ class PreviewController {
             HttpServletResponse response, RedirectAttributes redirect) {
         if (sent.containsKey("do")) {
             try {
-                if (previewOf(ns, origin, null, api).fingerprint().equals(sent.get("seen"))) {
+                Preview preview = previewOf(ns, origin, null, api);
+                boolean seen = preview.fingerprint().equals(sent.get("seen"));
+                if (seen && preview.isConfirmed(terms(sent), sent.get("accept"), api)) {
                     return told(ask(ns, origin, terms(sent), api), api, redirect);
                 }
                 response.setStatus(HttpStatus.CONFLICT.value());
-                model.addAttribute("moved", true);
+                model.addAttribute(seen ? "unconfirmed" : "moved", true);
             } catch (RefusedException e) {
                 Forms.showRefusal(e, model, response);
             }
@@ -145,6 +147,8 @@ class PreviewController {
             Preview preview = previewOf(ns, origin, Forms.textOrNull(sent.get("documentsOf")), api);
             Slice<ConfigImportItem> slice = preview.rows(rows.show(), rows.from());
             model.addAttribute("preview", preview).addAttribute("slice", slice);
+            model.addAttribute("impact",
+                    (sent.containsKey("documentsOf") ? previewOf(ns, origin, null, api) : preview).impact(api));
             model.addAttribute("differences", Preview.differences(slice.items()));
         } catch (RefusedException e) {
             Forms.showRefusal(e, model, response);

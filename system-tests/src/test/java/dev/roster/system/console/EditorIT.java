@@ -82,6 +82,20 @@ class EditorIT {
         assertThat(seen).isEmpty();
     }
 
+    @Test
+    void reportsAHalfTypedKeyOnlyWhenCompletionIsClosed() {
+        openWithMetadata(ConfigFormat.YAML, "server:\n  port: 1\n");
+        start(ConfigFormat.YAML, "server:¶  port: 1¶  ^");
+
+        page.waitForResponse(response -> String.valueOf(response.request().postData()).contains("shut"),
+                () -> page.keyboard().type("shut")).finished();
+        page.waitForTimeout(500);
+        assertThat(page.locator("#content-error").count()).isZero();
+
+        press("Escape");
+        assertThat(page.locator("#content-error")).isVisible();
+    }
+
     @Tag("long")
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """

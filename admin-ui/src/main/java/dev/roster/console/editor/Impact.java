@@ -1,0 +1,124 @@
+package dev.roster.console.editor;
+
+import dev.roster.api.config.ClientRejection;
+import dev.roster.api.config.ConfigCheck;
+import dev.roster.api.config.ConfigComparison;
+import dev.roster.api.config.ConfigDifference;
+import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.ItemClients;
+import dev.roster.api.config.PropertyOrigin;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.gateway.ServerAwayException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a change will do to running clients that its author must know: which will reject it, and which properties need
+ * a restart. Every page that publishes shows it with {@code editor/impact.html}.
+ *
+ * @param complete false if some documents were not checked
+ */
+public record Impact(List<ClientRejection> rejections, List<Restart> restarts, boolean complete) {
+    /** Of a change without a document. */
+    public static final Impact NONE = new Impact(List.of(), List.of(), true);
+
+    /** Each takes up to four calls. */
+    private static final int MAX_ITEMS = 50;
+    private static final int MAX_NAMES = 10;
+    private static final String MASK = "{cipher}***";
+
+    /** The first properties of an item that need a restart, and how many more do. */
+    public record Restart(String item, String properties, int more) {}
+
+    /**
+     * A document that would be published. Its secrets may be masked.
+     *
+     * @param format null for that of the current version
+     * @param text is only read if needed; empty if it is not available
+     */
+    public record Document(String item, @Nullable ConfigFormat format, Supplier<Optional<String>> text) {}
+
+    /** Checks documents. A check that fails never stands in the way of a change, which may end an outage. */
+    public static Impact of(Api api, String namespace, List<Document> documents) {
+        List<Impact> all = new ArrayList<>();
+        for (Document one : documents.subList(0, Math.min(documents.size(), MAX_ITEMS))) {
+            try {
+                check(new Item(api, namespace, one.item), one).ifPresent(all::add);
+            } catch (ServerAwayException e) {
+                // Further checks would only keep the user waiting.
+                break;
+            }
+        }
+        return new Impact(all.stream().flatMap(one -> one.rejections.stream()).toList(),
+                all.stream().flatMap(one -> one.restarts.stream()).toList(),
+                all.size() == documents.size() && all.stream().allMatch(Impact::complete));
+    }
+
+    static Impact of(Item item, ConfigFormat format, String text) {
+        return of(item.api(), item.namespace(), List.of(new Document(item.name(), format, () -> Optional.of(text))));
+    }
+
+    static Impact of(String item, String text, ConfigCheck check, ItemClients clients) {
+        Forecast forecast = new Forecast(clients, check, (key, _) -> key);
+        ConfigComparison comparison = check.comparison();
+        // A masked secret differs from the stored one, whether it changes or not.
+        boolean masked = text.contains(MASK);
+        List<String> names = Stream.ofNullable(comparison).flatMap(all -> all.differences().stream())
+                .filter(one -> !(masked && isSecret(one.from()) && isSecret(one.to())))
+                .filter(one -> forecast.ifAccepted(one).kind() == Forecast.Kind.RESTART).map(ConfigDifference::name)
+                .toList();
+        int shown = Math.min(names.size(), MAX_NAMES);
+        return new Impact(Objects.requireNonNullElse(check.rejections(), List.of()),
+                names.isEmpty()
+                        ? List.of()
+                        : List.of(new Restart(item, String.join(", ", names.subList(0, shown)), names.size() - shown)),
+                comparison == null || comparison.complete() || clients.clients() == 0);
+    }
+
+    private static boolean isSecret(@Nullable PropertyOrigin origin) {
+        return origin != null && origin.value().contains(MASK);
+    }
+
+    private static Optional<Impact> check(Item item, Document document) {
+        try {
+            Optional<ItemClients> clients = item.findClients();
+            if (clients.filter(known -> known.clients() == 0).isPresent()) {
+                return Optional.of(NONE);
+            }
+            // Clients may be waiting for an item that does not exist yet.
+            return Optional.ofNullable(document.format).or(() -> item.findCurrent().map(ConfigItem::format))
+                    .flatMap(format -> document.text.get().map(text -> of(item.name(), text, item.check(format, text),
+                            clients.orElseGet(item::noClients))));
+        } catch (RefusedException e) {
+            if (e.status() == 401) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the value of the field {@code accept}. It changes with the reasons, not with the number of clients. */
+    public String fingerprint() {
+        return EditForm.hash(rejections.stream().map(one -> one.item() + " " + one.application() + " " + one.reason())
+                .sorted().collect(Collectors.joining("\n")).getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Returns whether nothing will be rejected, or the user has confirmed exactly these rejections. */
+    public boolean allows(@Nullable String accept) {
+        return rejections.isEmpty() || fingerprint().equals(accept);
+    }
+
+    /** Returns whether clients will reject the document of an item. */
+    public boolean rejects(String item) {
+        return rejections.stream().anyMatch(one -> one.item().equals(item));
+    }
+}
