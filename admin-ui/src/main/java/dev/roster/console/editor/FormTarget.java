@@ -7,6 +7,7 @@ import dev.roster.api.config.ConfigItem;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.GatewayException;
 import dev.roster.console.layout.Address;
+import dev.roster.console.layout.Flash;
 import java.util.Map;
 import org.springframework.context.MessageSource;
 import org.springframework.context.MessageSourceResolvable;
@@ -99,6 +100,7 @@ public final class FormTarget {
             ModelAndView next = factory.submissions.submit(item, situation, form.change(situation, step), step, false,
                     redirect);
             if (way == Way.PUBLISH) {
+                Flash.done(redirect, "way.form.done", step.comment());
                 redirect.asMap().clear();
                 next.setViewName("redirect:" + published);
             }

@@ -18,7 +18,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,7 +71,8 @@ public record Impact(List<ClientRejection> rejections, List<Restart> restarts, b
         ConfigComparison comparison = check.comparison();
         // A masked secret differs from the stored one, whether it changes or not.
         boolean masked = text.contains(MASK);
-        List<String> names = Stream.ofNullable(comparison).flatMap(all -> all.differences().stream())
+        List<ConfigDifference> differences = comparison == null ? List.of() : comparison.differences();
+        List<String> names = differences.stream()
                 .filter(one -> !(masked && isSecret(one.from()) && isSecret(one.to())))
                 .filter(one -> forecast.ifAccepted(one).kind() == Forecast.Kind.RESTART).map(ConfigDifference::name)
                 .toList();

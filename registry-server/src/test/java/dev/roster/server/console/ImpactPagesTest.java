@@ -2,8 +2,13 @@ package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +45,16 @@ class ImpactPagesTest extends EditingTest {
         assertThat(browser.status()).isEqualTo(200);
     }
 
+    private void upload(String yaml) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            zip.putNextEntry(new ZipEntry("orders.yml"));
+            zip.write(yaml.getBytes(StandardCharsets.UTF_8));
+        }
+        open("/imports");
+        browser.upload(browser.button("Preview the import"), Map.of(), "archive", bytes.toByteArray());
+    }
+
     private String sourceWith(String yaml) {
         String target = namespace;
         namespace = target + "-source";
@@ -69,7 +84,7 @@ class ImpactPagesTest extends EditingTest {
     }
 
     @Test
-    void aSecretThatAClientMayNotRead() {
+    void aSecretThatAClientMayNotRead() throws IOException {
         send(json(as(get("/api/v1/namespaces/" + namespace + "/config-reports/two"),
                 user("impact-client", "application"), "correct horse battery"), "PUT", """
                         {"application":"orders","items":[{"name":"orders","fetchedVersion":1,"appliedVersion":1}]}"""));
@@ -77,14 +92,14 @@ class ImpactPagesTest extends EditingTest {
 
         edit(secret);
         assertThat(text("#rejections")).contains("may not read the secrets").doesNotContain("hunter2");
-        open("/imports/preview?copy=" + sourceWith(secret));
+        upload(secret);
         assertThat(text("#rejections")).contains("may not read the secrets");
     }
 
     @Test
-    void aMaskedSecretIsNotTakenForAChange() {
+    void aMaskedSecretIsNotTakenForAChange() throws IOException {
         publishMeanwhile("a: '{secret}x'\nb: 1\n");
-        open("/imports/preview?copy=" + sourceWith("a: '{secret}x'\nb: 2\n"));
+        upload("a: '{secret}x'\nb: 2\n");
 
         assertThat(text(".diff ins")).isEqualTo("b: 2");
         assertThat(text("#restarts, #unchecked")).isEmpty();
@@ -105,6 +120,7 @@ class ImpactPagesTest extends EditingTest {
         assertThat(text("#missing")).contains("Will be rejected").doesNotContain("All drafts pass");
 
         assertNeedsConfirmation("[value=approve]", Map.of());
+        assertThat(text(".verdict")).startsWith("Running clients will reject it.");
         assertNeedsConfirmation("[value=publish]", Map.of());
         assertThat(current().content()).isEqualTo(BAD);
     }

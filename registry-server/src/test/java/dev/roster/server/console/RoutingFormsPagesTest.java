@@ -39,6 +39,7 @@ class RoutingFormsPagesTest extends EditingTest {
         press("save", Map.of("percentage4", "80"));
 
         assertThat(browser.location()).endsWith(TRAFFIC);
+        assertThat(browser.notice()).isEqualTo("Published: Start a canary of orders <b>2");
         await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
             open(TRAFFIC);
             assertThat(text("#canary")).contains("Canary <b>2", "Step 1 of 4", "1.10");
@@ -53,8 +54,10 @@ class RoutingFormsPagesTest extends EditingTest {
     void startsACanaryBeforeTheDeployment() {
         open("/changes/rollout?service=unborn");
         press("save", Map.of("other", "3.0"));
+        assertThat(text("#hints")).contains("until then the canary waits");
+        press("save");
 
-        assertThat(send(here("/configs/roster.routing.unborn")).body()).as(text("main")).contains("version: '3.0'");
+        assertThat(send(here("/configs/roster.routing.unborn")).body()).contains("version: '3.0'");
     }
 
     @Test
