@@ -28,7 +28,7 @@ record AuditFilter(@Nullable String target, @Nullable String user, @Nullable Str
         @Nullable String outcome, @Nullable String when, @Nullable String from, @Nullable String to) {
 
     private static final Map<String, String> SUBJECTS = Map.of(
-            "configuration", "config.,secret.",
+            "configuration", "config.,secret.,flag.",
             "instances", "instance.,service.,host.,log-level.",
             "coordination", "lock.,election.,semaphore.,barrier.,queue.,counter.,session.",
             "keys", "key.",

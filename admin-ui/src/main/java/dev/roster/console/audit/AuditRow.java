@@ -2,6 +2,7 @@ package dev.roster.console.audit;
 
 import dev.roster.api.security.AuditRecord;
 import dev.roster.api.security.AuditRecordChange;
+import dev.roster.client.flags.FlagSet;
 import dev.roster.console.layout.Address;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -41,17 +42,24 @@ record AuditRow(AuditRecord entry, String time, String ofCaller, String subject,
     private static final Pattern NAME = Pattern.compile("\\w[\\w.:@-]*");
 
     /** Parts of a target that name the thing, from the wide to the narrow. */
-    private static final List<String> NAMING = List.of("namespace", "changeSet", "service", "item", "name", "host",
+    private static final List<String> NAMING = List.of("namespace", "changeSet", "service", "item", "set", "flag",
+            "name", "host",
             "key", "end", "prefix", "lease", "user", "group",
             "application", "holder", "member", "id", "version", "description");
 
     static AuditRow of(AuditRecord entry, AuditFilter filter, ZoneId zone) {
         List<AuditRecordChange> changes = changes(entry);
         return new AuditRow(entry, TIME.format(entry.at().atZone(zone)), filter.with("user", entry.caller()),
-                NAMING.stream().map(entry.target()::get).filter(Objects::nonNull).collect(Collectors.joining(" / ")),
+                subject(entry),
                 path(entry), changes.stream().limit(SHOWN_CHANGES).map(AuditRow::brief).toList(),
                 Math.max(0, changes.size() - SHOWN_CHANGES), reason(entry),
                 !entry.outcome().equals("done"), details(entry));
+    }
+
+    private static String subject(AuditRecord entry) {
+        Map<String, String> names = new HashMap<>(entry.target());
+        names.computeIfPresent("flag", (_, segment) -> FlagSet.fromSegment(segment));
+        return NAMING.stream().map(names::get).filter(Objects::nonNull).collect(Collectors.joining(" / "));
     }
 
     /** What tells it apart from other entries with the same action; empty if nothing does. */
@@ -129,6 +137,7 @@ record AuditRow(AuditRecord entry, String time, String ofCaller, String subject,
         return switch (kind) {
             case "key" -> Address.of(names.get("namespace"), "keys").with("tree", names.get("tree"))
                     .with("key", entry.target().get("key")).with("prefix", entry.target().get("prefix")).toString();
+            case "flag" -> Address.of(names.get("namespace"), "flags").with("set", names.get("set")).toString();
             case "host" -> here + "/maintenance";
             case "lock", "election", "semaphore", "barrier", "queue", "counter" -> names.containsKey("name")
                     ? here + "/coordination/" + kind + "s/" + names.get("name")

@@ -9,6 +9,7 @@ import dev.roster.server.feed.ReadFence;
 import dev.roster.server.rollout.flags.FlagCatalog;
 import dev.roster.server.rollout.flags.FlagSwitch;
 import dev.roster.server.rollout.flags.FlagUses;
+import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -63,6 +64,9 @@ final class FlagController {
     @Audited("flag.switch")
     ResponseEntity<Void> setState(Caller caller, @PathVariable String namespace, @PathVariable String set,
             @PathVariable String flag, @RequestBody FlagStateRequest request) {
+        if (request.enabled() != null) {
+            AuditContext.addToTarget("step", request.enabled() ? "enable" : "disable");
+        }
         long revision = states.set(caller, new NamespaceName(namespace), set, FlagSet.fromSegment(flag), request);
         ResponseEntity.HeadersBuilder<?> response = ResponseEntity.noContent().header(RevisionHeader.NAME,
                 Long.toString(revision));
