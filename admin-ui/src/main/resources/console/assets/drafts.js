@@ -7,12 +7,14 @@ window.rosterDrafts = (() => {
     read(name) { try { return JSON.parse(sessionStorage.getItem(key(name))); } catch { return null; } },
     write(name, draft) { try { sessionStorage.setItem(key(name), JSON.stringify(draft)); } catch { /* too large or not allowed */ } },
     remove(name) { try { sessionStorage.removeItem(key(name)); } catch { /* nothing kept */ } },
-    sending(name) { drafts.write(SENT, name); },
+    sending(name) { drafts.write(SENT, { name, from: location.pathname }); },
   };
   // The page that the editor leads to says that it is done: the text has arrived.
   const sent = drafts.read(SENT);
-  const fromEditor = /\/console\/ns\/[^/]+\/editor\b/.test(document.referrer);
-  if (sent && fromEditor && document.querySelector('main > .notice.done')) drafts.remove(sent);
+  // Other forms show the editor under their own address.
+  const from = document.referrer && new URL(document.referrer).pathname;
+  const fromEditor = from === sent?.from || /\/console\/ns\/[^/]+\/editor\b/.test(from);
+  if (sent && fromEditor && document.querySelector('main > .notice.done')) drafts.remove(sent.name);
   drafts.remove(SENT);
   return drafts;
 })();

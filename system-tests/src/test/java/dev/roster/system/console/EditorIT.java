@@ -283,6 +283,19 @@ class EditorIT {
 
     @Tag("long")
     @Test
+    void forgetsTextThatWasPublishedFromAnotherAddress() {
+        open(ConfigFormat.YAML, "a: 1");
+        page.evaluate("history.replaceState(null, '', 'another-form')");
+        console.write("a: 2");
+
+        console.click(page.locator("#go-PUBLISH"));
+
+        assertThat(stored()).isEqualTo("a: 2");
+        page.waitForFunction("() => !Object.keys(sessionStorage).some(key => key.startsWith('roster.draft.'))");
+    }
+
+    @Tag("long")
+    @Test
     void keepsLineEndsAndUnsavedText() {
         open(ConfigFormat.YAML, "a: 1\r\nb: 2\r\n");
         console.code().press("End");
