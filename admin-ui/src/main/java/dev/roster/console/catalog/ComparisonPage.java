@@ -109,6 +109,7 @@ final class ComparisonPage {
             try {
                 Sides sides = Sides.of(api, ns, here);
                 add(sides, sides.compare(api), form, shell.rights(), model);
+                model.addAttribute("flagSets", ComparedFlags.of(sides, api));
             } catch (RefusedException e) {
                 Refusals.showAtForm(e, model, response);
             }

@@ -7,13 +7,17 @@ import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.PropertyOrigin;
 import dev.roster.client.ApiCall;
+import dev.roster.client.flags.FlagSet;
 import dev.roster.console.diff.DiffView;
+import dev.roster.console.flags.FlagSentences;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Slice;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +34,15 @@ import org.springframework.web.bind.annotation.RequestParam;
 @RequestMapping("/console/ns/{ns}/configs/{item}")
 class HistoryController {
     private static final int PAGE_SIZE = 50;
+
+    /** Each version of a flag set is read, to put its changes into words. */
+    private static final int FLAG_PAGE_SIZE = 20;
+
+    private final FlagSentences sentences;
+
+    HistoryController(FlagSentences sentences) {
+        this.sentences = sentences;
+    }
 
     /**
      * A version in the history.
@@ -52,13 +65,15 @@ class HistoryController {
     String history(@PathVariable String ns, @PathVariable String item,
             @RequestParam(required = false) @Nullable String cursor, Api api, Model model) {
         Catalog catalog = new Catalog(api, ns);
-        ApiCall call = catalog.get(item, "/versions").query("limit", PAGE_SIZE);
+        boolean flags = item.startsWith(FlagSet.ITEM_PREFIX);
+        ApiCall call = catalog.get(item, "/versions").query("limit", flags ? FLAG_PAGE_SIZE : PAGE_SIZE);
         CursorPage<ConfigVersion> page = CursorPage.read(cursor,
                 at -> api.list(call.query("cursor", at), ConfigVersion.class));
         List<Row> rows = page.items().stream()
                 .map(one -> new Row(one, before(one.version(), page.items()).orElse(null))).toList();
         describe(catalog, item, model);
         model.addAttribute("page", page).addAttribute("rows", rows);
+        model.addAttribute("flagChanges", flags ? flagChanges(catalog, item, rows) : new HashMap<>());
         model.addAttribute("here", Address.of(ns, "configs", item, "history"));
         model.addAttribute("newest", rows.stream().filter(Row::hasContent).findFirst().orElse(null));
         KubernetesView.addTo(model, ns, api);
@@ -97,7 +112,7 @@ class HistoryController {
         model.addAttribute("name", item).addAttribute("before", before).addAttribute("after", after);
         model.addAttribute("here", Address.of(ns, "configs", item, "compare").with("from", from).with("to", to));
         model.addAttribute("diff", DiffView.between(before.content(), after.content(), "split".equals(view)));
-        if (!Listing.isLarge(before) && !Listing.isLarge(after)) {
+        if (!item.startsWith(FlagSet.ITEM_PREFIX) && !Listing.isLarge(before) && !Listing.isLarge(after)) {
             ConfigComparison comparison = catalog.compare(item, from, to);
             Slice<ConfigDifference> slice = Slice.of(comparison.differences(), offset, Slice.ROWS);
             Function<PropertyOrigin, Origin> link = origin -> Origin.inVersion(ns, origin);
@@ -105,6 +120,27 @@ class HistoryController {
             model.addAttribute("rows", Difference.of(slice.items(), link, link));
         }
         return "console/catalog/versions";
+    }
+
+    /** Returns what each version changed, unless its predecessor is no longer kept. */
+    private Map<Long, FlagSentences.Summary> flagChanges(Catalog catalog, String item, List<Row> rows) {
+        List<ConfigVersion> all = catalog.versions(item, Catalog.MAX_LISTED);
+        Map<Long, Optional<String>> texts = new HashMap<>();
+        Function<ConfigVersion, Optional<String>> text = one -> one.action() == ConfigVersion.Action.DELETED
+                ? Optional.of("")
+                : texts.computeIfAbsent(one.version(),
+                        version -> Catalog.ifVisible(() -> catalog.version(item, version).content()));
+        Map<Long, FlagSentences.Summary> changes = new HashMap<>();
+        for (Row row : rows) {
+            long version = row.entry.version();
+            Optional<String> before = version == 1
+                    ? Optional.of("")
+                    : all.stream().filter(one -> one.version() < version && one.action() != ConfigVersion.Action.STAGED)
+                            .findFirst().flatMap(text);
+            before.flatMap(old -> text.apply(row.entry).map(now -> sentences.summary(item, old, now)))
+                    .ifPresent(summary -> changes.put(version, summary));
+        }
+        return changes;
     }
 
     private static void describe(Catalog catalog, String item, Model model) {

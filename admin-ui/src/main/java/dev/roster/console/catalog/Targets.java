@@ -2,7 +2,9 @@ package dev.roster.console.catalog;
 
 import dev.roster.api.config.ConfigSummary;
 import dev.roster.api.config.ItemClient;
+import dev.roster.client.flags.FlagSet;
 import dev.roster.console.layout.Environments;
+import dev.roster.routing.RoutingRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +47,11 @@ final class Targets {
                 .list(catalog.get("/configs").query("limit", Catalog.MAX_LISTED), ConfigSummary.class)
                 .items().stream().map(ConfigSummary::name).toList();
         Set<String> names = Set.copyOf(items);
-        return items.stream().map(item -> suggestedBy(item, names::contains).application())
+        return items.stream()
+                .map(item -> item.startsWith(FlagSet.ITEM_PREFIX)
+                        ? item.substring(FlagSet.ITEM_PREFIX.length())
+                        : RoutingRules.serviceOf(item)
+                                .orElseGet(() -> suggestedBy(item, names::contains).application()))
                 .filter(name -> !name.equals(Target.SHARED)).distinct().toList();
     }
 

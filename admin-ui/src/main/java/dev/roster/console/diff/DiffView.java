@@ -8,13 +8,21 @@ package dev.roster.console.diff;
  * @param lines how many differ
  * @param split whether the sides stand beside each other
  * @param shown the rows
+ * @param before the first document
+ * @param after the second document
  */
-public record DiffView(int added, int removed, int lines, boolean split, LineDiff.Shown shown) {
+public record DiffView(int added, int removed, int lines, boolean split, LineDiff.Shown shown, String before,
+        String after) {
+    /** A difference without its documents. */
+    public DiffView(int added, int removed, int lines, boolean split, LineDiff.Shown shown) {
+        this(added, removed, lines, split, shown, "", "");
+    }
+
     /** Compares two documents; one that does not exist is empty. */
     public static DiffView between(String before, String after, boolean split) {
         LineDiff diff = LineDiff.between(before, after);
         return new DiffView(diff.added(), diff.removed(), diff.lines(), split,
-                split ? diff.sideBySide() : diff.unified());
+                split ? diff.sideBySide() : diff.unified(), before, after);
     }
 
     /** Whether the documents are equal. */

@@ -2,12 +2,11 @@ package dev.roster.console.flags;
 
 import dev.roster.client.flags.Flag;
 import dev.roster.client.flags.FlagJson;
+import dev.roster.client.flags.FlagSet;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -15,143 +14,189 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A flag as its form shows it. Rows and percentages cover the usual rules; any other rule is shown as JSON.
+ * A flag as its form shows it. What the user does not change stays as it is written.
  *
- * @param targeting the rule as JSON; empty if the rows and percentages express it
+ * @param flag what is edited
+ * @param percent the position of the slider, if the flag has one
+ * @param discard whether to remove targeting that the form cannot show
  * @param metadata the entries that the form has fields for
  */
-record FlagForm(List<Variant> variants, String defaultVariant, List<Condition> conditions, String targeting,
-        Map<String, String> metadata) {
+record FlagForm(Flag flag, List<Variant> variants, String defaultVariant, List<Group> groups, String percent,
+        boolean discard, Map<String, String> metadata) {
+
+    static final List<String> TYPES = List.of("boolean", "string", "number", "object");
 
     /** Keeps the form within the server's limit on fields. */
-    static final int MAX_ROWS = 50;
+    private static final int MAX_VARIANTS = 50;
 
     /** In the metadata, unless the flag already has it as a field of its own. */
     private static final String DESCRIPTION = "description";
     private static final List<String> METADATA = List.of(DESCRIPTION, "owner", "expires", "permanent");
 
-    /** @param value as JSON */
     record Variant(String name, String value, String percent) {}
 
-    /** Returns the form of a new boolean flag. */
-    static FlagForm blank() {
-        return new FlagForm(List.of(new Variant("on", "true", ""), new Variant("off", "false", "")), "off", List.of(),
-                "",
-                Map.of());
+    /** Returns the flag that a new one of a type starts from. */
+    static Flag template(String type) {
+        String variants = switch (type) {
+            case "string" -> "{'new': '', 'standard': ''}, 'defaultVariant': 'standard'";
+            case "number" -> "{'new': 1, 'standard': 0}, 'defaultVariant': 'standard'";
+            case "object" -> "{'new': {}, 'standard': {}}, 'defaultVariant': 'standard'";
+            default -> "{'on': true, 'off': false}, 'defaultVariant': 'off'";
+        };
+        String set = "{'flags': {'new': {'state': 'ENABLED', 'variants': " + variants + "}}}";
+        return FlagSet.parse(set.replace('\'', '"')).flags().values().iterator().next();
     }
 
     static FlagForm of(Flag flag) {
-        Map<String, @Nullable Object> rule = FlagJson.fields(flag.definition().get("targeting"));
-        List<?> branches = rule.get("if") instanceof List<?> list && !list.isEmpty() ? list : List.of(rule);
-        List<Condition> conditions = IntStream.range(0, Math.min(MAX_ROWS, branches.size() / 2))
-                .mapToObj(i -> Condition.of(branches.get(2 * i), branches.get(2 * i + 1))).toList();
-        Map<String, String> percents = new HashMap<>();
-        if (FlagJson.fields(branches.getLast()).get("fractional") instanceof List<?> shares) {
-            for (Object share : shares) {
-                if (share instanceof List<?> pair && pair.size() == 2) {
-                    percents.put(String.valueOf(pair.getFirst()), String.valueOf(pair.getLast()));
-                }
-            }
-        }
-        FlagForm rows = of(flag, percents, conditions, "");
-        return rows.expresses(rule) ? rows : of(flag, Map.of(), List.of(), FlagJson.pretty(rule));
-    }
-
-    private static FlagForm of(Flag flag, Map<String, String> percents, List<Condition> conditions, String targeting) {
+        Targeting shown = shown(flag);
         List<Variant> variants = new ArrayList<>();
-        FlagJson.fields(flag.definition().get("variants")).forEach(
-                (name, value) -> variants
-                        .add(new Variant(name, FlagJson.compact(value), percents.getOrDefault(name, ""))));
-        Map<String, @Nullable Object> own = new HashMap<>(FlagJson.fields(flag.definition().get("metadata")));
-        own.put(DESCRIPTION, flag.definition().getOrDefault(DESCRIPTION, own.get(DESCRIPTION)));
-        return new FlagForm(variants, Condition.line(flag.defaultVariant()), conditions, targeting,
-                METADATA.stream().collect(Collectors.toMap(name -> name, name -> Condition.line(own.get(name)))));
+        written(flag).forEach((name, value) -> variants.add(new Variant(name, Values.line(value),
+                Values.line(name.equals(shown.fallback()) && shown.percentOf(name) % 100 != 0
+                        ? null
+                        : shown.split().get(name)))));
+        Map<String, @Nullable Object> notes = FlagSentences.notes(flag);
+        return new FlagForm(flag, variants, shown.fallback(), shown.groups(),
+                OnOff.of(flag).map(names -> Integer.toString(shown.percentOf(names.on()))).orElse(""), false,
+                METADATA.stream().collect(Collectors.toMap(name -> name, name -> Values.line(notes.get(name)))));
     }
 
-    private boolean expresses(Object rule) {
-        try {
-            return rule.equals(rule());
-        } catch (FormException e) {
-            return false;
-        }
-    }
-
-    /** Reads a submitted form. Rows without a name or attribute are dropped. */
-    static FlagForm read(Map<String, String> fields) {
+    /** Reads a submitted form. Blank rows are dropped. */
+    static FlagForm read(Flag flag, Map<String, String> fields) {
         UnaryOperator<String> field = name -> fields.getOrDefault(name, "").strip();
-        return new FlagForm(
-                IntStream.rangeClosed(0, MAX_ROWS)
+        return new FlagForm(flag,
+                IntStream.range(0, MAX_VARIANTS)
                         .mapToObj(i -> new Variant(field.apply("variant" + i), field.apply("value" + i),
                                 field.apply("percent" + i)))
-                        .filter(row -> !row.name.isEmpty()).toList(),
+                        .filter(row -> !(row.name + row.value).isEmpty()).toList(),
                 field.apply("defaultVariant"),
-                IntStream.rangeClosed(0, MAX_ROWS)
-                        .mapToObj(i -> new Condition(field.apply("attribute" + i), field.apply("test" + i),
-                                field.apply("operand" + i), field.apply("serve" + i)))
-                        .filter(row -> !row.attribute().isEmpty()).toList(),
-                field.apply("targeting"), METADATA.stream().collect(Collectors.toMap(name -> name, field)));
+                IntStream.range(0, Targeting.MAX_GROUPS).mapToObj(i -> Group.read(fields, i))
+                        .filter(group -> !group.conditions().isEmpty()).toList(),
+                field.apply("percent"), fields.containsKey("discard"),
+                METADATA.stream().collect(Collectors.toMap(name -> name, field)));
+    }
+
+    private static Targeting shown(Flag flag) {
+        return Targeting.of(flag)
+                .orElseGet(() -> new Targeting(List.of(), Map.of(), Values.line(flag.defaultVariant())));
+    }
+
+    private static Map<String, @Nullable Object> written(Flag flag) {
+        return FlagJson.fields(flag.definition().get("variants"));
+    }
+
+    /** Returns whether the form can hold the variants. */
+    public boolean fits() {
+        return flag.variants().size() <= MAX_VARIANTS
+                && flag.variants().keySet().stream().allMatch(name -> name.equals(Values.line(name)));
+    }
+
+    /** Returns whether the flag has targeting that the form cannot show. */
+    public boolean custom() {
+        return Targeting.of(flag).isEmpty();
+    }
+
+    /** Returns the ends of the slider; null if the flag needs the table of variants instead. */
+    public @Nullable OnOff slider() {
+        return custom() || shown(flag).fallback().isEmpty() ? null : OnOff.of(flag).orElse(null);
     }
 
     public List<Variant> variantRows() {
-        return Stream.concat(variants.stream(), Stream.of(new Variant("", "", ""))).limit(MAX_ROWS + 1).toList();
+        return Stream.concat(variants.stream(), Stream.of(new Variant("", "", ""))).limit(MAX_VARIANTS).toList();
     }
 
-    public List<Condition> conditionRows() {
-        return Stream.concat(conditions.stream(), Stream.of(Condition.EMPTY)).limit(MAX_ROWS + 1).toList();
+    public List<Group> groupRows() {
+        return Stream.concat(groups.stream(), Stream.of(Group.EMPTY)).limit(Targeting.MAX_GROUPS).toList();
     }
 
-    /** Returns a flag's definition with this form's changes. Its state and other metadata are kept. */
-    Map<String, @Nullable Object> applyTo(Map<String, @Nullable Object> old) {
-        Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        for (Variant variant : variants) {
-            if (values.put(variant.name, FormException.json(variant.value)) != null) {
-                throw new FormException("flags.flaw.twice", variant.name);
+    /** Returns the flag's definition with this form's changes. */
+    Map<String, @Nullable Object> definition() {
+        Map<String, @Nullable Object> definition = new LinkedHashMap<>(flag.definition());
+        OnOff slider = slider();
+        Map<String, @Nullable Object> values = slider == null ? values() : written(flag);
+        definition.put("variants", values);
+        Targeting old = shown(flag);
+        Targeting wanted = slider == null ? new Targeting(groups, split(), defaultVariant) : slid(slider, old);
+        Stream.concat(groups.stream().map(Group::variant), Stream.of(wanted.fallback()).filter(one -> !one.isEmpty()))
+                .filter(name -> !values.containsKey(name)).findFirst().ifPresent(name -> {
+                    throw new FormException("flags.flaw.variant", name, String.join(", ", values.keySet()));
+                });
+        if (!wanted.equals(old) || discard) {
+            definition.put("defaultVariant", wanted.fallback().isEmpty() ? null : wanted.fallback());
+            if (!custom() || discard) {
+                definition.put("targeting", wanted.toLogic(old));
+                definition.remove("targeting", Map.of());
             }
         }
-        Map<String, @Nullable Object> entries = new LinkedHashMap<>(FlagJson.fields(old.get("metadata")));
-        Map<String, @Nullable Object> flag = new LinkedHashMap<>(old);
+        putMetadata(definition);
+        return definition;
+    }
+
+    private Map<String, @Nullable Object> values() {
+        Map<String, @Nullable Object> values = new LinkedHashMap<>();
+        for (Variant row : variants) {
+            if (row.name.isEmpty() || values.containsKey(row.name)) {
+                throw new FormException("flags.flaw.variant-name", row.value);
+            }
+            Object old = written(flag).get(row.name);
+            values.put(row.name, old != null && Values.line(old).equals(row.value)
+                    ? old
+                    : Values.parse(flag.type(), row.value, row.name));
+        }
+        return values;
+    }
+
+    private void putMetadata(Map<String, @Nullable Object> definition) {
+        Map<String, @Nullable Object> entries = new LinkedHashMap<>(FlagJson.fields(definition.get("metadata")));
         for (String name : METADATA) {
-            Map<String, @Nullable Object> place = name.equals(DESCRIPTION) && old.containsKey(name) ? flag : entries;
+            var place = name.equals(DESCRIPTION) && definition.containsKey(name) ? definition : entries;
             String text = metadata.getOrDefault(name, "");
+            boolean checkbox = name.equals("permanent");
+            if (text.equals(checkbox && Boolean.FALSE.equals(place.get(name)) ? "" : Values.line(place.get(name)))) {
+                continue;
+            }
             if (text.isEmpty()) {
                 place.remove(name);
             } else {
-                place.put(name, name.equals("permanent") ? Boolean.valueOf(text) : text);
+                place.put(name, checkbox ? Boolean.valueOf(text) : text);
             }
+            definition.put("metadata", entries);
+            definition.remove("metadata", Map.of());
         }
-        flag.putIfAbsent("state", "ENABLED");
-        flag.put("variants", values);
-        flag.put("defaultVariant", defaultVariant.isEmpty() ? null : defaultVariant);
-        flag.put("targeting", rule());
-        flag.put("metadata", entries);
-        flag.values().removeIf(Map.of()::equals);
-        return flag;
     }
 
-    private @Nullable Object rule() {
-        List<Object> branches = new ArrayList<>();
-        conditions.forEach(row -> branches.addAll(List.of(row.toRule(), row.variant())));
-        split().ifPresent(branches::add);
-        if (branches.isEmpty()) {
-            return targeting.isEmpty() ? Map.of() : FormException.json(targeting);
+    private Targeting slid(OnOff names, Targeting old) {
+        int on = percentage(percent);
+        if (on == old.percentOf(names.on())) {
+            return new Targeting(groups, old.split(), old.fallback());
         }
-        if (!targeting.isEmpty()) {
-            throw new FormException("flags.flaw.both", "");
+        if (on == 0 || on == 100) {
+            return new Targeting(groups, Map.of(), on == 0 ? names.off() : names.on());
         }
-        return conditions.isEmpty() ? branches.getFirst() : Map.of("if", branches);
+        Map<String, Integer> split = new LinkedHashMap<>();
+        split.put(names.on(), on);
+        split.put(names.off(), 100 - on);
+        return new Targeting(groups, split, old.split().isEmpty() ? names.off() : old.fallback());
     }
 
-    private Optional<Object> split() {
-        List<Variant> shares = variants.stream().filter(row -> !row.percent.isEmpty()).toList();
-        if (shares.isEmpty()) {
-            return Optional.empty();
+    /** The default variant gets the rest, unless it has a percentage of its own. */
+    private Map<String, Integer> split() {
+        Map<String, Integer> split = new LinkedHashMap<>();
+        variants.stream().filter(row -> !row.percent.isEmpty())
+                .forEach(row -> split.put(row.name, percentage(row.percent)));
+        if (!split.isEmpty() && !defaultVariant.isEmpty() && Targeting.sum(split) < 100) {
+            split.putIfAbsent(defaultVariant, 100 - (int) Targeting.sum(split));
         }
-        if (!shares.stream().allMatch(row -> row.percent.matches("\\d{1,3}"))
-                || shares.stream().mapToInt(row -> Integer.parseInt(row.percent)).sum() != 100) {
-            throw new FormException("flags.flaw.percent",
-                    shares.stream().map(Variant::percent).collect(Collectors.joining(" + ")));
+        if (!split.isEmpty() && Targeting.sum(split) != 100) {
+            throw new FormException("flags.flaw.sum",
+                    split.values().stream().map(String::valueOf).collect(Collectors.joining(" + ")));
         }
-        return Optional.of(Map.of("fractional",
-                shares.stream().map(row -> List.of(row.name, Integer.parseInt(row.percent))).toList()));
+        return split;
+    }
+
+    private static int percentage(String text) {
+        if (!text.matches("\\d{1,2}|100")) {
+            throw new FormException("flags.flaw.percent", text);
+        }
+        return Integer.parseInt(text);
     }
 }

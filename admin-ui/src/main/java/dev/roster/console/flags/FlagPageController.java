@@ -1,33 +1,32 @@
 package dev.roster.console.flags;
 
-import dev.roster.api.config.ConfigFormat;
-import dev.roster.api.config.ConfigItem;
-import dev.roster.api.config.GrayRelease;
 import dev.roster.api.flags.FeatureFlag;
 import dev.roster.api.flags.FeatureFlags;
-import dev.roster.api.flags.FlagStateRequest;
+import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.client.flags.Flag;
-import dev.roster.client.flags.FlagDocument;
 import dev.roster.client.flags.FlagJson;
 import dev.roster.client.flags.FlagResult;
 import dev.roster.client.flags.FlagSet;
-import dev.roster.console.editor.ProposedEdits;
+import dev.roster.console.editor.FormEdits;
 import dev.roster.console.gateway.Api;
-import dev.roster.console.gateway.RefusedException;
-import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Moments;
+import dev.roster.console.layout.Shell;
 import dev.roster.console.session.Rights;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.context.MessageSource;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestMapping;
@@ -36,170 +35,127 @@ import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 
-/** One flag: its form, a trial evaluation, and the kill switch. */
+/** One flag: its environments, its form and a trial evaluation. */
 @Controller
 @RequestMapping("/console/ns/{ns}/flags")
 class FlagPageController {
-    private static final String ITEM = "/namespaces/{namespace}/configs/{item}";
-    private static final String NEW_SET = "{\n  \"flags\": {}\n}\n";
-
-    private final MessageSource messages;
+    private final FormEdits edits;
     private final Moments moments;
 
-    FlagPageController(MessageSource messages, Moments moments) {
-        this.messages = messages;
+    FlagPageController(FormEdits edits, Moments moments) {
+        this.edits = edits;
         this.moments = moments;
     }
 
-    /** A version of a set, or version 0 of a new one. */
-    private record Source(String ns, String set, long version, ConfigFormat format, String content) {
-
-        /** @param version null for the current one */
-        static Source read(Api api, String ns, String set, @Nullable Long version) {
-            ApiCall call = ApiCall.get(ITEM + (version == null ? "" : "/versions/" + version), ns,
-                    FlagSet.ITEM_PREFIX + set);
-            return api.find(call.query("secrets", "cipher"), ConfigItem.class, "config-not-found")
-                    .map(item -> new Source(ns, set, item.version(), item.format(), item.content()))
-                    .orElseGet(() -> new Source(ns, set, 0, ConfigFormat.JSON, NEW_SET));
-        }
-
-        String with(@Nullable Object value, String... path) {
-            return FlagDocument.read(content).with(value, path);
-        }
-
-        Flag flag(String key) {
-            Flag flag = FlagSet.parse(content).flags().get(key);
-            if (flag == null) {
-                throw new ResponseStatusException(HttpStatus.NOT_FOUND);
-            }
-            return flag;
-        }
+    @GetMapping("/new")
+    ModelAndView blank(@PathVariable String ns, @RequestParam(defaultValue = "") String set,
+            @RequestParam(defaultValue = "") String type, Rights rights, Api api) {
+        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
+        String name = set.isEmpty() ? usualSet(ns, rights) : set;
+        return page(name, "", FlagForm.of(FlagForm.template(type)),
+                StoredSet.ifVisible(api, rights, ns, name).orElse(null));
     }
 
-    @GetMapping("/new")
-    ModelAndView blank(@PathVariable String ns, Rights rights) {
-        rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
-        return page(FlagSet.SHARED, "", FlagForm.blank());
+    private static String usualSet(String ns, Rights rights) {
+        return rights.in(ns).filter(grant -> grant.kind() == Kind.OWNER).map(Grant::name).filter(Objects::nonNull)
+                .findFirst().orElse(FlagSet.SHARED);
     }
 
     @PostMapping("/new")
-    ModelAndView create(@PathVariable String ns, @RequestParam Map<String, String> fields, Rights rights, Api api) {
+    ModelAndView create(@PathVariable String ns, @RequestParam Map<String, String> fields, Rights rights, Api api,
+            RedirectAttributes redirect) {
         rights.require(Role.EDITOR, ns, Kind.ITEMS, "");
-        String set = fields.getOrDefault("flagSet", "").strip();
+        String name = fields.getOrDefault("flagSet", "").strip();
         String key = fields.getOrDefault("key", "").strip();
-        return submit(page(set, key, FlagForm.read(fields)), key, fields, api, () -> {
-            if (!FlagSet.isName(set) || !FlagSet.isKey(key)) {
-                throw new FormException("flags.flaw.name", FlagSet.isName(set) ? key : set);
+        FlagForm form = FlagForm.read(FlagForm.template(fields.getOrDefault("type", "")), fields);
+        StoredSet set = StoredSet.ifVisible(api, rights, ns, name).orElse(null);
+        Review review = new Review(edits, fields, rights, api, redirect);
+        return submit(() -> page(name, key, form, set), key, form, review, () -> {
+            if (!FlagSet.isName(name) || !FlagSet.isKey(key)) {
+                throw new FormException("flags.flaw.name", FlagSet.isName(name) ? key : name);
             }
-            if (!rights.may(Role.EDITOR, ns, Kind.ITEMS, FlagSet.ITEM_PREFIX + set)) {
-                throw new FormException("flags.flaw.right", FlagSet.ITEM_PREFIX + set);
+            if (set == null || !rights.may(Role.EDITOR, ns, Kind.ITEMS, set.item())) {
+                throw new FormException("flags.flaw.right", FlagSet.ITEM_PREFIX + name);
             }
-            Source source = Source.read(api, ns, set, null);
-            FlagSet existing = FlagSet.parse(source.content);
-            if (!existing.readable()) {
-                throw new FormException("flags.invalid", set);
-            }
-            if (existing.flags().containsKey(key)) {
+            if (set.definitions().flags().containsKey(key)) {
                 throw new FormException("flags.flaw.exists", key);
             }
-            return source;
+            return set;
         });
     }
 
     @GetMapping("/{set}/{key}")
-    ModelAndView show(@PathVariable String ns, @PathVariable String set, @PathVariable("key") String segment, Api api) {
-        String key = FlagSet.fromSegment(segment);
-        Source source = Source.read(api, ns, set, null);
-        return page(source, key, FlagForm.of(source.flag(key)), api);
+    ModelAndView show(@PathVariable String ns, @PathVariable("set") String name, @PathVariable String key,
+            @ModelAttribute(name = "shell", binding = false) Shell shell, Api api) {
+        StoredSet set = StoredSet.read(api, ns, name);
+        return page(set, FlagForm.of(set.flag(FlagSet.fromSegment(key))), shell, api);
     }
 
-    /** Edits the version that the form showed, so that the editor notices and merges what was published since. */
+    /** Edits the current version, so that other flags and the kill switch stay as they were published meanwhile. */
     @PostMapping("/{set}/{key}")
-    ModelAndView edit(@PathVariable String ns, @PathVariable String set, @PathVariable("key") String segment,
-            @RequestParam long base, @RequestParam Map<String, String> fields, Rights rights, Api api) {
-        if (!fields.containsKey("try")) {
-            rights.require(Role.EDITOR, ns, Kind.ITEMS, FlagSet.ITEM_PREFIX + set);
-        }
+    ModelAndView edit(@PathVariable String ns, @PathVariable("set") String name, @PathVariable("key") String segment,
+            @RequestParam Map<String, String> fields, @ModelAttribute(name = "shell", binding = false) Shell shell,
+            Api api, RedirectAttributes redirect) {
         String key = FlagSet.fromSegment(segment);
-        Source source = Source.read(api, ns, set, base);
-        return fields.containsKey("remove")
-                ? review(source, source.with(null, "flags", source.flag(key).key()),
-                        "Remove flag " + key, api)
-                : submit(page(source, key, FlagForm.read(fields), api), key, fields, api, () -> source);
+        StoredSet set = StoredSet.read(api, ns, name);
+        Flag flag = set.flag(key);
+        FlagForm form = FlagForm.read(flag, fields);
+        Review review = new Review(edits, fields, shell.rights(), api, redirect);
+        if (review.isOutdated(flag.definition())) {
+            boolean sameFields = fields.containsKey("percent") == (form.slider() != null)
+                    && fields.containsKey("serve0") != form.custom();
+            return new FormException("flags.flaw.changed", key)
+                    .showOn(page(set, sameFields ? form : FlagForm.of(flag), shell, api), HttpStatus.CONFLICT);
+        }
+        return fields.containsKey("remove") && !review.staysOnForm()
+                ? review.proceed(set, key, set.with(null, "flags", key), "Remove flag " + key, set.page(key))
+                : submit(() -> page(set, form, shell, api), key, form, review, () -> set);
     }
 
-    /** Where review is required, continues in the editor, which also offers admins an emergency publication. */
-    @PostMapping("/{set}/{key}/state")
-    ModelAndView setState(@PathVariable String ns, @PathVariable String set, @PathVariable("key") String segment,
-            @RequestParam boolean enabled, Api api, RedirectAttributes redirect) {
-        String key = FlagSet.fromSegment(segment);
-        try {
-            api.tell(ApiCall.put("/namespaces/{namespace}/flag-sets/{set}/flags/{flag}/state", ns, set, segment)
-                    .body(new FlagStateRequest(enabled, null)));
-        } catch (RefusedException e) {
-            if (!e.is("review-required")) {
-                throw e;
-            }
-            Source source = Source.read(api, ns, set, null);
-            String state = enabled ? "ENABLED" : "DISABLED";
-            return review(source, source.with(state, "flags", source.flag(key).key(), "state"),
-                    (enabled ? "Enable flag " : "Disable flag ") + key, api);
-        }
-        if (enabled && api.list(ApiCall.get(ITEM + "/gray-releases", ns, FlagSet.ITEM_PREFIX + set), GrayRelease.class)
-                .items().stream().anyMatch(one -> one.status() == GrayRelease.Status.RUNNING)) {
-            Flash.done(redirect, "changes.staged");
-            return new ModelAndView("redirect:/console/ns/{ns}/changes");
-        }
-        Flash.done(redirect, enabled ? "flags.enabled.done" : "flags.disabled.done", key);
-        return new ModelAndView("redirect:/console/ns/{ns}/flags/{set}/{key}");
-    }
-
-    private ModelAndView submit(ModelAndView page, String key, Map<String, String> fields, Api api,
-            Supplier<Source> origin) {
-        String context = fields.getOrDefault("context", "{}");
-        page.addObject("context", context);
-        if (fields.containsKey("more")) {
-            return page;
+    private ModelAndView submit(Supplier<ModelAndView> page, String key, FlagForm form, Review review,
+            Supplier<StoredSet> origin) {
+        String context = review.fields().getOrDefault("context", "");
+        Supplier<ModelAndView> again = () -> page.get().addObject("context", context);
+        if (review.staysOnForm()) {
+            return again.get();
         }
         try {
-            Source source = origin.get();
-            Flag old = FlagSet.parse(source.content).flags().get(key);
-            Object definition = FlagForm.read(fields).applyTo(FlagJson.fields(old == null ? null : old.definition()));
-            String content = source.with(definition, "flags", key);
-            FlagSet edited = FlagSet.parse(content);
-            if (!edited.problems().isEmpty()) {
-                throw new FormException("flags.flaw.invalid", edited.problems().getFirst());
+            StoredSet set = origin.get();
+            String text = set.withFlag(key, form.definition());
+            Flag edited = Objects.requireNonNull(Review.validated(text).flags().get(key));
+            if (review.fields().containsKey("try")) {
+                FlagResult result = edited.evaluate(FlagJson.fields(FormException.json(context))::get, moments::now);
+                return again.get().addObject("result", result).addObject("resultValue", Values.line(result.value()));
             }
-            if (!fields.containsKey("try")) {
-                return review(source, content, (old == null ? "Add flag " : "Change flag ") + key, api);
-            }
-            FlagResult result = Objects.requireNonNull(edited.flags().get(key))
-                    .evaluate(FlagJson.fields(FormException.json(context))::get, moments::now);
-            return page.addObject("result", result).addObject("resultValue", FlagJson.compact(result.value()));
+            return set.definitions().flags().containsKey(key)
+                    ? review.proceed(set, key, text, "Change flag " + key, set.page(key))
+                    : review.proceed(set, key, text, "Add flag " + key, Address.of(set.ns(), "flags", "new").path());
         } catch (FormException e) {
-            page.setStatus(HttpStatus.BAD_REQUEST);
-            return page.addObject("flaw", e);
+            return e.showOn(again.get(), HttpStatus.BAD_REQUEST);
         }
     }
 
-    private ModelAndView review(Source source, String content, String comment, Api api) {
-        return ProposedEdits.review(api, source.ns, FlagSet.ITEM_PREFIX + source.set, source.version, source.format,
-                content, comment,
-                messages);
-    }
-
-    private static ModelAndView page(Source source, String key, FlagForm form, Api api) {
-        boolean tooLarge = source.flag(key).variants().size() > FlagForm.MAX_ROWS;
-        FeatureFlag flag = api.ask(ApiCall.get("/namespaces/{namespace}/flags", source.ns).query("set", source.set)
+    private static ModelAndView page(StoredSet set, FlagForm form, Shell shell, Api api) {
+        String key = form.flag().key();
+        Rights rights = shell.rights();
+        FeatureFlag flag = api.ask(ApiCall.get("/namespaces/{namespace}/flags", set.ns()).query("set", set.name())
                 .query("q", key).query("limit", FlagSet.MAX_FLAGS), FeatureFlags.class).items().stream()
                 .filter(one -> one.key().equals(key)).findFirst()
                 .orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
-        return page(source.set, key, form).addObject("flag", flag).addObject("base", source.version)
-                .addObject("tooLarge", tooLarge);
+        List<Switch> switches = Switch.environments(set.ns(), shell).stream()
+                .flatMap(ns -> ns.equals(set.ns())
+                        ? Stream.of(set)
+                        : StoredSet.ifVisible(api, rights, ns, set.name()).stream())
+                .map(there -> Switch.of(there, key, rights)).toList();
+        return page(set.name(), key, form, set).addObject("flag", flag).addObject("switches", switches)
+                .addObject("own", Switch.of(set, key, rights)).addAllObjects(set.pending(api))
+                .addObject("stamp", StoredSet.stamp(form.flag().definition()));
     }
 
-    private static ModelAndView page(String set, String key, FlagForm form) {
-        return new ModelAndView("console/flags/flag", Map.of("flagSet", set, "key", key, "form", form, "tests",
-                Condition.TESTS, "prefix", FlagSet.ITEM_PREFIX, "context", "{\"targetingKey\": \"42\"}"));
+    private static ModelAndView page(String name, String key, FlagForm form, @Nullable StoredSet set) {
+        return new ModelAndView("console/flags/flag", Map.of("flagSet", name, "key", key, "form", form, "tests",
+                Condition.TESTS, "types", Condition.TYPES, "flagTypes", FlagForm.TYPES, "prefix", FlagSet.ITEM_PREFIX,
+                "segments", set == null ? Set.of() : set.definitions().segments().keySet(), "context",
+                "{\"targetingKey\": \"42\"}"));
     }
 }

@@ -1,4 +1,4 @@
-/** The list of feature flags and the form of one flag. Edits are published through the configuration editor. */
+/** Feature flags and segments: their sentences, lists, forms and switches. */
 @NullMarked
 package dev.roster.console.flags;
 

@@ -3,6 +3,8 @@ package dev.roster.console.search;
 import dev.roster.api.config.ConfigHit;
 import dev.roster.api.overview.HitCount;
 import dev.roster.api.overview.SearchResult;
+import dev.roster.console.flags.FlagHits;
+import dev.roster.console.gateway.Api;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -14,15 +16,42 @@ import java.util.regex.Pattern;
  *
  * @param kind the one of {@link #KINDS} that is shown, by pages; else the first hits of each
  * @param cursor from where documents are read, if there are too many for one answer
+ * @param flags the flags of all pages
  */
-record Search(String text, String kind, String namespace, int offset, String cursor, SearchResult result) {
-    static final List<String> KINDS = List.of("services", "items", "properties", "instances");
+record Search(String text, String kind, String namespace, int offset, String cursor, SearchResult result,
+        List<FlagHits.Hit> flags) {
+    static final List<String> KINDS = List.of("services", "flags", "items", "properties", "instances");
 
     /** A text, cut where the search has found something. */
     record Marked(String before, String hit, String after) {}
 
     static int rows(String kind) {
         return kind.isEmpty() ? 20 : 100;
+    }
+
+    public List<FlagHits.Hit> listedFlags() {
+        return flags.stream().skip(offset).limit(rows(kind)).toList();
+    }
+
+    /**
+     * Adds flags. They replace their properties only if all properties are known, or counts and pages would be wrong.
+     *
+     * @param found the properties from the first one on
+     */
+    Search withFlags(List<ConfigHit> found, int rows, Api api) {
+        FlagHits hits = FlagHits.of(found, api);
+        if (found.size() < count("properties")) {
+            return new Search(text, kind, namespace, offset, cursor, result, hits.flags());
+        }
+        List<HitCount> counts = result.counts().stream()
+                .map(old -> new HitCount(old.namespace(), old.services(), old.instances(), old.items(),
+                        (int) hits.others().stream().filter(hit -> hit.namespace().equals(old.namespace())).count()))
+                .toList();
+        return new Search(text, kind, namespace, offset, cursor,
+                new SearchResult(result.revision(), counts, result.services(), result.instances(), result.items(),
+                        hits.others().stream().skip(offset).limit(rows).toList(), result.searchedItems(),
+                        result.nextCursor()),
+                hits.flags());
     }
 
     public List<String> kinds() {
@@ -41,7 +70,8 @@ record Search(String text, String kind, String namespace, int offset, String cur
             case "items" -> counts.items();
             case "properties" -> counts.properties();
             case "instances" -> counts.instances();
-            default -> counts.services() + counts.items() + counts.properties() + counts.instances();
+            case "flags" -> (int) flags.stream().filter(hit -> hit.namespace().equals(counts.namespace())).count();
+            default -> KINDS.stream().mapToInt(each -> count(counts, each)).sum();
         };
     }
 

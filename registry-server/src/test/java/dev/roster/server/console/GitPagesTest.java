@@ -107,4 +107,27 @@ class GitPagesTest extends ChangesTest {
 
         assertThat(host.read("orders.yml")).isEqualTo("a: 2\n");
     }
+
+    @Test
+    void theFlagFormPushesACommit() {
+        follow("COMMIT");
+        open("/flags/new?set=orders");
+        push("Review change…", Map.of("key", "cart", "percent", "10"));
+
+        push("Publish");
+
+        assertThat(shown(".sentence")).isEqualTo("On for 10 % of users");
+        assertThat(host.read("roster.flags.orders.json")).contains("fractional");
+    }
+
+    @Test
+    void theFlagFormOffersTheTextToCommit() {
+        follow("REFUSE");
+        open("/flags/new?set=orders");
+
+        push("Review change…", Map.of("key", "cart", "percent", "10"));
+
+        assertThat(shown("main")).contains("On for 10 % of users", "must commit it there", "Text to commit");
+        assertThat(browser.page().select("#go button")).isEmpty();
+    }
 }

@@ -56,7 +56,7 @@ class EveryPageIT {
     /** What every namespace has, however empty it is. */
     private static final List<String> LISTS = List.of("", "/services", "/dependencies", "/maintenance", "/configs",
             "/effective",
-            "/flags", "/flags/new",
+            "/flags", "/flags/new", "/flags?set=orders", "/flags/orders/_segment",
             "/compare", "/changes", "/emergencies", "/rules", "/git", "/git/settings", "/coordination", "/keys",
             "/access", "/applications");
 

@@ -160,6 +160,8 @@ class FeatureFlagsIT {
         }
         server.client().configs().create("roster.flags.many",
                 new PublishRequest(ConfigFormat.JSON, FlagJson.compact(Map.of("flags", many)), null));
+        server.client().api().tell(ApiCall.put("/namespaces/default-prod/configs/" + ITEM)
+                .body(new PublishRequest(ConfigFormat.JSON, flags.replace("255", "55"), null)));
         try (Chromium chromium = new Chromium(); ConsoleBrowser console = chromium.window(server.address(), true)) {
             console.signIn("admin", server.adminPassword());
             Page page = console.page();
@@ -172,12 +174,39 @@ class FeatureFlagsIT {
             page.keyboard().press("Enter");
             page.locator("#flaw").waitFor();
             TemporaryLogLevelIT.check(console, "flags-flaw");
-            page.fill("[name=percent0]", "100");
-            page.keyboard().press("Enter");
-            page.locator("button[formaction*='/submit']").first().waitFor();
-            console.screenshot("flags-review");
-            page.locator("button[formaction*='/submit']").first().click();
-            SOON.until(() -> server.client().configs().adoption(ITEM).version() == 2);
+
+            console.open("/console/ns/default/flags/new?set=flagged");
+            page.fill("[name=key]", "cart");
+            page.getByText("Add a group of users").press("Enter");
+            page.fill("[name=attribute0-0]", "plan");
+            page.fill("[name=operand0-0]", "beta");
+            page.getByText("Add a condition").press("Enter");
+            page.selectOption("[name=test0-1]", "not-segment:staff");
+            page.locator("#slider").press("PageUp");
+            page.locator("#percent").press("Enter");
+            page.locator("#go-PUBLISH").waitFor();
+            TemporaryLogLevelIT.check(console, "flags-review");
+            page.locator("#go-PUBLISH").press("Enter");
+            assertThat(page.locator("[aria-current] > .sentence").innerText())
+                    .isEqualTo("On for (plan beta and users outside segment staff) and 10 % of others");
+            TemporaryLogLevelIT.check(console, "flags-published");
+
+            for (String path : List.of("ns/default/flags?set=flagged",
+                    "ns/default/flags/flagged/_segment?segment=staff",
+                    "ns/default/configs/" + ITEM + "/history", "search?q=beta",
+                    "ns/default/compare?application=flagged&to=default-prod")) {
+                console.open("/console/" + path);
+                TemporaryLogLevelIT.check(console, "flags-" + path.replaceAll("\\W", "-"));
+            }
+            server.client().api().tell(ApiCall.put("/namespaces/default/publish-rules").replacing(0)
+                    .body(Map.of("reviewRequired", true)));
+            console.open("/console/ns/default/flags/flagged/cart");
+            page.locator("[role=switch]").press("Space");
+            page.locator("#kill").waitFor();
+            TemporaryLogLevelIT.check(console, "flags-kill");
+            console.open("/console/ns/default/editor");
+            assertThat(page.evaluate("Object.keys(sessionStorage).filter(key => key.includes('draft')).length"))
+                    .isEqualTo(0);
         }
     }
 

@@ -1,0 +1,52 @@
+package dev.roster.console.flags;
+
+import dev.roster.api.security.Grant.Kind;
+import dev.roster.api.security.Role;
+import dev.roster.client.flags.Flag;
+import dev.roster.console.layout.Environments;
+import dev.roster.console.layout.Shell;
+import dev.roster.console.session.Rights;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A flag in one environment.
+ *
+ * @param flag null if the environment lacks it, or the user may not read it there
+ * @param page null if the user may not read it there
+ */
+record Switch(String ns, @Nullable Flag flag, @Nullable String page, boolean edits, boolean onCall) {
+    private static final int MAX_OTHER_ENVIRONMENTS = 5;
+
+    /** Returns a namespace and the other stages of it whose configuration the user can see, in order. */
+    static List<String> environments(String ns, Shell shell) {
+        return Environments.inOrder(Stream.concat(Stream.of(ns), Environments.family(ns, shell.namespaces()).stream()
+                .filter(other -> !other.equals(ns) && shell.rights().maySome(Role.READER, other, Kind.ITEMS))
+                .limit(MAX_OTHER_ENVIRONMENTS)).toList());
+    }
+
+    static Switch of(StoredSet set, String key, Rights rights) {
+        return new Switch(set.ns(), set.definitions().flags().get(key), set.page(key),
+                rights.may(Role.EDITOR, set.ns(), Kind.ITEMS, set.item()),
+                rights.in(set.ns()).anyMatch(grant -> grant.kind() == Kind.ON_CALL
+                        && (grant.name() == null || set.name().equals(grant.name()))));
+    }
+
+    static Switch hidden(String ns) {
+        return new Switch(ns, null, null, false, false);
+    }
+
+    /** Returns whether enabling alone turns it on for no user. */
+    public boolean alwaysOff() {
+        return flag != null && OnOff.ifAlwaysOff(flag).isPresent();
+    }
+
+    public boolean on() {
+        return flag != null && flag.enabled() && !alwaysOff();
+    }
+
+    public boolean movable() {
+        return edits || (onCall && on());
+    }
+}
