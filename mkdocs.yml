@@ -142,6 +142,7 @@ nav:
       - internals/code-map.md
       - internals/store.md
       - internals/replication.md
+      - internals/activity.md
       - internals/faults.md
       - internals/performance.md
       - internals/decisions.md

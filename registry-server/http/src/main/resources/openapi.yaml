@@ -1966,7 +1966,7 @@ paths:
     post:
       operationId: undoConfigs
       tags: [configuration]
-      summary: Revert a change set, or restore to a time
+      summary: Revert a change set or a version, or restore to a time
       description: |
         One atomic change over configuration, flags and routing. A revert keeps later edits to other properties. Current secrets and
         disabled flags stay as they are, unless the request says otherwise. Where review is required, it requests the review of a
@@ -4220,6 +4220,9 @@ paths:
         - {name: offset, in: query, description: 'Namespaces to skip', schema: {type: integer, format: int32, minimum: 0, default: 0}}
         - {name: limit, in: query, description: 'Maximum namespaces to list', schema: {type: integer, format: int32, minimum: 0, maximum: 1000, default: 100}}
         - {name: findings, in: query, description: 'Maximum findings to list', schema: {type: integer, format: int32, minimum: 0, maximum: 200, default: 50}}
+        - {name: applications, in: query, description: 'Maximum applications; 0 leaves the list out', schema: {type: integer, format: int32, minimum: 0, maximum: 200, default: 0}}
+        - {name: applicationContains, in: query, description: 'Text that their names must contain', schema: {type: string}}
+        - {name: applicationOffset, in: query, description: 'Applications to skip', schema: {type: integer, format: int32, minimum: 0, default: 0}}
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
       responses:
@@ -4234,13 +4237,13 @@ paths:
                 total: 1
                 inNeed: 1
                 counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, expiringTokens: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0}
                 findings:
                   - {namespace: production, name: orders, concern: {kind: down, instances: 1, total: 3, detail: '', shared: [], text: 1 of 3 instances is down}}
                 namespaces:
                   - name: production
                     counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, expiringTokens: 0}
+                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0}
                     servicesDown: 1
                     requiredApprovals: 2
         '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -4262,6 +4265,7 @@ paths:
         - $ref: '#/components/parameters/namespace'
         - {name: owner, in: query, description: 'Only services and items of this owner, changes of those items, and change sets and locks of the user of this name', schema: {type: string, maxLength: 200}}
         - {name: limit, in: query, description: 'Maximum entries of each list', schema: {type: integer, format: int32, minimum: 0, maximum: 200, default: 20}}
+        - {name: application, in: query, description: 'Only what belongs to this application, with its status', schema: {type: string}}
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
       responses:
@@ -4275,7 +4279,7 @@ paths:
                 namespace: default
                 revision: 42
                 counts: {services: 302, servicesInNeed: 0, instances: 1556, healthyInstances: 1555, items: 84, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0, expiringTokens: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0}
                 services: []
                 items: []
                 changeSets: []
@@ -4284,6 +4288,76 @@ paths:
                 locks: []
                 maintenance: [{host: 10.20.4.17, reason: new disk, by: platform-oncall, at: '2026-01-31T12:00:00Z'}]
                 owners: {values: 0, most: []}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/activity:
+    get:
+      operationId: listActivity
+      tags: [overview]
+      summary: List the timeline of a namespace or an application
+      description: |
+        Configuration, flags, routing, deployments and instances that the caller may read, and the log levels of services that
+        it may edit. That of an application includes shared items, and the changes of the services that it calls. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: application, in: query, description: 'Only what can reach this application', schema: {type: string}}
+        - {name: topics, in: query, description: 'Some of configuration, flags, routing, deployments, instances and log_levels, with commas', schema: {type: string}}
+        - {name: contains, in: query, description: 'Text that the name of the item or service must contain', schema: {type: string}}
+        - {name: since, in: query, description: 'The oldest time', schema: {type: string, format: date-time}}
+        - {name: until, in: query, description: 'The newest time', schema: {type: string, format: date-time}}
+        - {name: details, in: query, description: 'Whether versions come with their effect and change set', schema: {type: boolean, default: true}}
+        - {name: limit, in: query, description: 'Maximum entries; at most 100 with details', schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 20}}
+        - {name: cursor, in: query, description: 'The nextCursor of the previous page', schema: {type: string}}
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: A page of the timeline
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Activity'}
+              example:
+                revision: 42
+                instancesSince: '2026-01-30T08:00:00Z'
+                entries:
+                  - at: '2026-01-31T12:00:00Z'
+                    topic: deployments
+                    namespace: shop
+                    name: orders
+                    canary: {kind: canary, name: orders, version: '2.0', status: promoted, since: '2026-01-31T12:00:00Z'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/services/{service}/requests:
+    get:
+      operationId: getServiceRequests
+      tags: [overview]
+      summary: Get the requests of a service in the last 24 hours
+      description: As its instances or its callers report them. Members keep them in memory. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: Requests, errors and latency
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RequestCharts'}
+              example:
+                day: {start: '2026-01-30T12:10:00Z', resolution: PT10M, points: [{calls: 6000, errors: 3, p95Millis: 16.0}]}
+                hour: {start: '2026-01-31T11:01:00Z', resolution: PT1M, points: [{calls: 600, errors: 0, p95Millis: 16.0}]}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -9969,6 +10043,9 @@ components:
         owners: {$ref: '#/components/schemas/ValueCounts'}
         ineffectiveItems: {type: array, items: {$ref: '#/components/schemas/AdoptionSummary'}, description: 'Items without errors of which a client reports a property that is not known to be in effect, first the untried ones'}
         regressions: {type: array, items: {$ref: '#/components/schemas/ChangeRegression'}, description: 'Publications after which requests began to fail, the newest first'}
+        failures: {type: array, items: {$ref: '#/components/schemas/RequestFailure'}, description: 'Services whose requests fail, the worst first; absent from an older server'}
+        rollbacks: {type: array, items: {$ref: '#/components/schemas/RolloutEvent'}, description: 'Rollouts that the analysis has rolled back within a day; absent from an older server'}
+        application: {$ref: '#/components/schemas/ApplicationStatus', description: 'The one that was asked for; absent if none was, or if the namespace has nothing of it'}
         tokens: {type: array, items: {$ref: '#/components/schemas/ExpiringToken'}, description: 'Tokens that are in use and about to expire, the next first'}
     ExpiringToken:
       type: object
@@ -9991,9 +10068,10 @@ components:
         space:
           description: Only if the store is 80 % full, or the disk nearly full. Lists the three largest that the caller may read
           $ref: '#/components/schemas/ClusterSpace'
+        applications: {$ref: '#/components/schemas/ApplicationListing', description: 'Absent unless they were asked for'}
     Finding:
       type: object
-      description: Something that needs attention. It has exactly one of concern, item, changeSet, lock, regression and token.
+      description: Something that needs attention. It has one of concern, item, changeSet, lock, regression, failure, rollback and token; a failure may also have a regression.
       required: [namespace, name]
       properties:
         namespace: {type: string, description: 'Its namespace'}
@@ -10004,6 +10082,8 @@ components:
         lock: {$ref: '#/components/schemas/ClaimSummary'}
         originalName: {type: string, description: 'The service''s name in another protocol, absent unless it differs'}
         regression: {$ref: '#/components/schemas/ChangeRegression'}
+        failure: {$ref: '#/components/schemas/RequestFailure', description: 'A service whose requests fail'}
+        rollback: {$ref: '#/components/schemas/RolloutEvent', description: 'A rollout that the analysis has rolled back'}
         token: {$ref: '#/components/schemas/ExpiringToken'}
     NamespaceStatus:
       type: object
@@ -10015,7 +10095,7 @@ components:
         requiredApprovals: {type: integer, format: int32, description: 'Approvals that a publication needs, 0 for none; absent if the caller may read no items'}
     OverviewCounts:
       type: object
-      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions, expiringTokens]
+      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions, failingServices, rollbacks, expiringTokens]
       properties:
         services: {type: integer, format: int32, description: 'All services'}
         servicesInNeed: {type: integer, format: int32, description: 'Services that need attention'}
@@ -10031,8 +10111,113 @@ components:
         hostsInMaintenance: {type: integer, format: int32, description: 'Hosts that are in maintenance, whichever owner was asked for'}
         ineffectiveItems: {type: integer, format: int32, description: 'Items without errors of which a client reports a property that is not known to be in effect'}
         untriedItems: {type: integer, format: int32, description: 'Those of them for which a client waits for a restart, or overrides a property that the version changed'}
-        regressions: {type: integer, format: int32, description: 'Publications after which requests began to fail'}
+        regressions: {type: integer, format: int32, description: 'Publications after which requests began to fail, except those of the failing services'}
+        failingServices: {type: integer, format: int32, description: 'Services whose requests fail'}
+        rollbacks: {type: integer, format: int32, description: 'Rollouts that the analysis has rolled back within a day'}
         expiringTokens: {type: integer, format: int32, description: 'Applications that use a token that is about to expire'}
+    Activity:
+      type: object
+      description: 'A page of the timeline'
+      required: [revision, instancesSince, entries]
+      properties:
+        revision: {type: integer, format: int64, description: 'The store revision that this shows at least'}
+        instancesSince: {type: string, format: date-time, description: 'Since when the responding member knows of deployments, instances and log levels'}
+        entries: {type: array, items: {$ref: '#/components/schemas/ActivityEntry'}, description: 'The newest first'}
+        nextCursor: {type: string, description: 'For older entries; absent if there are none'}
+    ActivityEntry:
+      type: object
+      description: 'A change in the timeline. It has one of change, canary and log level'
+      required: [at, topic, namespace, name]
+      properties:
+        at: {type: string, format: date-time, description: 'When'}
+        topic: {type: string, description: '`configuration`, `flags`, `routing`, `deployments`, `instances` or `log_levels`; later servers may have more'}
+        namespace: {type: string, description: 'That of the item or service'}
+        name: {type: string, description: 'The item, service or host'}
+        relation: {type: string, description: 'To the application that was asked for: `own`, `shared` or `dependency`; else absent'}
+        change: {$ref: '#/components/schemas/RecentChange', description: 'A version, an event of a gray release, maintenance, or a change of instances'}
+        canary: {$ref: '#/components/schemas/RolloutEvent', description: 'The current step or the end of a canary'}
+        logLevel: {$ref: '#/components/schemas/TemporaryLogLevel', description: 'A temporary log level, as it was set'}
+        changeSet: {$ref: '#/components/schemas/ChangeSetSummary', description: 'The change set that published the version, if the caller may read it'}
+        effect: {$ref: '#/components/schemas/VersionEffect', description: 'What the version has changed; absent if that is no longer known'}
+    VersionEffect:
+      type: object
+      description: 'What a version has changed in its item'
+      required: [count, values]
+      properties:
+        previousVersion: {type: integer, format: int64, description: 'The version that it replaced; absent if there was none'}
+        count: {type: integer, format: int32, description: 'How many properties differ; 0 also if the documents are too large, or have no properties'}
+        values: {type: array, items: {$ref: '#/components/schemas/ChangedValue'}, description: 'The first of them'}
+        flagsBefore: {type: string, description: 'The previous document of a flag set; absent for other items, and in a large response'}
+        flagsAfter: {type: string, description: 'Its new document, likewise'}
+    ChangedValue:
+      type: object
+      description: 'A property that a version has changed. Secrets are masked, and long values are cut off'
+      required: [name]
+      properties:
+        name: {type: string, description: 'The property'}
+        before: {type: string, description: 'Absent if it was added'}
+        after: {type: string, description: 'Absent if it was removed'}
+    RolloutEvent:
+      type: object
+      description: 'Where a gray release or a canary stands'
+      required: [kind, name, version, status, since]
+      properties:
+        kind: {type: string, description: '`gray_release` or `canary`'}
+        name: {type: string, description: 'Of the item or the service'}
+        version: {type: string, description: 'Of the item or the code'}
+        status: {type: string, description: '`running`, `promoted`, `aborted` by a user, or `rolled_back` by the analysis'}
+        since: {type: string, format: date-time, description: 'When the step began or the rollout ended'}
+        by: {type: string, description: 'The user who caused that; absent if it was automatic'}
+        cause: {type: string, description: 'Why it was rolled back, in English; absent if that is not known'}
+    RequestFailure:
+      type: object
+      description: 'A service whose requests fail'
+      required: [service, since, errorPercent, undone]
+      properties:
+        service: {type: string, description: 'Its name'}
+        since: {type: string, format: date-time, description: 'When the first failures were reported'}
+        errorPercent: {type: number, format: double, description: 'The share of its latest requests that have failed'}
+        errorPercentBefore: {type: number, format: double, description: 'The share before; absent if it had no requests'}
+        lastChange: {$ref: '#/components/schemas/ActivityEntry', description: 'The last change that reached it or a dependency shortly before, which need not be the cause; absent if there is none, or if the caller may not read it'}
+        undone: {type: boolean, description: 'Whether that change has been undone since'}
+    RequestCharts:
+      type: object
+      description: 'The requests that a service has served, as its instances or its callers report them'
+      required: [day, hour]
+      properties:
+        day: {$ref: '#/components/schemas/RequestChart', description: 'The last 24 hours'}
+        hour: {$ref: '#/components/schemas/RequestChart', description: 'The last hour, in more detail'}
+    RequestChart:
+      type: object
+      description: 'The requests of a service over time'
+      required: [start, resolution, points]
+      properties:
+        start: {type: string, format: date-time, description: 'The beginning of the first point'}
+        resolution: {type: string, format: duration, description: 'The length of a point; the last one is still filling'}
+        points: {type: array, items: {$ref: '#/components/schemas/CallSummary'}, description: 'Oldest first; one without calls is a gap, for which no requests are known'}
+    ApplicationListing:
+      type: object
+      description: 'A page of the applications of all namespaces'
+      required: [total, offset, statuses]
+      properties:
+        total: {type: integer, format: int32, description: 'How many names match the query'}
+        offset: {type: integer, format: int32, description: 'How many of them are on earlier pages'}
+        statuses: {type: array, items: {$ref: '#/components/schemas/ApplicationStatus'}, description: 'For each name, the worst first, one for each of at most 20 namespaces that have it'}
+    ApplicationStatus:
+      type: object
+      description: 'An application in one namespace, as far as the caller may read it'
+      required: [name, namespace, health, instances, healthyInstances, versions, pendingChanges, items]
+      properties:
+        name: {type: string, description: 'That of its service and its configuration'}
+        originalName: {type: string, description: 'Its name in another protocol, absent unless it differs'}
+        namespace: {type: string, description: 'The namespace'}
+        health: {type: string, description: '`failing` requests, instances that are `down`, another finding (`warning`), `up` without findings, or `none` without an instance that takes traffic'}
+        instances: {type: integer, format: int32, description: 'How many are registered'}
+        healthyInstances: {type: integer, format: int32, description: 'How many of them take traffic'}
+        versions: {type: array, items: {type: string}, description: 'Of their code, the most frequent first'}
+        errorPercent: {type: number, format: double, description: 'The share of its latest requests that have failed; absent if none were reported'}
+        pendingChanges: {type: integer, format: int32, description: 'Its change sets that wait, and its rollouts that run'}
+        items: {type: array, items: {type: string}, description: 'The first of its own items'}
     RecentChanges:
       type: object
       required: [revision, instancesSince, changes]
@@ -10345,7 +10530,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        changeSet: {type: integer, format: int64, description: The change set to revert; either this or `at`}
+        changeSet: {type: integer, format: int64, description: 'The change set to revert; either this, `item` or `at`'}
         at: {type: string, format: date-time, description: The time to restore}
         application: {type: string, description: 'With `at`: the application to restore; left out for the whole namespace'}
         preview: {type: boolean, default: false}
@@ -10355,6 +10540,8 @@ components:
         enableFlags: {type: boolean, default: false, description: Whether flags that are disabled now may be enabled}
         comment: {type: string, maxLength: 500}
         emergency: {type: string, minLength: 1, maxLength: 200, description: Why it cannot wait for review; for admins and users who are on call}
+        item: {type: string, description: 'The item of which one version is reverted'}
+        version: {type: integer, format: int64, description: 'With `item`: that version'}
     UndoResolution: {type: string, enum: [keep, overwrite], description: '`overwrite` loses later edits; other conflicts stay as they are'}
     UndoReason: {type: string, enum: [changed_again, history_pruned, gray_release, secret, disabled_flag]}
     UndoNote:

@@ -5,10 +5,12 @@ import dev.roster.api.config.ChangeSet;
 import dev.roster.api.coordination.ClaimSummary;
 import dev.roster.api.registry.ServiceConcern;
 import dev.roster.api.rollout.ChangeRegression;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that needs attention. Exactly one of concern, item, change set, lock, regression and token is set.
+ * Something that needs attention. One of concern, item, change set, lock, regression, failure, rollback and token is set; a
+ * failure may also have a regression.
  *
  * @param namespace its namespace
  * @param name the name of the service, item, lock or application, or the title of the change set
@@ -18,23 +20,18 @@ import org.jspecify.annotations.Nullable;
  * @param lock a lock that has been held for long while others wait
  * @param originalName the service's name in another protocol, null unless it differs
  * @param regression a publication after which requests began to fail
+ * @param failure a service whose requests fail
+ * @param rollback a rollout that the analysis has rolled back
  * @param token a token that is in use and about to expire
  */
 public record Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
         @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock, @Nullable String originalName,
-        @Nullable ChangeRegression regression, @Nullable ExpiringToken token) {
-
-    /** Creates one that is not about a token. */
-    public Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
-            @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock, @Nullable String originalName,
-            @Nullable ChangeRegression regression) {
-        this(namespace, name, concern, item, changeSet, lock, originalName, regression, null);
-    }
+        @Nullable ChangeRegression regression, @Nullable RequestFailure failure, @Nullable RolloutEvent rollback, @Nullable ExpiringToken token) {
 
     /** Creates one that is not about a regression. */
     public Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
             @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock, @Nullable String originalName) {
-        this(namespace, name, concern, item, changeSet, lock, originalName, null);
+        this(namespace, name, concern, item, changeSet, lock, originalName, null, null, null, null);
     }
 
     /** Creates one that involves no other protocol. */
@@ -50,7 +47,7 @@ public record Finding(String namespace, String name, @Nullable ServiceConcern co
 
     /** Returns a copy with the original name of its service. */
     public Finding withOriginalName(@Nullable String original) {
-        return new Finding(namespace, name, concern, item, changeSet, lock, original, regression, token);
+        return new Finding(namespace, name, concern, item, changeSet, lock, original, regression, failure, rollback, token);
     }
 
     /** Returns the finding about an item. */
@@ -65,12 +62,23 @@ public record Finding(String namespace, String name, @Nullable ServiceConcern co
 
     /** Returns the finding about a publication. */
     public static Finding of(String namespace, ChangeRegression regression) {
-        return new Finding(namespace, regression.item(), null, null, null, null, null, regression);
+        return new Finding(namespace, regression.item(), null, null, null, null, null, regression, null, null, null);
+    }
+
+    /** Returns the finding about failing requests, with that of the regressions which is about the same outage. */
+    public static Finding of(String namespace, RequestFailure failure, List<ChangeRegression> regressions) {
+        return new Finding(namespace, failure.service(), null, null, null, null, null, regressions.stream()
+                .filter(failure::includes).findFirst().orElse(null), failure, null, null);
+    }
+
+    /** Returns the finding about a rollout. */
+    public static Finding of(String namespace, RolloutEvent rollback) {
+        return new Finding(namespace, rollback.name(), null, null, null, null, null, null, null, rollback, null);
     }
 
     /** Returns the finding about an application's token. */
     public static Finding of(String namespace, ExpiringToken token) {
-        return new Finding(namespace, token.application(), null, null, null, null, null, null, token);
+        return new Finding(namespace, token.application(), null, null, null, null, null, null, null, null, token);
     }
 
     /** Returns the finding about a lock. */

@@ -14,14 +14,15 @@ import org.jspecify.annotations.Nullable;
  * @param findings the worst findings of all that match, the worst first
  * @param namespaces the requested page of them
  * @param space the largest users of a store that is 80 % full or whose disk is nearly full; otherwise null
+ * @param applications null unless they were asked for
  */
 public record GlobalOverview(long revision, int total, int inNeed, OverviewCounts counts, List<Finding> findings,
-        List<NamespaceStatus> namespaces, @Nullable ClusterSpace space) {
+        List<NamespaceStatus> namespaces, @Nullable ClusterSpace space, @Nullable ApplicationListing applications) {
 
     /** Creates one of a store that has room. */
     public GlobalOverview(long revision, int total, int inNeed, OverviewCounts counts, List<Finding> findings,
             List<NamespaceStatus> namespaces) {
-        this(revision, total, inNeed, counts, findings, namespaces, null);
+        this(revision, total, inNeed, counts, findings, namespaces, null, null);
     }
 
     public GlobalOverview {

@@ -28,13 +28,16 @@ import org.jspecify.annotations.Nullable;
  * @param ineffectiveItems items without errors of which a client reports a property that is not known to be in effect,
  *     first the {@link OverviewCounts#untriedItems}; null from an older server
  * @param regressions publications after which requests began to fail, the newest first; null from an older server
+ * @param failures services whose requests fail, the worst first; null from an older server
+ * @param rollbacks rollouts that the analysis has rolled back within a day; null from an older server
+ * @param application the one that was asked for; null if none was, or if the namespace has nothing of it
  * @param tokens those that are in use and about to expire, the next first; null from an older server
  */
 public record Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
         List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
         List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners,
         @Nullable List<AdoptionSummary> ineffectiveItems, @Nullable List<ChangeRegression> regressions,
-        @Nullable List<ExpiringToken> tokens) {
+        @Nullable List<RequestFailure> failures, @Nullable List<RolloutEvent> rollbacks, @Nullable ApplicationStatus application, @Nullable List<ExpiringToken> tokens) {
     public Overview {
         services = List.copyOf(services);
         items = List.copyOf(items);
@@ -44,16 +47,9 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
         maintenance = List.copyOf(maintenance);
         ineffectiveItems = ineffectiveItems == null ? null : List.copyOf(ineffectiveItems);
         regressions = regressions == null ? null : List.copyOf(regressions);
+        failures = failures == null ? null : List.copyOf(failures);
+        rollbacks = rollbacks == null ? null : List.copyOf(rollbacks);
         tokens = tokens == null ? null : List.copyOf(tokens);
-    }
-
-    /** Creates an overview without tokens. */
-    public Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
-            List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
-            List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners,
-            @Nullable List<AdoptionSummary> ineffectiveItems, @Nullable List<ChangeRegression> regressions) {
-        this(namespace, revision, counts, services, items, changeSets, approvals, grayReleases, locks, maintenance,
-                owners, ineffectiveItems, regressions, null);
     }
 
     /** Creates an overview without regressions. */
@@ -62,7 +58,7 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
             List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners,
             @Nullable List<AdoptionSummary> ineffectiveItems) {
         this(namespace, revision, counts, services, items, changeSets, approvals, grayReleases, locks, maintenance,
-                owners, ineffectiveItems, null);
+                owners, ineffectiveItems, null, null, null, null, null);
     }
 
     /** Creates an overview without property states. */

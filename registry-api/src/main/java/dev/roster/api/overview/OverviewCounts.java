@@ -18,22 +18,14 @@ package dev.roster.api.overview;
  * @param ineffectiveItems items without errors of which a client reports a property that is not known to be in effect
  * @param untriedItems those of them for which a client waits for a restart, or overrides a property that the version
  *     changed
- * @param regressions publications after which requests began to fail
+ * @param regressions publications after which requests began to fail, except those of the failing services
+ * @param failingServices services whose requests fail
+ * @param rollbacks rollouts that the analysis has rolled back within a day
  * @param expiringTokens applications that use a token that is about to expire
  */
 public record OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
         int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
-        int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions,
-        int expiringTokens) {
-
-    /** Creates counts without tokens. */
-    public OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
-            int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
-            int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions) {
-        this(services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets,
-                waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems,
-                untriedItems, regressions, 0);
-    }
+        int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions, int failingServices, int rollbacks, int expiringTokens) {
 
     /** Creates counts without regressions. */
     public OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
@@ -41,7 +33,7 @@ public record OverviewCounts(int services, int servicesInNeed, int instances, in
             int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems) {
         this(services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets,
                 waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems,
-                untriedItems, 0);
+                untriedItems, 0, 0, 0, 0);
     }
 
     /** Creates counts without property states. */
@@ -52,10 +44,9 @@ public record OverviewCounts(int services, int servicesInNeed, int instances, in
                 waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, 0, 0);
     }
 
-    /** Returns how many services, items, change sets, locks, publications and tokens need attention. */
+    /** Returns how many services, items, change sets, locks, publications, rollouts and tokens need attention. */
     public int attention() {
-        return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks + regressions
-                + expiringTokens;
+        return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks + regressions + failingServices + rollbacks + expiringTokens;
     }
 
     /** Returns how many change sets and gray releases are on their way to everybody. */

@@ -175,9 +175,11 @@ import dev.roster.api.logging.TemporaryLogLevel;
 import dev.roster.api.manifest.ApplyRequest;
 import dev.roster.api.manifest.ApplyResult;
 import dev.roster.api.manifest.ManifestFiles;
+import dev.roster.api.overview.Activity;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.RecentChanges;
+import dev.roster.api.overview.RequestCharts;
 import dev.roster.api.overview.SearchResult;
 import dev.roster.api.registry.BulkRequest;
 import dev.roster.api.registry.BulkResult;
@@ -330,7 +332,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             AccessReport.class, AccessReport.Holder.class, Application.class, ApplicationRequest.class,
             ApplicationTokenRequest.class, Grant.class, GrantsRequest.class, Group.class, GroupRequest.class,
             HolderGrants.class, NamespaceGrants.class, Quota.class, TokenUse.class,
-            SearchResult.class, Overview.class, RecentChanges.class, ServiceHistory.class, ServiceDependencies.class,
+            SearchResult.class, Overview.class, RecentChanges.class, Activity.class, RequestCharts.class, ServiceHistory.class, ServiceDependencies.class,
             GlobalOverview.class, ProtocolListing.class, AgentListing.class, ControllerListing.class,
             ApplyRequest.class, ApplyResult.class, ManifestFiles.class, SignOfLife.class,
             ClusterUsage.class, ClusterSpace.class, SpaceUse.class,

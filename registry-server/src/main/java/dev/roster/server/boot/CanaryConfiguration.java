@@ -8,6 +8,7 @@ import dev.roster.server.registry.MissingServices;
 import dev.roster.server.rollout.analysis.GrayAnalysis;
 import dev.roster.server.rollout.analysis.MetricQueries;
 import dev.roster.server.rollout.analysis.PrometheusClient;
+import dev.roster.server.rollout.analysis.RequestHistory;
 import dev.roster.server.rollout.analysis.ServedRequests;
 import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.rollout.canary.CallStatistics;
@@ -76,10 +77,10 @@ class CanaryConfiguration {
     }
 
     @Bean
-    CallStatistics callStatistics(Store store, StepSamples samples, MissingServiceExchange missing, Peers peers,
+    CallStatistics callStatistics(Store store, RequestHistory history, StepSamples samples, MissingServiceExchange missing, Peers peers,
             ClusterView cluster,
             InstantSource clock) {
-        return new CallStatistics(store, samples, missing, peers, reachable(cluster), clock);
+        return new CallStatistics(store, history, samples, missing, peers, reachable(cluster), clock);
     }
 
     @Bean
@@ -93,8 +94,23 @@ class CanaryConfiguration {
     }
 
     @Bean
-    ServedRequests servedRequests(Store store, Peers peers, ClusterView cluster, InstantSource clock) {
-        return new ServedRequests(store, CanaryState::runs, peers, reachable(cluster), clock);
+    ServedRequests servedRequests(Store store, RequestHistory history, Peers peers, ClusterView cluster, InstantSource clock) {
+        return new ServedRequests(store, history, CanaryState::runs, peers, reachable(cluster), clock);
+    }
+
+    @Bean
+    RequestHistory requestHistory(Peers peers, ClusterView cluster, InstantSource clock) {
+        return new RequestHistory(peers, reachable(cluster), clock);
+    }
+
+    @Bean
+    Job requestBatchesJob(RequestHistory history) {
+        return Job.every("request-batches", Duration.ofSeconds(1), history::send);
+    }
+
+    @Bean
+    Job requestHistoryJob(RequestHistory history) {
+        return Job.every("request-history", Duration.ofSeconds(5), history::maintain);
     }
 
     @Bean

@@ -7,15 +7,19 @@ import dev.roster.server.feed.Namespaces;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.Readiness;
+import dev.roster.server.loglevel.LogLevelHistory;
 import dev.roster.server.loglevel.LogLevels;
+import dev.roster.server.overview.LastChanges;
 import dev.roster.server.overview.NamespaceSummaries;
 import dev.roster.server.overview.Search;
 import dev.roster.server.overview.Timeline;
+import dev.roster.server.overview.VersionEffects;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Objects;
 import java.util.concurrent.Executors;
@@ -29,7 +33,7 @@ import org.springframework.context.annotation.Import;
 
 /** Reads across features: the change stream and its limits, search and overviews. */
 @Configuration(proxyBeanMethods = false)
-@Import({ReadFence.class, Namespaces.class, Search.class, NamespaceSummaries.class, Timeline.class})
+@Import({ReadFence.class, Namespaces.class, Search.class, NamespaceSummaries.class, Timeline.class, LastChanges.class, VersionEffects.class, LogLevelHistory.class})
 class WatchConfiguration {
 
     @Bean
@@ -40,6 +44,11 @@ class WatchConfiguration {
     @Bean
     LogLevels logLevels(Store store, InstantSource clock, SecureRandom random) {
         return new LogLevels(store, clock, random);
+    }
+
+    @Bean
+    Job logLevelHistoryJob(LogLevelHistory history) {
+        return Job.every("log-level-history", Duration.ofSeconds(1), history::follow);
     }
 
     @Bean

@@ -150,11 +150,11 @@ public final class ConfigView {
     }
 
     /** Returns the most recently published or deleted items of a namespace, newest first. */
-    public List<ItemKey> lastChanged(NamespaceName namespace, Predicate<ItemKey> wanted, int limit) {
+    public Stream<ItemKey> lastChanged(NamespaceName namespace) {
         return Stream.of(ConfigKeys.heads(namespace, ""), ConfigKeys.deletions(namespace, ""))
                 .flatMap(range -> view.read(range, Integer.MAX_VALUE).keys().stream())
                 .sorted(Comparator.comparingLong(head -> -head.modified().value()))
-                .map(head -> ConfigKeys.readHead(head.key())).filter(wanted).limit(limit).toList();
+                .map(head -> ConfigKeys.readHead(head.key()));
     }
 
     private ItemPage page(KeyRange range, Predicate<ItemKey> wanted, int limit) {

@@ -69,7 +69,7 @@ public record Application(ApplicationName name, List<String> profiles, String cr
     }
 
     /** Returns the names of a namespace's applications. */
-    static Set<String> names(ReadView view, NamespaceName namespace) {
+    public static Set<String> names(ReadView view, NamespaceName namespace) {
         return view.read(StoredApplication.all(namespace), Integer.MAX_VALUE).keys().stream()
                 .map(stored -> StoredApplication.of(stored).application().name().name()).collect(Collectors.toSet());
     }

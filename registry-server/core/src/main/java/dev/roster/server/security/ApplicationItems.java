@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /** Which configuration items belong to an application. */
 public final class ApplicationItems {
 
-    static final String SHARED = "application";
-    static final String FLAG_SET = "roster.flags.";
+    public static final String SHARED = "application";
+    public static final String FLAG_SET = "roster.flags.";
 
     private ApplicationItems() {}
 
@@ -40,12 +40,22 @@ public final class ApplicationItems {
     /** Returns the registered application or the service that an item {@link #belongs} to. */
     public static Optional<String> applicationOf(ReadView view, NamespaceName namespace, String item,
             Predicate<String> isService) {
-        Predicate<String> isApplication = isService.or(name -> Application.exists(view, namespace, name));
-        String own = Stream.of(FLAG_SET, RoutingRules.ITEM_PREFIX).filter(item::startsWith).findFirst()
-                .map(prefix -> item.substring(prefix.length())).orElse(item);
-        return Stream
-                .iterate(own, name -> !name.isEmpty(), name -> name.substring(0, Math.max(0, name.lastIndexOf('-'))))
-                .filter(name -> isApplication.test(name) && belongs(item, name, isApplication)).findFirst();
+        return applicationOf(item, isService.or(name -> Application.exists(view, namespace, name)));
+    }
+
+    /** Returns the one of some applications that an item {@link #belongs} to. */
+    public static Optional<String> applicationOf(String item, Predicate<String> isApplication) {
+        for (String name = stem(item); !name.isEmpty(); name = name.substring(0, Math.max(0, name.lastIndexOf('-')))) {
+            if (isApplication.test(name) && belongs(item, name, isApplication)) {
+                return Optional.of(name);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the name of an item without the prefix of flag sets and routing rules. */
+    public static String stem(String item) {
+        return item.startsWith(FLAG_SET) ? item.substring(FLAG_SET.length()) : RoutingRules.serviceOf(item).orElse(item);
     }
 
     /** Returns grants that approximate {@link #belongs}, with the service and the items that all applications read. */

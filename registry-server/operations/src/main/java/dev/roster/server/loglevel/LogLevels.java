@@ -9,7 +9,6 @@ import dev.roster.api.logging.LogLevelSupport;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.NamespaceRules;
-import dev.roster.server.kv.consul.Entry;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
@@ -75,7 +74,7 @@ public final class LogLevels {
     /** Limit (Service discovery): Instances with temporary log levels in the cluster. */
     static final int MAX_INSTANCES = 2000;
 
-    private static final String ROOT = "log-levels/";
+    static final String ROOT = "log-levels/";
     private static final Key PREFIX = Key.of(ROOT);
 
     private final Store store;

@@ -1,5 +1,7 @@
 package dev.roster.server.overview;
 
+import dev.roster.api.logging.TemporaryLogLevel;
+import dev.roster.api.overview.RolloutEvent;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
@@ -7,6 +9,7 @@ import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.registry.InstanceChange;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import java.time.Instant;
+
 /** Something that has changed in a namespace. */
 public sealed interface Change {
 
@@ -21,6 +24,12 @@ public sealed interface Change {
 
     /** A change set was published. */
     record OfChangeSet(Instant at, ChangeSet set) implements Change {}
+
+    /** A canary began a step, or ended. */
+    record OfCanary(Instant at, RolloutEvent canary) implements Change {}
+
+    /** A temporary log level was set. */
+    record OfLogLevel(Instant at, TemporaryLogLevel level) implements Change {}
 
     /** The maintenance of a host began. */
     record OfHost(Instant at, HostMaintenance maintenance) implements Change {}

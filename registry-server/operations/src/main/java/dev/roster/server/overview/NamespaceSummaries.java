@@ -1,21 +1,27 @@
 package dev.roster.server.overview;
 
+import dev.roster.api.overview.RolloutEvent;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.delivery.ItemAdoption;
 import dev.roster.server.config.delivery.ItemAdoptions;
+import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.coordination.ClaimDirectory;
 import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.registry.HostMaintenances;
+import dev.roster.server.rollout.analysis.RequestHistory;
+import dev.roster.server.rollout.canary.CanaryState;
 import dev.roster.server.rollout.watch.Regression;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.TokenExpiries;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,7 +37,11 @@ public final class NamespaceSummaries {
     /** A contended lock held for this long needs attention; jobs that take turns finish sooner. */
     private static final Duration HELD_LONG = Duration.ofMinutes(15);
 
+    /** Limit (Canaries): How long a rollout that was rolled back needs attention, unless another change follows. */
+    private static final Duration AFTER_ROLLBACK = Duration.ofHours(24);
+
     private final Store store;
+    private final RequestHistory requests;
     private final HealthSurvey survey;
     private final ItemAdoptions items;
     private final ChangeSets changeSets;
@@ -44,7 +54,8 @@ public final class NamespaceSummaries {
 
     public NamespaceSummaries(Store store, HealthSurvey survey, ItemAdoptions items, ChangeSets changeSets,
             GrayReleases grayReleases, ClaimDirectory claims, Emergencies emergencies, HostMaintenances hosts,
-            TokenExpiries tokens, InstantSource clock) {
+            RequestHistory requests, TokenExpiries tokens, InstantSource clock) {
+        this.requests = requests;
         this.store = store;
         this.survey = survey;
         this.items = items;
@@ -85,6 +96,11 @@ public final class NamespaceSummaries {
                 .toList();
     }
 
+    /** Groups the caller's summary of a namespace by application. */
+    public NamespaceApplications applications(Caller caller, NamespaceName namespace, NamespaceSummary summary) {
+        return new NamespaceApplications(store.view(), caller, namespace, summary, requests);
+    }
+
     private NamespaceSummary of(Caller caller, NamespaceName namespace, List<ItemAdoption> adoptions) {
         boolean readsItems = caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.ITEMS);
         boolean readsServices = caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
@@ -95,7 +111,26 @@ public final class NamespaceSummaries {
                 grayReleases.active(caller, namespace), longHeld(caller, namespace),
                 readsItems ? emergencies.waiting(caller, namespace).versions() : List.of(),
                 readsServices ? hosts.list(caller, namespace).hosts() : List.of(),
-                Regression.open(store.view(), caller, namespace), tokens.in(caller, namespace));
+                Regression.open(store.view(), caller, namespace),
+                requests.failing(namespace).entrySet().stream().filter(one -> caller.may(Role.READER, one.getKey().place()))
+                        .map(one -> new FailingService(one.getKey(), one.getValue()))
+                        .sorted(Comparator.comparingDouble(one -> -one.rate().percent())).toList(),
+                rollbacks(caller, namespace), tokens.in(caller, namespace));
+    }
+
+    private List<RolloutEvent> rollbacks(Caller caller, NamespaceName namespace) {
+        ReadView view = store.view();
+        Instant oldest = clock.instant().minus(AFTER_ROLLBACK);
+        Stream<RolloutEvent> gray = grayReleases.ended(namespace, item -> caller.may(Role.READER, item.place()))
+                .takeWhile(one -> one.timeline().getLast().at().isAfter(oldest))
+                .filter(one -> one.status() == GrayRelease.Status.ROLLED_BACK && new ConfigView(view).history(one.item(), Long.MAX_VALUE, 1)
+                        .versions().stream().allMatch(last -> last.version() <= one.version()))
+                .map(one -> new RolloutEvent("gray_release", one.item().name().value(), Long.toString(one.version()), "rolled_back",
+                        one.timeline().getLast().at(), null, one.timeline().getLast().detail()));
+        Stream<RolloutEvent> canaries = CanaryState.of(view, namespace).stream()
+                .filter(one -> one.since().isAfter(oldest) && caller.may(Role.READER, one.service().place()))
+                .map(one -> one.describe(view)).filter(one -> one.status().equals("rolled_back"));
+        return Stream.concat(gray, canaries).sorted(Comparator.comparing(RolloutEvent::since).reversed()).toList();
     }
 
     /** The store does not record when a lock was acquired, so the holder's waiting time counts too. */

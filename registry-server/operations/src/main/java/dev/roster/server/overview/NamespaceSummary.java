@@ -1,5 +1,6 @@
 package dev.roster.server.overview;
 
+import dev.roster.api.overview.RolloutEvent;
 import dev.roster.server.config.Emergencies.Unreviewed;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -34,12 +36,14 @@ import java.util.stream.Stream;
  * @param emergencies versions that were published without review and wait for one
  * @param maintenance hosts in maintenance
  * @param regressions publications after which requests began to fail, the newest first
+ * @param failing services whose requests fail, the worst first
+ * @param rollbacks rollouts that the analysis has rolled back, and that nothing has followed yet
  * @param tokens those that are in use and about to expire, the next first
  */
 public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> items, List<ChangeSet> changeSets,
         int approvals,
         List<GrayRelease> grayReleases, List<OrderedClaims> locks, List<Unreviewed> emergencies,
-        List<HostMaintenance> maintenance, List<Regression> regressions, List<TokenExpiries.Expiry> tokens) {
+        List<HostMaintenance> maintenance, List<Regression> regressions, List<FailingService> failing, List<RolloutEvent> rollbacks, List<TokenExpiries.Expiry> tokens) {
 
     private static final Set<ChangeSet.Status> WAITING = Set.of(ChangeSet.Status.IN_REVIEW, ChangeSet.Status.APPROVED,
             ChangeSet.Status.SCHEDULED);
@@ -66,6 +70,11 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
         return only(ineffectiveItems(), item -> item.states().notApplied() > 0);
     }
 
+    /** Returns the regressions that are not part of the finding about a failing service. */
+    public List<Regression> otherRegressions() {
+        return only(regressions, one -> failing.stream().noneMatch(service -> service.key().name().equals(one.service()) && !one.at().isBefore(service.onset().at())));
+    }
+
     /** Returns the change sets that were not published at their time. */
     public List<ChangeSet> failedChangeSets() {
         return only(changeSets, set -> set.failure() != null);
@@ -79,14 +88,32 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
     /** Returns the part that belongs to an owner. Hosts have no owner and are kept. */
     public NamespaceSummary of(String owner) {
         Map<ItemName, String> owners = itemOwners();
-        return new NamespaceSummary(only(services, service -> owner.equals(service.owner())),
-                only(items, item -> owner.equals(item.details().owner())),
-                only(changeSets, set -> ownersOf(set, owners).anyMatch(owner::equals)), approvals,
-                only(grayReleases, release -> owner.equals(owners.get(release.item().name()))),
-                only(locks, lock -> owner.equals(lock.claims().getFirst().owner())),
-                only(emergencies, version -> owner.equals(owners.get(version.item().name()))), maintenance,
-                only(regressions, one -> owner.equals(owners.get(one.item().name()))),
-                only(tokens, token -> ownerOf(token).filter(owner::equals).isPresent()));
+        Map<String, String> ofServices = serviceOwners();
+        return part(name -> owner.equals(ofServices.get(name)), name -> owner.equals(owners.get(name)),
+                set -> ownersOf(set, owners).anyMatch(owner::equals), lock -> owner.equals(lock.claims().getFirst().owner()), maintenance);
+    }
+
+    /** Returns the part with some services and items. */
+    NamespaceSummary part(Predicate<String> service, Predicate<ItemName> item, Predicate<ChangeSet> set, Predicate<OrderedClaims> lock,
+            List<HostMaintenance> hosts) {
+        return new NamespaceSummary(only(services, one -> service.test(one.key().name().value())),
+                only(items, one -> item.test(one.item().name())), only(changeSets, set), approvals,
+                only(grayReleases, one -> item.test(one.item().name())), only(locks, lock),
+                only(emergencies, one -> item.test(one.item().name())), hosts,
+                only(regressions, one -> item.test(one.item().name()) || service.test(one.service().value())),
+                only(failing, one -> service.test(one.key().name().value())),
+                only(rollbacks, one -> isCanary(one) ? service.test(one.name()) : item.test(new ItemName(one.name()))),
+ only(tokens, one -> service.test(one.application())));
+    }
+
+    static boolean isCanary(RolloutEvent rollout) {
+        return rollout.kind().equals("canary");
+    }
+
+    private Map<String, String> serviceOwners() {
+        Map<String, String> owners = new HashMap<>();
+        services.forEach(one -> Optional.ofNullable(one.owner()).ifPresent(owner -> owners.put(one.key().name().value(), owner)));
+        return owners;
     }
 
     /** Returns for each owner how much needs attention in {@linkplain #of its part}. */
@@ -98,15 +125,15 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
         Stream.concat(failedItems().stream(), untriedItems().stream())
                 .forEach(item -> Optional.ofNullable(item.details().owner()).ifPresent(count));
         failedChangeSets().forEach(set -> ownersOf(set, owners).forEach(count));
-        regressions.forEach(one -> Optional.ofNullable(owners.get(one.item().name())).ifPresent(count));
-        tokens.forEach(token -> ownerOf(token).ifPresent(count));
+        Map<String, String> ofServices = serviceOwners();
+        otherRegressions().forEach(one -> Stream.of(owners.get(one.item().name()), ofServices.get(one.service().value()))
+                .filter(Objects::nonNull).distinct().forEach(count));
+        failing.forEach(one -> Optional.ofNullable(ofServices.get(one.key().name().value())).ifPresent(count));
+        rollbacks.forEach(one -> Optional.ofNullable(isCanary(one) ? ofServices.get(one.name()) : owners.get(new ItemName(one.name())))
+                .ifPresent(count));
+        tokens.forEach(one -> Optional.ofNullable(ofServices.get(one.application())).ifPresent(count));
         locks.forEach(lock -> count.accept(lock.claims().getFirst().owner()));
         return ServiceHealth.Distribution.of(counts);
-    }
-
-    private Optional<String> ownerOf(TokenExpiries.Expiry token) {
-        return services.stream().filter(service -> service.key().name().value().equals(token.application()))
-                .findFirst().map(ServiceHealth::owner);
     }
 
     private Map<ItemName, String> itemOwners() {

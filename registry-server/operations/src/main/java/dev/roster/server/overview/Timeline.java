@@ -8,22 +8,35 @@ import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
 import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.loglevel.LogLevelHistory;
+import dev.roster.server.overview.TimelineEntry.Topic;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.InstanceChange;
 import dev.roster.server.registry.InstanceHistory;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.RegistryView;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.rollout.analysis.RequestHistory;
+import dev.roster.server.rollout.canary.CanaryState;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
 /**
  * Lists the recent changes of a namespace from the features' own data in the local replica. Unlike the audit log, it
  * reveals nothing that a reader could not query anyway. Thread-safe.
@@ -35,22 +48,114 @@ public final class Timeline {
     /** Similar instance changes of a service within this time are grouped. */
     private static final Duration TOGETHER = Duration.ofMinutes(1);
 
+    private static final Duration CLOCK_SKEW = Duration.ofSeconds(2);
+
     private final Store store;
     private final ChangeSets changeSets;
     private final GrayReleases grayReleases;
     private final HostMaintenances hosts;
     private final InstanceHistory history;
+    private final LogLevelHistory logLevels;
+    private final RequestHistory requests;
 
     public Timeline(Store store, ChangeSets changeSets, GrayReleases grayReleases, HostMaintenances hosts,
-            InstanceHistory history) {
+            InstanceHistory history, LogLevelHistory logLevels, RequestHistory requests) {
         this.store = store;
         this.changeSets = changeSets;
         this.grayReleases = grayReleases;
         this.hosts = hosts;
         this.history = history;
+        this.logLevels = logLevels;
+        this.requests = requests;
     }
 
-    /** Returns the last changes of what the caller may read, the newest first. */
+    /** Returns the changes that a query wants and the caller may read, the newest first. */
+    public List<TimelineEntry> list(Caller caller, TimelineQuery query) {
+        NamespaceName namespace = query.namespace();
+        caller.requireSomewhere(Role.READER, namespace, null);
+        ServiceName name = query.application();
+        ServiceKey application = name == null ? null : new ServiceKey(namespace, name);
+        if (application != null && !caller.may(Role.READER,
+                AccessScope.of(AccessScope.Kind.ITEMS, namespace, application.name().value()))) {
+            caller.require(Role.READER, application.place());
+        }
+        ReadView view = store.view();
+        ApplicationScope scope = application == null ? null : ApplicationScope.of(view, application, requests);
+        TimelinePage page = new TimelinePage(query, scope);
+        Predicate<ItemKey> wanted = item -> page.wants(item) && caller.may(Role.READER, item.place());
+        ConfigView config = new ConfigView(view);
+        if (scope == null) {
+            // Members' clocks differ, so the order of revisions is only nearly that of times.
+            config.lastChanged(namespace).filter(wanted)
+                    .takeWhile(item -> page.reaches(config.findLast(item).orElseThrow().publishedAt().plus(CLOCK_SKEW)))
+                    .forEach(item -> addVersions(config, item, page));
+            history.latest(caller, namespace, Integer.MAX_VALUE).forEach(service -> addInstances(service.changes(), page));
+            if (caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)) {
+                hosts.list(caller, namespace).hosts().forEach(host -> page.add(Topic.INSTANCES, namespace, host.host(), null, "host",
+                        new Change.OfHost(host.at(), host)));
+            }
+        } else {
+            scope.items().keySet().stream().filter(wanted).forEach(item -> addVersions(config, item, page));
+            scope.services().keySet().stream().filter(service -> caller.may(Role.READER, service.place()))
+                    .forEach(service -> addInstances(history.of(caller, service).changes(), page));
+        }
+        (scope == null ? Stream.of(namespace) : scope.items().keySet().stream().map(ItemKey::namespace).distinct())
+                .forEach(where -> addGrayReleases(caller, where, wanted, page));
+        (scope == null ? CanaryState.of(view, namespace).stream().map(CanaryState::service) : scope.services().keySet().stream())
+                .filter(service -> caller.may(Role.READER, service.place())).flatMap(service -> CanaryState.history(view, service))
+                .forEach(one -> page.add(Topic.DEPLOYMENTS, one.service(), "canary", new Change.OfCanary(one.since(), one.describe(view))));
+        if (query.topics().contains(Topic.LOG_LEVELS)) {
+            logLevels.of(caller, namespace).forEach(one -> page.add(Topic.LOG_LEVELS, one.service(), one.level().id(),
+                    new Change.OfLogLevel(one.level().setAt(), one.level())));
+        }
+        return page.newestFirst();
+    }
+
+    /** A staged version appears as the start of its gray release. */
+    private static void addVersions(ConfigView config, ItemKey item, TimelinePage page) {
+        ConfigView.HistoryPage read = config.history(item, Long.MAX_VALUE, 1);
+        while (true) {
+            read.versions().stream().filter(one -> one.action() != ReleaseEntry.Action.STAGED).forEach(one -> page.add(item,
+                    HexFormat.of().toHexDigits(one.version()), new Change.OfItem(one.publishedAt(), item, one)));
+            if (!read.more() || !page.reaches(read.versions().getLast().publishedAt().plus(CLOCK_SKEW))) {
+                return;
+            }
+            read = config.history(item, read.versions().getLast().version(), MAX_LIMIT);
+        }
+    }
+
+    /** A promotion appears as the version that it published. */
+    private void addGrayReleases(Caller caller, NamespaceName namespace, Predicate<ItemKey> wanted, TimelinePage page) {
+        Consumer<GrayRelease> add = release -> release.timeline().stream()
+                .filter(event -> event.kind() != GrayRelease.GrayEvent.Kind.PROMOTED).forEach(event -> page.add(release.item(),
+                        release.version() + "-" + event.kind(), new Change.OfGrayRelease(event.at(), release, event)));
+        grayReleases.active(caller, namespace).stream().filter(one -> wanted.test(one.item())).forEach(add);
+        grayReleases.ended(namespace, wanted).takeWhile(one -> page.reaches(one.timeline().getLast().at().plus(CLOCK_SKEW))).forEach(add);
+    }
+
+    /** A registration is a deployment if its version is neither that of the one before nor that of an older instance. */
+    private void addInstances(List<InstanceChange> changes, TimelinePage page) {
+        if (changes.stream().noneMatch(one -> page.reaches(one.at()))) {
+            return;
+        }
+        List<RegisteredInstance> running = new RegistryView(store.view()).service(changes.getFirst().key().service()).instances();
+        String previous = changes.getLast().kind() == InstanceChange.Kind.REGISTERED ? null : changes.getLast().version();
+        List<InstanceChange> others = new ArrayList<>();
+        for (InstanceChange one : changes.reversed()) {
+            String version = one.kind() == InstanceChange.Kind.REGISTERED ? one.version() : previous;
+            if (version != null && !version.equals(previous) && running.stream()
+                    .noneMatch(other -> version.equals(other.labels().versionOrEmpty()) && other.registeredAt().isBefore(one.at()))) {
+                page.add(Topic.DEPLOYMENTS, one.key().service(), "deployed-" + one.revision(), new Change.OfInstances(one.at(), one, 1));
+            } else {
+                others.addFirst(one);
+            }
+            previous = version;
+        }
+        together(others).forEach(group -> page.add(Topic.INSTANCES, group.last().key().service(),
+                group.last().revision() + "-" + group.last().key().id(), group));
+    }
+
+    /** Returns the last changes of what the caller may read, the newest first, with a change set in place of its versions. */
     public List<Change> recent(Caller caller, NamespaceName namespace, int limit) {
         caller.requireSomewhere(Role.READER, namespace, null);
         InvalidArgumentException.checkRange("limit", limit, 1, MAX_LIMIT);
@@ -81,8 +186,8 @@ public final class Timeline {
             told.addAll(set.published());
         }
         ConfigView view = new ConfigView(store.view());
-        for (ItemKey item : view.lastChanged(namespace, one -> caller.may(Role.READER, one.place()),
-                limit + told.size())) {
+        for (ItemKey item : view.lastChanged(namespace).filter(one -> caller.may(Role.READER, one.place()))
+                .limit((long) limit + told.size()).toList()) {
             view.history(item, Long.MAX_VALUE, limit).versions().stream()
                     .filter(version -> version.action() != ReleaseEntry.Action.STAGED
                             && version.action() != ReleaseEntry.Action.PROMOTED)
@@ -92,8 +197,8 @@ public final class Timeline {
         return changes;
     }
 
-    private static List<Change> together(List<InstanceChange> newestFirst) {
-        List<Change> groups = new ArrayList<>();
+    private static List<Change.OfInstances> together(List<InstanceChange> newestFirst) {
+        List<Change.OfInstances> groups = new ArrayList<>();
         List<InstanceChange> rest = new ArrayList<>(newestFirst);
         while (!rest.isEmpty()) {
             InstanceChange last = rest.getFirst();

@@ -3,6 +3,7 @@ package dev.roster.server.overview;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.NoPeers;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.ItemChange;
@@ -35,6 +36,7 @@ import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.MissingServices;
 import dev.roster.server.registry.ServiceHealth;
+import dev.roster.server.rollout.analysis.RequestHistory;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
@@ -66,8 +68,7 @@ class NamespaceSummariesTest {
             new GrayReleases(local.store, releases, new ChangeSetPublisher(local.store, releases, local.clock), reports,
                     local.clock),
             new ClaimDirectory(local.store), new Emergencies(local.store, local.clock),
-            new HostMaintenances(local.store, local.clock),
-            new TokenExpiries(local.store, new TokenUses(local.store, local.clock), local.clock), local.clock);
+            new HostMaintenances(local.store, local.clock), new RequestHistory(new NoPeers(), _ -> true, local.clock), new TokenExpiries(local.store, new TokenUses(local.store, local.clock), local.clock), local.clock);
 
     @AfterEach
     void close() {

@@ -31,6 +31,11 @@ public record ServiceHealth(ServiceKey key, @Nullable HealthIssue concern, int i
         return concern == null ? Need.WELL : concern.kind().need();
     }
 
+    /** Returns whether instances are down or missing, as opposed to a warning. */
+    public boolean isDown() {
+        return concern != null && concern.kind().compareTo(HealthIssue.Kind.DOWN) <= 0;
+    }
+
     /** Returns the health of this service, which has no instance, while others call it. */
     ServiceHealth calledBy(List<String> callers) {
         boolean lost = concern != null && concern.kind() == HealthIssue.Kind.LOST;

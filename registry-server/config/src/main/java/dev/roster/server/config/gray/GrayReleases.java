@@ -53,6 +53,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -182,10 +183,15 @@ public final class GrayReleases {
 
     /** Returns a namespace's most recently ended gray releases that the caller may read, newest first. */
     public List<GrayRelease> lastEnded(Caller caller, NamespaceName namespace, int limit) {
+        return ended(namespace, item -> caller.may(Role.READER, item.place())).limit(limit).toList();
+    }
+
+    /** Returns the ended gray releases of some items, newest first, each decoded when it is needed. Checks no access. */
+    public Stream<GrayRelease> ended(NamespaceName namespace, Predicate<ItemKey> wanted) {
         return store.view().read(GrayKeys.allEnded(namespace), Integer.MAX_VALUE).keys().stream()
                 .sorted(Comparator.comparingLong(stored -> -stored.modified().value()))
-                .filter(stored -> caller.may(Role.READER, GrayKeys.item(stored.key()).place())).limit(limit)
-                .map(stored -> GrayRecord.read(GrayKeys.item(stored.key()), stored)).toList();
+                .filter(stored -> wanted.test(GrayKeys.item(stored.key())))
+                .map(stored -> GrayRecord.read(GrayKeys.item(stored.key()), stored));
     }
 
     /** Returns the other releases of a release's group that the caller may read. */

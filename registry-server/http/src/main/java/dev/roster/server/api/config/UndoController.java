@@ -26,7 +26,7 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RestController;
 
-/** Reverts change sets, and restores applications and namespaces to a time. */
+/** Reverts change sets and versions, and restores applications and namespaces to a time. */
 @RestController
 final class UndoController {
 
@@ -46,6 +46,8 @@ final class UndoController {
         AuditContext.addToTarget("changeSet", request.changeSet());
         AuditContext.addToTarget("application", request.application());
         AuditContext.addToTarget("at", request.at());
+        AuditContext.addToTarget("item", request.item());
+        AuditContext.addToTarget("version", request.version());
         UndoResolution conflicts = request.conflicts();
         UndoOptions options = new UndoOptions(Boolean.TRUE.equals(request.preview()), request.revision(),
                 conflicts == null ? null : UndoOptions.Resolution.valueOf(conflicts.name()),
@@ -66,6 +68,14 @@ final class UndoController {
     private Undone undo(Caller caller, String namespace, UndoRequest request, UndoOptions options) {
         Long changeSet = request.changeSet();
         Instant at = request.at();
+        String item = request.item();
+        Long version = request.version();
+        if (item != null || version != null) {
+            if (item == null || version == null || changeSet != null || at != null || request.application() != null) {
+                throw ProblemException.invalidArgument("item", item, "item and version together, without changeSet, at and application");
+            }
+            return undos.revert(caller, ConfigController.key(namespace, item), version, options);
+        }
         if (changeSet != null && at == null && request.application() == null) {
             return undos.revert(caller, ChangeSetController.key(namespace, changeSet), options);
         }

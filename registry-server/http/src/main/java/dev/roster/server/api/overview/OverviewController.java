@@ -1,5 +1,6 @@
 package dev.roster.server.api.overview;
 
+import dev.roster.api.overview.ApplicationStatus;
 import dev.roster.api.overview.ExpiringToken;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.OverviewCounts;
@@ -15,6 +16,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.GrayWarnings;
 import dev.roster.server.feed.ReadFence;
+import dev.roster.server.overview.NamespaceApplications;
 import dev.roster.server.overview.NamespaceSummaries;
 import dev.roster.server.overview.NamespaceSummary;
 import dev.roster.server.registry.ServiceHealth;
@@ -50,9 +52,11 @@ final class OverviewController {
     private final GrayReleases grayReleases;
     private final GrayWarnings grayWarnings;
     private final ReadFence fence;
+    private final ActivityRecords activity;
 
     OverviewController(NamespaceSummaries situations, SubscriberCounts followers, GrayReleases grayReleases,
-            GrayWarnings grayWarnings, ReadFence fence) {
+            GrayWarnings grayWarnings, ReadFence fence, ActivityRecords activity) {
+        this.activity = activity;
         this.situations = situations;
         this.followers = followers;
         this.grayReleases = grayReleases;
@@ -65,12 +69,18 @@ final class OverviewController {
     @RequiresRole(Role.READER)
     ResponseEntity<Overview> get(Caller caller, @PathVariable String namespace,
             @RequestParam(required = false) @Nullable String owner, @RequestParam(defaultValue = "20") int limit,
-            ReadOptions options) {
+            @RequestParam(required = false) @Nullable String application, ReadOptions options) {
         InvalidArgumentException.checkRange("limit", limit, 0, MAX_LIMIT);
         NamespaceName where = new NamespaceName(namespace);
         long revision = fence.await(options.linearizable(), options.minRevision());
         NamespaceSummary all = situations.of(caller, where);
         NamespaceSummary shown = owner == null ? all : all.of(owner);
+        ApplicationStatus status = null;
+        if (application != null) {
+            NamespaceApplications applications = situations.applications(caller, where, shown);
+            status = applications.statusOf(ActivityController.applicationName(application).value()).orElse(null);
+            shown = applications.summaryOf(application);
+        }
         List<ServiceHealth> services = shown.servicesInNeed();
         Map<ServiceName, Integer> streams = followers
                 .count(caller, where, first(services, limit, one -> one.key().name())).streams();
@@ -87,7 +97,7 @@ final class OverviewController {
                 first(shown.maintenance(), limit, one -> Objects.requireNonNull(RegistryRecords.maintenance(one))),
                 HealthRecords.counts(all.owners()), first(shown.ineffectiveItems(), limit, AdoptionRecords::summary),
                 first(shown.regressions(), limit, OverviewController::regression),
-                first(shown.tokens(), limit, OverviewController::token));
+                first(shown.failing(), limit, activity.writer(caller, true)::failure), first(shown.rollbacks(), limit, one -> one), status, first(shown.tokens(), limit, OverviewController::token));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
     }
 
@@ -98,7 +108,7 @@ final class OverviewController {
                 shown.failedItems().size(), shown.failedChangeSets().size(), shown.waitingChangeSets().size(),
                 shown.grayReleases().size(), shown.locks().size(), shown.emergencies().size(),
                 shown.maintenance().size(), shown.ineffectiveItems().size(), shown.untriedItems().size(),
-                shown.regressions().size(), shown.tokens().size());
+                shown.otherRegressions().size(), shown.failing().size(), shown.rollbacks().size(), shown.tokens().size());
     }
 
     static ChangeRegression regression(Regression one) {

@@ -24,6 +24,7 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
+
 /** The recent changes in a namespace. */
 @RestController
 final class RecentChangeController {
@@ -49,7 +50,7 @@ final class RecentChangeController {
                         changes.stream().map(RecentChangeController::record).toList()));
     }
 
-    private static RecentChange record(Change change) {
+    static RecentChange record(Change change) {
         return switch (change) {
             case Change.OfItem(var at, var item, var version) -> new RecentChange(at, Kind.VERSION,
                     item.name().value(), version.version(), ConfigRecords.version(version), null, null, null, null);
@@ -57,6 +58,7 @@ final class RecentChangeController {
                     release.item().name().value(), release.version(), null, GrayRecords.event(event), null, null, null);
             case Change.OfChangeSet(var at, var set) -> new RecentChange(at, Kind.CHANGE_SET,
                     set.about().title(), set.key().id(), null, null, ChangeSetRecords.summary(set), null, null);
+            case Change.OfCanary _, Change.OfLogLevel _ -> throw new IllegalArgumentException("only in the activity: " + change);
             case Change.OfHost(var at, var maintenance) -> new RecentChange(at, Kind.MAINTENANCE,
                     maintenance.host(), 0, null, null, null, RegistryRecords.maintenance(maintenance), null);
             case Change.OfInstances(var at, var last, var instances) -> new RecentChange(at, Kind.INSTANCES,

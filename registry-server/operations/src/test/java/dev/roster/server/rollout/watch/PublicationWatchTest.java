@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import dev.roster.api.rollout.RequestReportRequest;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.cluster.Peers;
+import dev.roster.server.cluster.NoPeers;
 import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.Emergencies;
@@ -24,6 +24,7 @@ import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
+import dev.roster.server.rollout.analysis.RequestHistory;
 import dev.roster.server.rollout.analysis.ServedRequests;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
@@ -40,9 +41,6 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -60,7 +58,7 @@ class PublicationWatchTest {
     private final LocalStore local = new LocalStore();
     private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, new SimpleMeterRegistry());
     private final NamespaceRules rules = new NamespaceRules(local.store);
-    private final ServedRequests served = new ServedRequests(local.store, (_, _) -> false, new NoPeers(), _ -> true,
+    private final ServedRequests served = new ServedRequests(local.store, new RequestHistory(new NoPeers(), _ -> true, local.clock), (_, _) -> false, new NoPeers(), _ -> true,
             local.clock);
     private final PublicationWatch watch = new PublicationWatch(local.store, served, new AutomaticUndo(
             new Undos(local.store, releases, new ChangeSets(local.store, local.clock),
@@ -259,25 +257,5 @@ class PublicationWatchTest {
 
     private static ItemKey item(String name) {
         return new ItemKey(SHOP, new ItemName(name));
-    }
-
-    private static final class NoPeers implements Peers {
-        @Override
-        public String self() {
-            return "a";
-        }
-
-        @Override
-        public Set<String> others() {
-            return Set.of();
-        }
-
-        @Override
-        public void answer(String subject, UnaryOperator<byte[]> answer) {}
-
-        @Override
-        public CompletableFuture<byte[]> ask(String member, String subject, byte[] question) {
-            throw new AssertionError(member);
-        }
     }
 }

@@ -17,6 +17,8 @@ public final class CallCounts {
     static final double TAIL = 0.05;
 
     private static final int MAX_COUNT = 10_000_000;
+    private static final int OVERDUE_MILLIS = 5000;
+    private static final int MIN_HANGING = 20;
 
     private final long errors;
     private final long clientErrors;
@@ -72,6 +74,17 @@ public final class CallCounts {
     /** Returns how many calls were cancelled or overdue. An overdue one is also among the calls once it completes. */
     long timeouts() {
         return timeouts;
+    }
+
+    /** Returns the timeouts without the overdue calls that have completed; negative if those were counted earlier. */
+    long unanswered() {
+        return timeouts - slowerThan(LatencyBuckets.of(OVERDUE_MILLIS) - 1);
+    }
+
+    /** Counts unanswered calls as failed, unless they are so few that they may be long jobs. */
+    static CallSummary withHangs(CallSummary completed, long unanswered) {
+        long hanging = unanswered < MIN_HANGING ? 0 : unanswered;
+        return new CallSummary(completed.calls() + hanging, completed.errors() + hanging, completed.p95Millis());
     }
 
     boolean isEmpty() {

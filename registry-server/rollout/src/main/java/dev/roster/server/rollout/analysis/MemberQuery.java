@@ -68,6 +68,17 @@ public final class MemberQuery {
         return new Responses<>(values, List.copyOf(unheard));
     }
 
+    /** Sends a message without waiting for the other members, which may miss it. */
+    void tell(Consumer<ValueWriter> encoder) {
+        ValueWriter writer = new ValueWriter(VERSION);
+        encoder.accept(writer);
+        byte[] message = writer.toBytes();
+        peers.others().stream().filter(reachable).forEach(member -> {
+            var _ = peers.ask(member, subject, message);
+        });
+        respond(message);
+    }
+
     private byte[] respond(byte[] request) {
         ValueWriter response = new ValueWriter(VERSION);
         handler.accept(new ValueReader(request, VERSION), response);

@@ -27,6 +27,7 @@ final class RequestLog {
     private static final int MAX_SERVICES = 100;
 
     private static final int MAX_SUSPECTS = 100;
+    private static final int TRIED = 5;
     private static final long RECENT = Duration.ofSeconds(10).toMillis();
 
     /** How long the finer history outlasts the last report of a watched cohort. */
@@ -73,6 +74,12 @@ final class RequestLog {
         service.cohorts.computeIfAbsent(report.cohort(), _ -> new CohortHistory()).add(report, now,
                 now < service.watchedUntil);
         charge(service);
+    }
+
+    /** Returns whether a cohort has served too few requests successfully to know that it can. */
+    synchronized boolean isUntried(ServiceKey key, Cohort cohort, long now) {
+        return Optional.ofNullable(services.get(key)).map(service -> service.cohorts.get(cohort)).map(history -> history.traffic(now).total())
+                .filter(all -> all.calls() - all.errors() >= TRIED).isEmpty();
     }
 
     private void index(ServiceKey service, Cohort cohort) {

@@ -37,6 +37,7 @@ public final class ServedRequests {
 
     private final RequestLog log = new RequestLog();
     private final Store store;
+    private final RequestHistory history;
     private final BiPredicate<ReadView, ServiceKey> hasCanary;
     private final InstantSource clock;
     private final MemberQuery users;
@@ -46,9 +47,10 @@ public final class ServedRequests {
     private int ofSecond;
 
     /** @param reachable whether a member is worth asking */
-    public ServedRequests(Store store, BiPredicate<ReadView, ServiceKey> hasCanary, Peers peers,
+    public ServedRequests(Store store, RequestHistory history, BiPredicate<ReadView, ServiceKey> hasCanary, Peers peers,
             Predicate<String> reachable, InstantSource clock) {
         this.store = store;
+        this.history = history;
         this.hasCanary = hasCanary;
         this.clock = clock;
         this.users = new MemberQuery("served-item-users", peers, reachable, (request, response) -> {
@@ -95,6 +97,7 @@ public final class ServedRequests {
                         || (report.cohort().changed().contains(item)
                                 && items.findLast(item).filter(this::isRecent).isPresent()));
         log.add(caller.name(), service, report, clock.millis(), watched);
+        history.served(service, report, report.counts().errors() + report.counts().timeouts() > 0 && log.isUntried(service, report.cohort(), clock.millis()));
         return isWithinRate() && watched ? WHILE_WATCHED : OTHERWISE;
     }
 

@@ -13,6 +13,7 @@ import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.rollout.analysis.CallCounts;
 import dev.roster.server.rollout.analysis.MemberQuery;
+import dev.roster.server.rollout.analysis.RequestHistory;
 import dev.roster.server.rollout.canary.CallSeries.Point;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
@@ -54,6 +55,7 @@ public final class CallStatistics {
     private final CallSeries byVersion = new CallSeries(RESOLUTION, POINTS, MAX_VERSIONS_PER_SERVICE, MAX_VERSIONS);
     private final CallSeries byCaller = new CallSeries(Duration.ofSeconds(2), 30, MAX_DEPENDENCIES, MAX_DEPENDENCIES);
     private final Store store;
+    private final RequestHistory history;
     private final StepSamples samples;
     private final MissingServiceExchange missing;
     private final InstantSource clock;
@@ -61,10 +63,11 @@ public final class CallStatistics {
     private final MemberQuery callers;
 
     /** @param reachable whether a member is worth asking */
-    public CallStatistics(Store store, StepSamples samples, MissingServiceExchange missing, Peers peers,
+    public CallStatistics(Store store, RequestHistory history, StepSamples samples, MissingServiceExchange missing, Peers peers,
             Predicate<String> reachable,
             InstantSource clock) {
         this.store = store;
+        this.history = history;
         this.samples = samples;
         this.missing = missing;
         this.clock = clock;
@@ -126,6 +129,7 @@ public final class CallStatistics {
         for (Reported one : entries.stream().map(entry -> validate(application.namespace(), entry)).toList()) {
             if (one.counts().calls() > 0 && caller.may(Role.READER, one.service().place())
                     && !view.read(RegistryChanges.range(one.service()), 1).keys().isEmpty()) {
+                history.called(application, one.service(), one.counts());
                 byVersion.add(one.service(), one.version(), now, one.counts());
                 byCaller.add(one.service(), application.name().value(), now, one.counts().withoutLatencies());
                 called.computeIfAbsent(one.service(), _ -> new HashMap<>()).merge(one.version(), one.counts(),

@@ -73,7 +73,7 @@ public final class Canaries {
 
     /** Returns the running and ended canaries of a namespace that the caller may read. */
     public List<CanaryState> list(Caller caller, NamespaceName namespace) {
-        return store.view().read(CanaryState.keys(namespace), Integer.MAX_VALUE).keys().stream().map(CanaryState::read)
+        return CanaryState.of(store.view(), namespace).stream()
                 .filter(state -> caller.may(Role.READER, state.service().place())).toList();
     }
 

@@ -3,6 +3,7 @@ package dev.roster.server.rollout.canary;
 import dev.roster.api.canary.CallSummary;
 import dev.roster.api.canary.CanaryPhase;
 import dev.roster.api.canary.CanaryReason;
+import dev.roster.api.overview.RolloutEvent;
 import dev.roster.routing.CanaryPlan;
 import dev.roster.routing.CanaryShare;
 import dev.roster.server.argument.NamespaceName;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,8 +114,28 @@ public record CanaryState(ServiceKey service, long revision, String version, @Nu
                 || (Objects.equals(baseline, plan.baseline()) && plan.steps().indexOf(percent) == step - 1));
     }
 
-    static KeyRange keys(NamespaceName namespace) {
-        return KeyRange.prefix(PREFIX + namespace + '/');
+    /** Returns the running or last canary of each service of a namespace that has a plan. */
+    public static List<CanaryState> of(ReadView view, NamespaceName namespace) {
+        return view.read(KeyRange.prefix(PREFIX + namespace + '/'), Integer.MAX_VALUE).keys().stream()
+                .map(CanaryState::read).toList();
+    }
+
+    /** Returns the canary of a service, and the ends of earlier ones that are remembered. */
+    public static Stream<CanaryState> history(ReadView view, ServiceKey service) {
+        Optional<CanaryState> current = find(view, service);
+        return Stream.concat(current.stream(), VersionHistory.of(view, service).entries().stream()
+                .flatMap(one -> Stream.ofNullable(one.ending()))
+                .filter(one -> current.filter(state -> state.version.equals(one.version)).isEmpty()));
+    }
+
+    public RolloutEvent describe(ReadView view) {
+        String status = switch (phase()) {
+            case RUNNING -> "running";
+            case PROMOTED -> "promoted";
+            case ROLLED_BACK -> by == null ? "rolled_back" : "aborted";
+        };
+        return new RolloutEvent("canary", service.name().value(), version, status, since, by,
+                RollbackCause.of(view, this).orElse(null));
     }
 
     static Key key(ServiceKey service) {

@@ -19,6 +19,7 @@ import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.rollout.analysis.MetricQueries;
+import dev.roster.server.rollout.analysis.RequestHistory;
 import dev.roster.server.rollout.analysis.ServedRequests;
 import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.security.AuditLog;
@@ -91,6 +92,7 @@ abstract class TwoMembers {
         final MissingServiceExchange exchange;
         final HealthSurvey survey;
         final ServedRequests served;
+        final RequestHistory history;
         final InstanceReturns returns;
         final Canaries canaries;
         final CanaryDriver driver;
@@ -101,9 +103,10 @@ abstract class TwoMembers {
             MissingServices missing = new MissingServices(local.clock);
             survey = new HealthSurvey(local.store, missing);
             exchange = new MissingServiceExchange(missing, peers, id -> !down.contains(id));
-            statistics = new CallStatistics(local.store, samples, exchange, peers, id -> !down.contains(id),
+            history = new RequestHistory(peers, id -> !down.contains(id), local.clock);
+            statistics = new CallStatistics(local.store, history, samples, exchange, peers, id -> !down.contains(id),
                     local.clock);
-            served = new ServedRequests(local.store, CanaryState::runs, peers, id -> !down.contains(id), local.clock);
+            served = new ServedRequests(local.store, history, CanaryState::runs, peers, id -> !down.contains(id), local.clock);
             returns = new InstanceReturns(local.store, local.clock);
             StepJudge judge = new StepJudge(samples, served, returns, queries, local.clock);
             canaries = new Canaries(local.store, judge, local.clock);

@@ -14,7 +14,6 @@ import dev.roster.server.config.undo.UndoOptions.Resolution;
 import dev.roster.server.config.undo.Undone.Note;
 import dev.roster.server.config.undo.Undone.Reason;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
@@ -228,9 +227,7 @@ final class ItemUndo {
     }
 
     private Note note(Reason reason, Slot slot, SettingsText one, SettingsText other) {
-        Collection<String> conditions = slot.document().conditions().values();
-        return new Note(item.name(), Objects.requireNonNullElse(one.get(slot), other.get(slot)).name()
-                + (conditions.isEmpty() ? "" : " (" + SecretText.mask(String.join(", ", conditions)) + ")"), reason);
+        return new Note(item.name(), one.nameOf(slot, other), reason);
     }
 
     /** Keeps killed flags disabled, unless the request says otherwise. */

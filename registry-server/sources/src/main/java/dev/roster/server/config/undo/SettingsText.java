@@ -8,6 +8,7 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.SpringDocument;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,6 +62,13 @@ final class SettingsText {
     @Nullable
     Setting get(Slot slot) {
         return settings.get(slot);
+    }
+
+    /** Returns the name of a setting that this text or another has, with the conditions of its document. */
+    String nameOf(Slot slot, SettingsText other) {
+        Collection<String> conditions = slot.document().conditions().values();
+        return Objects.requireNonNullElse(get(slot), other.get(slot)).name()
+                + (conditions.isEmpty() ? "" : " (" + SecretText.mask(String.join(", ", conditions)) + ")");
     }
 
     boolean agrees(SettingsText other, Slot slot) {

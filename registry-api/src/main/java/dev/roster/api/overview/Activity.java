@@ -1,0 +1,20 @@
+package dev.roster.api.overview;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A page of the timeline.
+ *
+ * @param revision the store revision that this shows at least
+ * @param instancesSince since when the responding member knows of deployments, instances and log levels
+ * @param entries the newest first
+ * @param nextCursor for older entries; null if there are none
+ */
+public record Activity(long revision, Instant instancesSince, List<ActivityEntry> entries, @Nullable String nextCursor) {
+
+    public Activity {
+        entries = List.copyOf(entries);
+    }
+}

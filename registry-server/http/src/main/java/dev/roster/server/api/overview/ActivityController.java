@@ -1,0 +1,114 @@
+package dev.roster.server.api.overview;
+
+import dev.roster.api.overview.Activity;
+import dev.roster.api.overview.RequestCharts;
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.feed.ReadFence;
+import dev.roster.server.overview.Timeline;
+import dev.roster.server.overview.TimelineEntry;
+import dev.roster.server.overview.TimelineQuery;
+import dev.roster.server.registry.InstanceHistory;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.rollout.analysis.RequestHistory;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.web.Cursor;
+import dev.roster.server.web.Heavy;
+import dev.roster.server.web.ReadOptions;
+import dev.roster.server.web.RequiresRole;
+import dev.roster.server.web.RevisionHeader;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/** The timeline of a namespace or an application, and the requests to draw it on. */
+@RestController
+final class ActivityController {
+    private static final int MAX_LIMIT = 100;
+
+    /** Entries without details are for the marks of a chart. */
+    private static final int MAX_PLAIN_LIMIT = 1000;
+
+    private final Timeline timeline;
+    private final ActivityRecords records;
+    private final InstanceHistory instances;
+    private final RequestHistory requests;
+    private final ReadFence fence;
+
+    ActivityController(Timeline timeline, ActivityRecords records, InstanceHistory instances, RequestHistory requests, ReadFence fence) {
+        this.timeline = timeline;
+        this.records = records;
+        this.instances = instances;
+        this.requests = requests;
+        this.fence = fence;
+    }
+
+    @GetMapping("/api/v1/namespaces/{namespace}/activity")
+    @RequiresRole(Role.READER)
+    @Heavy
+    ResponseEntity<Activity> list(Caller caller, @PathVariable String namespace,
+            @RequestParam(required = false) @Nullable String application, @RequestParam(defaultValue = "") String topics,
+            @RequestParam(defaultValue = "") String contains, @RequestParam(required = false) @Nullable String since,
+            @RequestParam(required = false) @Nullable String until, @RequestParam(defaultValue = "true") boolean details,
+            @RequestParam(defaultValue = "20") int limit, @RequestParam(required = false) @Nullable String cursor, ReadOptions options) {
+        InvalidArgumentException.checkRange("limit", limit, 1, details ? MAX_LIMIT : MAX_PLAIN_LIMIT);
+        TimelineQuery query = new TimelineQuery(new NamespaceName(namespace), application == null ? null : applicationName(application),
+                topics(topics), contains.toLowerCase(Locale.ROOT), since == null ? Instant.MIN : time("since", since), before(cursor, until), limit + 1);
+        long revision = fence.await(options.linearizable(), options.minRevision());
+        List<TimelineEntry> found = timeline.list(caller, query);
+        TimelineEntry.Position last = found.size() > limit ? found.get(limit - 1).position() : null;
+        return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(new Activity(revision, instances.since(),
+                found.stream().limit(limit).map(records.writer(caller, details)::entry).toList(),
+                last == null ? null : new Cursor(last.millis(), last.id()).encode()));
+    }
+
+    @GetMapping("/api/v1/namespaces/{namespace}/services/{service}/requests")
+    @RequiresRole(Role.READER)
+    RequestCharts charts(Caller caller, @PathVariable String namespace, @PathVariable String service, ReadOptions options) {
+        return requests.charts(caller, new ServiceKey(new NamespaceName(namespace), new ServiceName(service)));
+    }
+
+    static ServiceName applicationName(String name) {
+        if (!ServiceName.isValid(name)) {
+            throw new InvalidArgumentException("application", name, "the name of an application, such as orders");
+        }
+        return new ServiceName(name);
+    }
+
+    private static TimelineEntry.Position before(@Nullable String cursor, @Nullable String until) {
+        if (cursor != null) {
+            Cursor decoded = Cursor.decode(cursor);
+            return new TimelineEntry.Position(decoded.revision(), decoded.after());
+        }
+        return until == null ? new TimelineEntry.Position(Long.MAX_VALUE, "") : TimelineEntry.Position.after(time("until", until));
+    }
+
+    private static Instant time(String field, String text) {
+        try {
+            return Instant.ofEpochMilli(Instant.parse(text).toEpochMilli());
+        } catch (DateTimeParseException | ArithmeticException e) {
+            throw new InvalidArgumentException(field, text, "a time such as 2026-01-31T14:05:00Z");
+        }
+    }
+
+    private static Set<TimelineEntry.Topic> topics(String names) {
+        Set<TimelineEntry.Topic> all = EnumSet.allOf(TimelineEntry.Topic.class);
+        return names.isEmpty() ? all : Stream.of(names.split(",", -1))
+                .map(name -> all.stream().filter(topic -> topic.name().equalsIgnoreCase(name)).findFirst().orElseThrow(
+                        () -> new InvalidArgumentException("topics", name, "some of " + all.toString().toLowerCase(Locale.ROOT) + ", with commas")))
+                .collect(Collectors.toSet());
+    }
+}

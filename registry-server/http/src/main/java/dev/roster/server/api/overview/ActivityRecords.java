@@ -1,0 +1,108 @@
+package dev.roster.server.api.overview;
+
+import dev.roster.api.config.ChangeSetSummary;
+import dev.roster.api.logging.TemporaryLogLevel;
+import dev.roster.api.overview.ActivityEntry;
+import dev.roster.api.overview.RequestFailure;
+import dev.roster.api.overview.RolloutEvent;
+import dev.roster.api.overview.VersionEffect;
+import dev.roster.server.api.wire.ChangeSetRecords;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.changeset.ChangeSet;
+import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
+import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.overview.ApplicationScope;
+import dev.roster.server.overview.Change;
+import dev.roster.server.overview.FailingService;
+import dev.roster.server.overview.LastChanges;
+import dev.roster.server.overview.TimelineEntry;
+import dev.roster.server.overview.VersionEffects;
+import dev.roster.server.security.AccessScope;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Component;
+
+/** Turns entries of the timeline into those of a response. */
+@Component
+final class ActivityRecords {
+    /** Of the flag sets in one response. */
+    private static final int MAX_CHARACTERS = 1024 * 1024;
+
+    private final VersionEffects effects;
+    private final ChangeSets changeSets;
+    private final LastChanges lastChanges;
+
+    ActivityRecords(VersionEffects effects, ChangeSets changeSets, LastChanges lastChanges) {
+        this.effects = effects;
+        this.changeSets = changeSets;
+        this.lastChanges = lastChanges;
+    }
+
+    /** @param detailed whether versions come with their effects and change sets */
+    Writer writer(Caller caller, boolean detailed) {
+        return new Writer(caller, detailed);
+    }
+
+    /** For one response. */
+    final class Writer {
+        private final Caller caller;
+        private final boolean detailed;
+        private final Map<NamespaceName, List<ChangeSet>> sets = new HashMap<>();
+        private long room = MAX_CHARACTERS;
+
+        private Writer(Caller caller, boolean detailed) {
+            this.caller = caller;
+            this.detailed = detailed;
+        }
+
+        RequestFailure failure(FailingService service) {
+            Optional<TimelineEntry> last = lastChanges.before(caller, service);
+            return new RequestFailure(service.key().name().value(), service.onset().at(), service.rate().percent(),
+                    service.rate().percentBefore(), last.map(this::entry).orElse(null), last.filter(entry -> entry.change() instanceof Change.OfItem one && effects.isUndone(one.item(), one.version().version())).isPresent());
+        }
+
+        ActivityEntry entry(TimelineEntry entry) {
+            Change change = entry.change();
+            RolloutEvent canary = change instanceof Change.OfCanary one ? one.canary() : null;
+            TemporaryLogLevel level = change instanceof Change.OfLogLevel one ? one.level() : null;
+            ApplicationScope.Relation relation = entry.relation();
+            return new ActivityEntry(change.at(), entry.topic().name().toLowerCase(Locale.ROOT), entry.namespace().value(), entry.name(),
+                    relation == null ? null : relation.name().toLowerCase(Locale.ROOT),
+                    canary == null && level == null ? RecentChangeController.record(change) : null, canary, level,
+                    detailed && change instanceof Change.OfItem one ? changeSet(one) : null, detailed ? effect(change) : null);
+        }
+
+        private @Nullable VersionEffect effect(Change change) {
+            VersionEffect effect = switch (change) {
+                case Change.OfItem one -> effects.of(one.item(), one.version().version()).orElse(null);
+                case Change.OfGrayRelease one when one.event().kind() == GrayRelease.GrayEvent.Kind.STARTED ->
+                    effects.of(one.release().item(), one.release().version()).orElse(null);
+                default -> null;
+            };
+            if (effect == null) {
+                return null;
+            }
+            room -= Objects.toString(effect.flagsBefore(), "").length() + Objects.toString(effect.flagsAfter(), "").length();
+            return room >= 0 ? effect : new VersionEffect(effect.previousVersion(), effect.count(), effect.values(), null, null);
+        }
+
+        private @Nullable ChangeSetSummary changeSet(Change.OfItem change) {
+            ReleaseEntry version = change.version();
+            PublishedDraft draft = new PublishedDraft(change.item().name(),
+                    version.action() == ReleaseEntry.Action.PROMOTED ? Objects.requireNonNull(version.restoredVersion()) : version.version());
+            // A reader of a service reads its routing rules without any grant on items.
+            return sets.computeIfAbsent(change.item().namespace(), namespace -> caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.ITEMS)
+                    ? changeSets.list(caller, namespace, ChangeSets.KEPT, null).sets()
+                    : List.of()).stream().filter(set -> set.published().contains(draft)).findFirst().map(ChangeSetRecords::summary).orElse(null);
+        }
+    }
+}

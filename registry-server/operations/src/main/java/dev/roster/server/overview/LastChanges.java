@@ -1,0 +1,99 @@
+package dev.roster.server.overview;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.overview.ApplicationScope.Relation;
+import dev.roster.server.overview.TimelineEntry.Topic;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.rollout.analysis.Onset;
+import dev.roster.server.rollout.analysis.RequestHistory;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Finds the change after which the requests of a service began to fail. Thread-safe; calls no other member. */
+public final class LastChanges {
+    /** Limit (Canaries): How long before failing requests a change is named in their finding. */
+    private static final Duration BEFORE = Duration.ofMinutes(10);
+
+    /** A dependency that began to fail at most this much later may only have reported later. */
+    private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
+
+    private static final int MAX_CANDIDATES = 50;
+    private static final int MAX_DEPTH = 5;
+
+    /** A caller who may not read the last change is shown none, instead of the harmless one before it. */
+    private static final Caller READS_ALL = new Caller("(automatic)", Role.READER, Caller.Means.NONE, "", null);
+
+    private final Timeline timeline;
+    private final RequestHistory requests;
+    private final InstantSource clock;
+
+    /** The outage of a shared item has many findings, on pages that refresh. */
+    private final Cache<Question, Optional<TimelineEntry>> known = Caffeine.newBuilder().maximumSize(1000).executor(Runnable::run).build();
+
+    /** @param period lets a result expire, since the replica may not have had the change yet */
+    private record Question(ServiceKey service, Onset onset, long period) {}
+
+    public LastChanges(Timeline timeline, RequestHistory requests, InstantSource clock) {
+        this.clock = clock;
+        this.timeline = timeline;
+        this.requests = requests;
+    }
+
+    /** Returns the last change that reached a failing service, or the failing dependency behind it. */
+    public Optional<TimelineEntry> before(Caller caller, FailingService failing) {
+        List<FailingService> chain = new ArrayList<>(List.of(failing));
+        for (int i = 0; i < Math.min(chain.size(), MAX_DEPTH); i++) {
+            Instant began = chain.get(i).onset().at();
+            requests.uses(chain.get(i).key()).services().stream()
+                    .filter(called -> chain.stream().noneMatch(one -> one.key().equals(called)))
+                    .flatMap(called -> requests.rate(called).filter(RequestHistory.ErrorRate::isFailing)
+                            .map(rate -> new FailingService(called, rate)).stream())
+                    .filter(one -> Duration.between(one.onset().at(), began).abs().compareTo(REPORT_DELAY) <= 0)
+                    .min(Comparator.comparing(one -> one.onset().at())).ifPresent(chain::add);
+        }
+        return chain.reversed().stream().flatMap(one -> ofOne(one).map(found -> one.equals(failing) || found.relation() != Relation.OWN
+                ? found
+                : new TimelineEntry(found.position(), found.topic(), found.namespace(), found.name(), Relation.DEPENDENCY, found.change()))
+                .stream()).findFirst().filter(found -> found.isReadableBy(caller));
+    }
+
+    private Optional<TimelineEntry> ofOne(FailingService service) {
+        return known.get(new Question(service.key(), service.onset(), clock.millis() / REPORT_DELAY.toMillis()), _ -> find(service.key(), service.onset()));
+    }
+
+    private Optional<TimelineEntry> find(ServiceKey service, Onset onset) {
+        List<Set<ItemKey>> used = requests.uses(service).services().stream().map(called -> requests.uses(called).items()).toList();
+        // A dependency without the starter does not tell which of its items it uses.
+        Predicate<ItemKey> ofDependency = item -> used.stream().anyMatch(items -> items.isEmpty() || items.contains(item));
+        List<TimelineEntry> reached = timeline.list(READS_ALL, new TimelineQuery(service.namespace(), service.name(),
+                EnumSet.range(Topic.CONFIGURATION, Topic.DEPLOYMENTS), "", onset.at().minus(BEFORE), TimelineEntry.Position.after(onset.at()), MAX_CANDIDATES))
+                .stream().filter(one -> one.topic() == Topic.ROUTING
+                        || (one.relation() == Relation.DEPENDENCY ? one.item().filter(ofDependency.negate()).isEmpty() : hadReached(one, onset))).toList();
+        return reached.stream().filter(one -> one.item().filter(onset.untried()::contains).isPresent()).findFirst().or(() -> reached.stream().findFirst());
+    }
+
+    /** The first instance that failed has told which versions it used. */
+    private static boolean hadReached(TimelineEntry entry, Onset onset) {
+        return onset.versions().isEmpty() || switch (entry.change()) {
+            case Change.OfItem(var _, var item, var version) -> version.action() == ReleaseEntry.Action.DELETED
+                    || onset.versions().getOrDefault(item, 0L) >= version.version();
+            case Change.OfGrayRelease(var _, var release, var event) -> event.kind() == GrayRelease.GrayEvent.Kind.STARTED
+                    && onset.versions().getOrDefault(release.item(), 0L) == release.version();
+            default -> true;
+        };
+    }
+}

@@ -1,0 +1,84 @@
+package dev.roster.server.overview;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.roster.api.overview.ChangedValue;
+import dev.roster.api.overview.VersionEffect;
+import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.ItemHistory;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.Release;
+import dev.roster.server.config.ReleaseEntry;
+import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.config.undo.ChangedValues;
+import dev.roster.server.store.Store;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Works out what versions have changed, and remembers it for pages that refresh. Checks no access. Thread-safe. */
+public final class VersionEffects {
+    /** Limit (Configuration): Characters of a document whose changed properties a timeline names. */
+    private static final int MAX_DOCUMENT = 64 * 1024;
+
+    private static final int MAX_VALUES = 3;
+
+    private final Store store;
+    private final Cache<List<ReleaseEntry>, VersionEffect> known = Caffeine.newBuilder().maximumSize(1000).executor(Runnable::run).build();
+
+    private final Cache<List<ReleaseEntry>, Boolean> undone = Caffeine.newBuilder().maximumSize(1000).executor(Runnable::run).build();
+
+    public VersionEffects(Store store) {
+        this.store = store;
+    }
+
+    /** Returns nothing if the version before is pruned. */
+    public Optional<VersionEffect> of(ItemKey item, long version) {
+        ConfigView view = new ConfigView(store.view());
+        ItemHistory.Past past = new ItemHistory(view, item).before(version);
+        if (!past.known()) {
+            return Optional.empty();
+        }
+        Release before = past.release();
+        Release after = view.findVersion(item, version).orElse(null);
+        Long previous = before == null ? null : before.entry().version();
+        boolean small = Stream.concat(Stream.ofNullable(before), Stream.ofNullable(after)).allMatch(one -> one.content().length() <= MAX_DOCUMENT);
+        if (small && TimelineEntry.Topic.of(item) == TimelineEntry.Topic.FLAGS) {
+            return Optional.of(new VersionEffect(previous, 0, List.of(), masked(before), masked(after)));
+        }
+        if (!small || before == null || after == null) {
+            return Optional.of(new VersionEffect(previous, 0, List.of(), null, null));
+        }
+        return Optional.of(known.get(List.of(before.entry(), after.entry()), _ -> {
+            List<ChangedValues.Value> values = ChangedValues.between(before, after);
+            return new VersionEffect(previous, values.size(), values.stream().limit(MAX_VALUES).map(one -> new ChangedValue(one.name(), one.before(), one.after())).toList(), null, null);
+        }));
+    }
+
+    /** Returns whether all that a version has changed is as it was before. */
+    public boolean isUndone(ItemKey item, long version) {
+        ConfigView view = new ConfigView(store.view());
+        if (view.findLast(item).filter(last -> last.version() > version).isEmpty()) {
+            return false;
+        }
+        Release before = new ItemHistory(view, item).before(version).release();
+        Release after = view.findVersion(item, version).orElse(null);
+        Release current = view.findRelease(item).orElse(null);
+        if (before == null || current == null) {
+            return before == null && current == null;
+        }
+        return before.content().equals(current.content()) || (after != null && Stream.of(before, after, current).allMatch(one -> one.content().length() <= MAX_DOCUMENT)
+                && undone.get(List.of(before.entry(), after.entry(), current.entry()), _ -> {
+                    List<ChangedValues.Value> changed = ChangedValues.between(before, after);
+                    Set<String> different = ChangedValues.between(before, current).stream().map(ChangedValues.Value::name).collect(Collectors.toSet());
+                    return !changed.isEmpty() && !different.isEmpty() && changed.stream().noneMatch(one -> different.contains(one.name()));
+                }));
+    }
+
+    private static @Nullable String masked(@Nullable Release release) {
+        return release == null ? null : SecretText.mask(release.content());
+    }
+}

@@ -1,0 +1,239 @@
+package dev.roster.server.rollout.analysis;
+
+import dev.roster.api.overview.RequestCharts;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.Peers;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.platform.FairLimit;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The last 24 hours of every service's requests, in the memory of every member. Members send each other what is reported to
+ * them, and one that starts copies the past from the others. Thread-safe.
+ */
+public final class RequestHistory {
+    /** Limit (Canaries): Memory of a member for 24 hours of requests; enough for 10,000 services. */
+    private static final int MAX_BYTES = 56 * 1024 * 1024;
+
+    private static final int MAX_UNSENT = 5000;
+    private static final int BATCHES_PER_MESSAGE = 200;
+    private static final int COPIES_PER_MESSAGE = 50;
+    private static final int MAX_COPIES = 2;
+    private static final Logger log = LoggerFactory.getLogger(RequestHistory.class);
+    private static final Duration COPYING = Duration.ofMinutes(10);
+    private static final Comparator<ServiceKey> ORDER = Comparator.comparing(ServiceKey::namespace)
+            .thenComparing(ServiceKey::name);
+
+    private final NavigableMap<ServiceKey, ServiceRequests> services = new TreeMap<>(ORDER);
+    private final Set<ServiceKey> failing = new HashSet<>();
+    private final Map<ServiceKey, RequestBatch> unsent = new HashMap<>();
+    private final FairLimit<NamespaceName> waiting = new FairLimit<>(MAX_UNSENT);
+    private final FairLimit<NamespaceName> memory = new FairLimit<>(MAX_BYTES);
+    private final InstantSource clock;
+    private final MemberQuery batches;
+    private final MemberQuery pages;
+    private final MemberQuery single;
+    private Instant copyUntil;
+    private int copies;
+    private boolean full;
+
+    /**
+     * The share of a service's latest requests that have failed.
+     *
+     * @param onset null unless so many fail that it needs attention
+     * @param percentBefore the share before the onset; null if there were no requests
+     */
+    public record ErrorRate(double percent, @Nullable Onset onset, @Nullable Double percentBefore) {
+        public boolean isFailing() {
+            return onset != null;
+        }
+    }
+
+    /** What the instances of a service have reported to use within a day. */
+    public record Uses(Set<ItemKey> items, Set<ServiceKey> services) {}
+
+    /** @param reachable whether a member is worth calling */
+    public RequestHistory(Peers peers, Predicate<String> reachable, InstantSource clock) {
+        this.clock = clock;
+        this.copyUntil = clock.instant().plus(COPYING);
+        this.batches = new MemberQuery("request-batches", peers, reachable, (request, _) -> receive(request));
+        this.pages = new MemberQuery("request-histories", peers, reachable, this::writePage);
+        this.single = new MemberQuery("request-history", peers, reachable, this::writeOne);
+    }
+
+    synchronized void served(ServiceKey service, ServedReport report, boolean untried) {
+        batch(service).serve(report, untried, clock.instant());
+    }
+
+    /** Counts the calls that an application has made to a service. */
+    public synchronized void called(ServiceKey application, ServiceKey service, CallCounts counts) {
+        batch(service).call(counts, clock.instant());
+        batch(application).use(service.name().value());
+    }
+
+    /** Returns one that is never sent if there is no room. */
+    private RequestBatch batch(ServiceKey service) {
+        return unsent.containsKey(service) || (!service.isLanes() && waiting.tryTake(service.namespace(), 1))
+                ? unsent.computeIfAbsent(service, _ -> new RequestBatch())
+                : new RequestBatch();
+    }
+
+    /** Sends the new reports to all members, this one included. Call every second on each member. */
+    public void send() {
+        takeUnsent().stream().gather(Gatherers.windowFixed(BATCHES_PER_MESSAGE)).forEach(some -> batches.tell(request -> {
+            request.count(some.size());
+            some.forEach(one -> one.getValue().write(MemberQuery.writeService(request, one.getKey())));
+        }));
+    }
+
+    private synchronized List<Map.Entry<ServiceKey, RequestBatch>> takeUnsent() {
+        List<Map.Entry<ServiceKey, RequestBatch>> all = unsent.entrySet().stream().map(Map.Entry::copyOf).toList();
+        all.forEach(one -> waiting.give(one.getKey().namespace(), 1));
+        unsent.clear();
+        return all;
+    }
+
+    private void receive(ValueReader message) {
+        for (int left = message.count("services"); left > 0; left--) {
+            update(MemberQuery.readService(message),
+                    (service, hasRoom) -> service.add(RequestBatch.read(message), clock.millis(), hasRoom));
+        }
+    }
+
+    private synchronized void update(ServiceKey key, BiConsumer<ServiceRequests, Boolean> change) {
+        boolean hasRoom = memory.room(key.namespace()) > 0;
+        ServiceRequests known = services.get(key);
+        long before = known == null ? 0 : known.memoryBytes();
+        ServiceRequests service = known == null ? new ServiceRequests() : known;
+        change.accept(service, hasRoom);
+        if (known != null || hasRoom) {
+            services.put(key, service);
+            memory.take(key.namespace(), service.memoryBytes() - before);
+            if (service.rate(clock.millis()).filter(ErrorRate::isFailing).isPresent()) {
+                failing.add(key);
+            }
+        } else if (!full) {
+            full = true;
+            log.warn("The request history is full. {} and further services get no chart, and no finding when their requests fail", key);
+        }
+    }
+
+    /** Frees what is old, and copies the past after a start. Call every few seconds on each member, from one thread. */
+    public void maintain() {
+        expire();
+        if (clock.instant().isBefore(copyUntil) && copy()) {
+            copyUntil = Instant.MIN;
+        }
+    }
+
+    private synchronized void expire() {
+        long now = clock.millis();
+        services.entrySet().removeIf(one -> {
+            long before = one.getValue().memoryBytes();
+            boolean gone = one.getValue().expire(now);
+            memory.give(one.getKey().namespace(), before - (gone ? 0 : one.getValue().memoryBytes()));
+            return gone;
+        });
+        failing.removeIf(key -> rate(key).filter(ErrorRate::isFailing).isEmpty());
+    }
+
+    /** Returns whether it is done. One member's history is enough if the others, such as older ones, keep not responding. */
+    private boolean copy() {
+        boolean complete = true;
+        Optional<ServiceKey> next = Optional.empty();
+        do {
+            Optional<ServiceKey> after = next;
+            MemberQuery.Responses<Optional<ServiceKey>> ends = pages.ask(request -> {
+                request.flag(after.isPresent());
+                after.ifPresent(key -> MemberQuery.writeService(request, key));
+            }, this::readPage);
+            if (ends.values().size() < 2) {
+                return false;
+            }
+            complete &= ends.unheard().isEmpty();
+            next = ends.values().stream().flatMap(Optional::stream).min(ORDER);
+        } while (next.isPresent());
+        return complete || ++copies >= MAX_COPIES;
+    }
+
+    private synchronized void writePage(ValueReader request, ValueWriter response) {
+        List<Map.Entry<ServiceKey, ServiceRequests>> page = (request.flag("continues")
+                ? services.tailMap(MemberQuery.readService(request), false)
+                : services).entrySet().stream().limit(COPIES_PER_MESSAGE).toList();
+        response.count(page.size());
+        page.forEach(one -> one.getValue().write(MemberQuery.writeService(response, one.getKey())));
+    }
+
+    /** Returns the last service of the page. */
+    private Optional<ServiceKey> readPage(ValueReader page) {
+        ServiceKey key = null;
+        for (int left = page.count("services"); left > 0; left--) {
+            key = MemberQuery.readService(page);
+            update(key, (service, hasRoom) -> service.merge(page, clock.millis(), hasRoom));
+        }
+        return Optional.ofNullable(key);
+    }
+
+    private synchronized void writeOne(ValueReader request, ValueWriter response) {
+        services.getOrDefault(MemberQuery.readService(request), new ServiceRequests()).write(response);
+    }
+
+    /** Returns the charts of a service. Asks the other members for what this one has missed, for at most two seconds. */
+    public RequestCharts charts(Caller caller, ServiceKey service) {
+        caller.require(Role.READER, service.place());
+        long now = clock.millis();
+        ServiceRequests all = new ServiceRequests();
+        single.ask(request -> MemberQuery.writeService(request, service), response -> {
+            all.merge(response, now, false);
+            return true;
+        });
+        return new RequestCharts(all.day.chart(now), all.hour.chart(now));
+    }
+
+    /** Returns the error rate of a service; empty if no request was reported for five minutes. Checks no access. */
+    public synchronized Optional<ErrorRate> rate(ServiceKey service) {
+        return Optional.ofNullable(services.get(service)).flatMap(one -> one.rate(clock.millis()));
+    }
+
+    /** Returns the services of a namespace whose requests fail. Checks no access. */
+    public synchronized Map<ServiceKey, ErrorRate> failing(NamespaceName namespace) {
+        Map<ServiceKey, ErrorRate> found = new TreeMap<>(ORDER);
+        failing.stream().filter(key -> key.namespace().equals(namespace))
+                .forEach(key -> rate(key).filter(ErrorRate::isFailing).ifPresent(rate -> found.put(key, rate)));
+        return found;
+    }
+
+    /** Checks no access. */
+    public synchronized Uses uses(ServiceKey service) {
+        List<String> names = Optional.ofNullable(services.get(service)).map(ServiceRequests::uses).orElse(List.of());
+        return new Uses(
+                names.stream().filter(name -> name.contains("/")).map(ServedReport::item).collect(Collectors.toSet()),
+                names.stream().filter(name -> !name.contains("/"))
+                        .map(name -> new ServiceKey(service.namespace(), new ServiceName(name)))
+                        .filter(other -> !other.equals(service)).collect(Collectors.toSet()));
+    }
+}

@@ -1,0 +1,49 @@
+package dev.roster.server.config.undo;
+
+import dev.roster.server.config.Release;
+import dev.roster.server.config.edit.PropertyEditException;
+import dev.roster.server.config.edit.Setting;
+import dev.roster.server.config.secret.SecretText;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the properties in which two versions differ, as an undo sees them. Secrets are never decrypted. */
+public final class ChangedValues {
+    private static final int MAX_CHARACTERS = 120;
+
+    private ChangedValues() {}
+
+    /** A property with its values; null where it is not set. */
+    public record Value(String name, @Nullable String before, @Nullable String after) {}
+
+    /** Returns nothing for documents without properties. */
+    public static List<Value> between(Release before, Release after) {
+        try {
+            SettingsText old = new SettingsText(before.entry().format(), before.content());
+            SettingsText now = new SettingsText(after.entry().format(), after.content());
+            return now.differences(old).stream().map(slot -> {
+                // A value that has just become a secret is not shown in its plain form either.
+                boolean secret = old.hasSecret(slot) || now.hasSecret(slot);
+                return new Value(cut(now.nameOf(slot, old)), text(old.get(slot), secret), text(now.get(slot), secret));
+            }).toList();
+        } catch (PropertyEditException e) {
+            return List.of();
+        }
+    }
+
+    private static @Nullable String text(@Nullable Setting setting, boolean secret) {
+        if (setting == null) {
+            return null;
+        }
+        return secret
+                ? SecretText.MASK
+                : cut(setting.values().stream().map(one -> one.value()).collect(Collectors.joining(", ")));
+    }
+
+    private static String cut(String text) {
+        return text.codePointCount(0, text.length()) <= MAX_CHARACTERS
+                ? text
+                : text.substring(0, text.offsetByCodePoints(0, MAX_CHARACTERS)) + '…';
+    }
+}
