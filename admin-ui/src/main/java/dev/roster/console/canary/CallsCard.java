@@ -54,7 +54,7 @@ public record CallsCard(ServiceCalls calls, @Nullable CanaryStatus canary, boole
 
     /** Returns the charts of the first versions. */
     public List<?> charts() {
-        List<VersionCalls> drawn = versions().stream().limit(MAX_LINES).toList();
+        List<List<CallSummary>> drawn = versions().stream().limit(MAX_LINES).map(VersionCalls::points).toList();
         double seconds = (double) calls.resolution().toSeconds();
         return List.of(CallChart.of("rate", drawn, false, point -> point.calls() / seconds),
                 CallChart.of("errors", drawn, true, this::errorPercent),

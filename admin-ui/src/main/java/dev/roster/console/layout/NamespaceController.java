@@ -83,6 +83,6 @@ class NamespaceController {
             Flash.problem(redirect, "namespaces.invalid", wanted);
             return "redirect:/console/namespaces";
         }
-        return "redirect:" + Shell.Area.pathIn(wanted, area);
+        return "redirect:" + Area.pathIn(wanted, area);
     }
 }

@@ -7,25 +7,36 @@ import dev.roster.console.session.ConsoleUser;
 import dev.roster.console.session.Rights;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.MultiValueMap;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.util.UriUtils;
 
 /** The frame of a page, in every model as {@code shell}. Lives as long as the request. */
 public final class Shell {
     private static final int MAX_IN_SWITCHER = 30;
+    private static final int MAX_ENVIRONMENTS = 6;
+
+    /** What another namespace can have too, as opposed to a version, a change set or an instance. */
+    private static final Pattern KEPT = Pattern.compile("/console/ns/[^/]+(/(?:configs/[\\w.-]+(?:/history|/table)?|dependencies|maintenance"
+            + "|effective|compare|imports|git|emergencies|access/who|access/quota))(?:/.*)?");
 
     private final @Nullable ConsoleUser user;
     private final Supplier<Rights> rights;
     private final String namespace;
     private final Area area;
+    private final @Nullable ApplicationTab tab;
+    private final MultiValueMap<String, String> query;
     private final String path;
     private final Theme theme;
     private final Locale language;
@@ -34,99 +45,25 @@ public final class Shell {
     private final Supplier<List<String>> namespaces;
     private final Supplier<Optional<OverviewCounts>> counts;
 
-    Shell(@Nullable ConsoleUser user, Supplier<Rights> rights, String namespace, Area area, String path,
+    Shell(@Nullable ConsoleUser user, Supplier<Rights> rights, String namespace, String path, MultiValueMap<String, String> query,
             Theme theme, Locale language, @Nullable String here, String apiUrl, Supplier<List<String>> namespaces,
             Supplier<Optional<OverviewCounts>> counts) {
         this.user = user;
         this.rights = rights;
         this.namespace = namespace;
-        this.area = area;
+        this.area = Area.of(path);
+        this.query = query;
+        this.tab = user == null ? null : ApplicationTab.of(path, query::getFirst).orElse(null);
         this.path = path;
         this.theme = theme;
         this.language = language;
         this.here = here;
         this.apiUrl = apiUrl;
-        this.namespaces = namespaces;
+        this.namespaces = SingletonSupplier.of(namespaces);
         this.counts = counts;
     }
 
-    /** An entry of the navigation, to which pages belong; its message is {@code nav.<key>}, its icon has the key's name. */
-    enum Area {
-        /** What needs somebody. */
-        OVERVIEW("o", true),
-        /** Who runs. */
-        SERVICES("s", true, "maintenance", "dependencies", "registration"),
-        /** How they run. */
-        CONFIGS("c", true, "editor", "effective", "compare", "imports", "exports", "copies", "git"),
-        /** Feature flags. */
-        FLAGS("v", true),
-        /** What is not live for everybody yet. */
-        CHANGES("h", true, "releases", "emergencies", "replace"),
-        /** What programs agree upon. */
-        COORDINATION("l", true), KEYS("k", true),
-        /** Review, history and secret keys. */
-        RULES("w", true),
-        /** Who may do what. */
-        ACCESS("r", true), APPLICATIONS("p", true),
-        /** Roster as a whole. */
-        DASHBOARD("b", false), NAMESPACES("n", false), CLUSTER("m", false), PROTOCOLS("f", false), AGENTS("i",
-                false), DATACENTERS("d", false), AUDIT("a", false),
-        /** Those who call it. */
-        TOKENS("t", false), USERS("u", false), GROUPS("e", false), API("x", false),
-        /** Without an entry. */
-        SEARCH("", false), ACCOUNT("", false), NONE("", false);
-
-        /** Those where the next part of an address is a name. */
-        private static final Set<Area> OF_NAMED_THINGS = Set.of(SERVICES, CONFIGS, CHANGES, APPLICATIONS, USERS,
-                GROUPS);
-
-        private final String letter;
-        private final boolean inNamespace;
-        @SuppressWarnings("ImmutableEnumChecker") // Made by List.of.
-        private final List<String> others;
-
-        /**
-         * @param letter leads there after {@code g}
-         * @param inNamespace whether each namespace has one, below its own address
-         * @param others pages that belong to it, though their address does not begin with its key
-         */
-        Area(String letter, boolean inNamespace, String... others) {
-            this.others = List.of(others);
-            this.letter = letter;
-            this.inNamespace = inNamespace;
-        }
-
-        /** Returns the area that the page with this path belongs to. */
-        static Area of(String path) {
-            String[] parts = path.split("/", 6);
-            if (parts.length < 3 || parts[2].isEmpty()) {
-                return DASHBOARD;
-            }
-            boolean inNamespace = parts[2].equals("ns");
-            int at = inNamespace ? 4 : 2;
-            String page = parts.length > at && !parts[at].isEmpty() ? parts[at] : OVERVIEW.key();
-            return Stream.of(values()).filter(area -> area.inNamespace == inNamespace)
-                    .filter(area -> area.key().equals(page) || area.others.contains(page)).findFirst().orElse(NONE);
-        }
-
-        /** Returns the address of the area with this key in a namespace, of the namespace itself if it has no such area. */
-        static String pathIn(String namespace, String key) {
-            return Stream.of(values()).filter(area -> area.inNamespace && area.key().equals(key)).findFirst()
-                    .orElse(OVERVIEW).path(namespace);
-        }
-
-        private String path(String namespace) {
-            return switch (this) {
-                case DASHBOARD -> "/console";
-                case OVERVIEW -> "/console/ns/" + namespace;
-                default -> (inNamespace ? "/console/ns/" + namespace + "/" : "/console/") + key();
-            };
-        }
-
-        public String key() {
-            return name().toLowerCase(Locale.ROOT);
-        }
-    }
+    
 
     /**
      * A link of the navigation.
@@ -145,48 +82,95 @@ public final class Shell {
      */
     public record Crumb(@Nullable String key, @Nullable String name, @Nullable String path) {}
 
-    /** The navigation: what the present namespace has, or what is the same for all of them. */
-    public List<Entry> entries(boolean ofNamespace) {
-        return user == null
+    private Stream<Area> offered() {
+        return Stream.of(Area.values()).filter(one -> user != null && one.isOffered(rights(), namespace));
+    }
+
+    private Entry link(Area to) {
+        return new Entry(to.key(), to.letter, to.path(namespace), to == area);
+    }
+
+    /** The navigation. An entry leads to the first of its areas that the user may see. */
+    public List<Entry> entries() {
+        String current = (tab == null ? area : Area.DASHBOARD).entry();
+        Map<String, Entry> entries = new LinkedHashMap<>();
+        offered().forEach(one -> entries.putIfAbsent(one.entry(),
+                new Entry(one.entry(), one.letter, one.path(namespace), one.entry().equals(current))));
+        return List.copyOf(entries.values());
+    }
+
+    /** All areas that the user may see. */
+    public List<Entry> areas() {
+        return offered().map(this::link).toList();
+    }
+
+    /** The areas that share this page's entry of the navigation; the administration has a page for its many. */
+    public List<Entry> siblings() {
+        return tab != null || area.entry().equals(Area.ADMINISTRATION.key())
                 ? List.of()
-                : Stream.of(Area.values()).filter(entry -> entry.inNamespace == ofNamespace && offers(entry))
-                        .map(entry -> new Entry(entry.key(), entry.letter, entry.path(namespace), entry == area))
-                        .toList();
+                : offered().filter(one -> one.entry().equals(area.entry())).map(this::link).toList();
+    }
+
+    /** The application that the page is about, or null. */
+    public @Nullable String application() {
+        return tab == null ? null : tab.application();
+    }
+
+    /** The tabs of that application which the user may see. */
+    public List<Entry> tabs() {
+        ApplicationTab open = tab;
+        return open == null ? List.of() : Stream.of(ApplicationTab.Tab.values()).filter(one -> open.isOffered(one, rights(), namespace))
+                .map(one -> new Entry(one.name().toLowerCase(Locale.ROOT), "", open.path(namespace, one), one == open.tab())).toList();
+    }
+
+    /** The namespaces that are other stages of this one, with it, in their order. */
+    public List<String> environments() {
+        return Environments.family(namespace, namespaces()).stream().limit(MAX_ENVIRONMENTS).toList();
+    }
+
+    /** The address of this page in another namespace, or of the nearest one that can exist there. */
+    public String in(String other) {
+        if (tab != null) {
+            return tab.path(other, tab.tab());
+        }
+        String item = query.getFirst("item");
+        Matcher kept = KEPT.matcher(area == Area.CONFIGS && item != null ? area.path(namespace) + '/' + item : path);
+        if (kept.matches()) {
+            return Area.OVERVIEW.path(other) + kept.group(1);
+        }
+        return Area.pathIn(other, area.key());
+    }
+
+    /** Whether the page shows or changes something in a namespace that is named as production. */
+    public boolean production() {
+        return path.startsWith("/console/ns/") && Environments.isProduction(namespace);
     }
 
     /** How much needs attention or is under way, by the key of an entry. Asks the server. */
     public Map<String, Integer> numbers() {
-        return counts.get().map(known -> Map.of(Area.SERVICES.key(), known.servicesInNeed(), Area.CONFIGS.key(),
-                known.failedItems(), Area.CHANGES.key(), known.underWay() + known.failedChangeSets(),
-                Area.COORDINATION.key(), known.longHeldLocks())).orElse(Map.of());
-    }
-
-    private boolean offers(Area entry) {
-        return switch (entry) {
-            case DASHBOARD, OVERVIEW, NAMESPACES, TOKENS, API -> true;
-            case SERVICES -> sees(Kind.SERVICES);
-            case CONFIGS, FLAGS, CHANGES -> sees(Kind.ITEMS);
-            case COORDINATION -> sees(Kind.KEYS);
-            case KEYS -> sees(Kind.KV);
-            case RULES -> mayHere(Role.READER);
-            case CLUSTER, PROTOCOLS, AGENTS, DATACENTERS -> may(Role.READER);
-            case ACCESS, APPLICATIONS -> mayHere(Role.ADMIN);
-            case AUDIT, USERS, GROUPS -> may(Role.ADMIN);
-            case SEARCH, ACCOUNT, NONE -> false;
-        };
+        return counts.get().map(known -> Map.of(Area.DASHBOARD.key(), known.servicesInNeed() + known.failingServices() + known.regressions() + known.rollbacks(),
+                Area.CONFIGS.key(), known.failedItems(), Area.CHANGES.key(), known.underWay() + known.failedChangeSets(),
+                Area.COORDINATION.entry(), known.longHeldLocks())).orElse(Map.of());
     }
 
     /** The way to this page: its namespace, the area, and the thing that it is about. */
     public List<Crumb> crumbs() {
         List<Crumb> crumbs = new ArrayList<>();
-        if (area.inNamespace) {
+        if (area.inNamespace || tab != null) {
             crumbs.add(new Crumb(null, namespace, area == Area.OVERVIEW ? null : Area.OVERVIEW.path(namespace)));
         }
-        if (area == Area.NONE) {
+        if (tab != null) {
+            crumbs.add(new Crumb("nav.dashboard", null, Area.DASHBOARD.path(namespace)));
+            crumbs.add(new Crumb(null, tab.application(), tab.tab() == ApplicationTab.Tab.OVERVIEW ? null : tab.path(namespace, ApplicationTab.Tab.OVERVIEW)));
+        }
+        if (area == Area.NONE || tab != null) {
             return crumbs;
         }
+        if (area.isAdministration()) {
+            crumbs.add(new Crumb("nav.administration", null, Area.ADMINISTRATION.path(namespace)));
+        }
         String top = area.path(namespace);
-        boolean deeper = path.startsWith(top + "/") && Area.OF_NAMED_THINGS.contains(area);
+        boolean deeper = path.startsWith(top + "/") && area.hasNamedThings();
         crumbs.add(new Crumb("nav." + area.key(), null, path.equals(top) ? null : top));
         if (deeper) {
             String rest = path.substring(top.length() + 1);

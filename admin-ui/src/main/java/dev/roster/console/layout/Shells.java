@@ -13,6 +13,7 @@ import dev.roster.console.session.Rights;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +23,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.ResponseCookie;
 import org.springframework.security.core.Authentication;
@@ -30,6 +32,7 @@ import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
+import org.springframework.web.util.UriComponentsBuilder;
 import org.springframework.web.util.WebUtils;
 
 /** Builds the frame of each page. Models get it by themselves; who renders an error asks for it. */
@@ -41,8 +44,10 @@ public class Shells {
 
     private final Gateway gateway;
     private final ServerLink server;
+    private final @Nullable URI manual;
 
-    Shells(Gateway gateway, ServerLink server) {
+    Shells(Gateway gateway, ServerLink server, Environment environment) {
+        this.manual = environment.getProperty("roster.console.manual-url", URI.class);
         this.gateway = gateway;
         this.server = server;
     }
@@ -66,6 +71,12 @@ public class Shells {
                 () -> user != null && rights.get().enter(namespace) ? counts(user, namespace) : Optional.empty());
     }
 
+    /** The address of the manual, or null. */
+    @ModelAttribute(name = "manual", binding = false)
+    @Nullable URI manual() {
+        return manual;
+    }
+
     /** The frame of a page that says what went wrong: it asks the server for nothing, since that may be what went wrong. */
     public Shell shellWithoutServer(HttpServletRequest request) {
         ConsoleUser user = user();
@@ -84,7 +95,7 @@ public class Shells {
         String path = request.getRequestURI().substring(request.getContextPath().length());
         String query = request.getQueryString();
         String here = "GET".equals(request.getMethod()) ? query == null ? path : path + "?" + query : null;
-        return new Shell(user, rights, namespace, Shell.Area.of(path), path, Theme.of(request),
+        return new Shell(user, rights, namespace, path, UriComponentsBuilder.newInstance().query(query).build().getQueryParams(), Theme.of(request),
                 LocaleContextHolder.getLocale(),
                 here, apiUrl(request), namespaces, counts);
     }

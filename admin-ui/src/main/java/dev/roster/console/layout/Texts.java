@@ -20,7 +20,7 @@ public final class Texts {
             "loglevels", "routing",
             "configs", "delivery", "promotion",
             "editor", "table", "changes", "git", "namespaces", "coordination", "keys", "cluster", "datacenters",
-            "audit", "canary",
+            "audit", "canary", "activity", "apps",
             "access", "code", "flags");
     static final String DIRECTORY = "dev/roster/console/texts/";
     private static final double[] ONE_AND_MORE = {1, ChoiceFormat.nextDouble(1)};

@@ -4,18 +4,22 @@ import dev.roster.api.cluster.ClusterSpace;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
+import dev.roster.api.overview.ApplicationStatus;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.Overview;
-import dev.roster.api.overview.RecentChanges;
 import dev.roster.api.security.Grant.Kind;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
+import dev.roster.console.activity.ActivityRows;
+import dev.roster.console.activity.RequestsCard;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.kubernetes.KubernetesView;
+import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Shell;
 import dev.roster.console.session.Rights;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -31,6 +35,14 @@ class OverviewController {
     private static final int FINDINGS = 50;
     private static final int NAMESPACES = 10;
 
+    private final ActivityRows activity;
+    private final MessageSource messages;
+
+    OverviewController(ActivityRows activity, MessageSource messages) {
+        this.activity = activity;
+        this.messages = messages;
+    }
+
     @GetMapping("/")
     String root() {
         return "redirect:/console";
@@ -38,16 +50,20 @@ class OverviewController {
 
     /** With an older server, goes to the namespace that was viewed last. */
     @GetMapping({"/console", "/console/"})
-    String dashboard(@ModelAttribute("shell") Shell shell, Rights rights, Api api, Model model) {
+    String dashboard(@ModelAttribute("shell") Shell shell, @RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "0") int from, Rights rights, Api api, Model model) {
         if (rights.highest() == Role.NONE) {
             return "console/overview/nothing";
         }
-        Optional<GlobalOverview> all = api.askIfSupported(ApiCall.get("/overview").query("limit", NAMESPACES).query("findings", FINDINGS), GlobalOverview.class);
+        ApiCall call = ApiCall.get("/overview").query("limit", NAMESPACES).query("findings", FINDINGS);
+        Optional<GlobalOverview> all = api.askIfKnown(call.query("applications", ApplicationTable.ROWS).query("applicationContains", q.strip())
+                .query("applicationOffset", Math.max(0, from)), GlobalOverview.class).or(() -> api.askIfSupported(call, GlobalOverview.class));
         if (all.isEmpty()) {
             return "redirect:/console/ns/" + shell.namespace();
         }
         model.addAttribute("all", all.get()).addAttribute("cluster", cluster(rights, api));
-        model.addAttribute("findings", all.get().findings().stream().map(FindingRow::new).toList());
+        model.addAttribute("findings", FindingRow.of(all.get().findings(), activity, rights));
+        model.addAttribute("table", all.map(GlobalOverview::applications).map(listing -> ApplicationTable.of(listing, messages)).orElse(null));
+        model.addAttribute("q", q.strip());
         ClusterSpace space = all.get().space();
         model.addAttribute("purges", space != null && space.namespaces().stream().limit(1).anyMatch(
                 top -> top.historyBytes() > 0 && rights.may(Role.ADMIN, String.valueOf(top.namespace()))));
@@ -71,10 +87,36 @@ class OverviewController {
         long keys = whose == null && rights.maySome(Role.READER, ns, Kind.KV)
                 ? api.ask(ApiCall.get("/namespaces/{ns}/key-trees", ns), KeyTrees.class).trees().stream().mapToLong(KeyTreeSummary::count).sum()
                 : 0;
-        model.addAttribute("page", new OverviewPage(api.ask(ApiCall.get("/namespaces/{ns}/overview", ns).query("owner", whose).query("limit", LISTED), Overview.class), whose, keys,
-                api.ask(ApiCall.get("/namespaces/{ns}/recent-changes", ns).query("limit", CHANGES), RecentChanges.class).changes()));
+        OverviewPage page = new OverviewPage(api.ask(overviewOf(ns).query("owner", whose), Overview.class), whose, keys);
+        model.addAttribute("page", page).addAttribute("findings", FindingRow.of(page.findings(), activity, rights));
+        model.addAttribute("changes", activity.latest(api, rights, ns, null, CHANGES));
         model.addAttribute("cluster", cluster(rights, api));
         KubernetesView.addTo(model, ns, api);
         return "console/overview/overview";
+    }
+
+    @GetMapping("/console/ns/{ns}/apps/{app}")
+    String application(@PathVariable String ns, @PathVariable String app, @RequestParam(defaultValue = "") String range, Rights rights, Api api, Model model) {
+        if (!rights.may(Role.READER, ns, Kind.ITEMS, app)) {
+            rights.require(Role.READER, ns, Kind.SERVICES, app);
+        }
+        Overview state = api.askIfKnown(overviewOf(ns).query("application", app), Overview.class).orElse(null);
+        if (state == null) {
+            return "redirect:" + Address.of(ns, "services", app);
+        }
+        OverviewPage page = new OverviewPage(state, null, 0);
+        ApplicationStatus status = state.application();
+        model.addAttribute("app", app).addAttribute("page", page).addAttribute("address", Address.of(ns, "apps", app));
+        if (status != null) {
+            model.addAttribute("status", status).addAttribute("cell", ApplicationTable.cell(status, messages));
+            model.addAttribute("findings", FindingRow.of(page.findings(), activity, rights));
+            model.addAttribute("changes", activity.latest(api, rights, ns, app, CHANGES));
+            model.addAttribute("requests", RequestsCard.of(api, rights, ns, app, range));
+        }
+        return "console/overview/application";
+    }
+
+    private static ApiCall overviewOf(String namespace) {
+        return ApiCall.get("/namespaces/{ns}/overview", namespace).query("limit", LISTED);
     }
 }

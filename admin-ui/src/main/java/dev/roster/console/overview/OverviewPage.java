@@ -7,7 +7,8 @@ import dev.roster.api.overview.ExpiringToken;
 import dev.roster.api.overview.Finding;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.OverviewCounts;
-import dev.roster.api.overview.RecentChange;
+import dev.roster.api.overview.RequestFailure;
+import dev.roster.api.overview.RolloutEvent;
 import dev.roster.api.rollout.ChangeRegression;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param owner whose services and items, null for everybody's
  * @param keys how many the user may read, in all trees; they have no owner
  */
-record OverviewPage(Overview state, @Nullable String owner, long keys, List<RecentChange> changes) {
+record OverviewPage(Overview state, @Nullable String owner, long keys) {
     private static final int MAX_DOUBTFUL = 5;
 
     /** Whether nothing has been put into the namespace yet. */
@@ -30,20 +31,23 @@ record OverviewPage(Overview state, @Nullable String owner, long keys, List<Rece
         return owner == null && keys + counts.services() + counts.items() + counts.attention() + counts.underWay() == 0;
     }
 
-    /** What needs attention: publications, services, items, change sets, locks and tokens, each the worst first. */
-    public List<FindingRow> findings() {
+    /** What needs attention: requests, publications, rollouts, services, items, change sets, locks and tokens, each the worst first. */
+    List<Finding> findings() {
         String ns = state.namespace();
+        List<ChangeRegression> regressions = Objects.requireNonNullElse(state.regressions(), List.of());
+        List<RequestFailure> failures = Objects.requireNonNullElse(state.failures(), List.of());
         return Stream
-                .of(Objects.requireNonNullElse(state.regressions(), List.<ChangeRegression>of()).stream()
-                        .map(one -> Finding.of(ns, one)),
+                .of(failures.stream().map(one -> Finding.of(ns, one, regressions)),
+                        regressions.stream().filter(one -> failures.stream().noneMatch(other -> other.includes(one)))
+                                .map(one -> Finding.of(ns, one)),
+                        Objects.requireNonNullElse(state.rollbacks(), List.<RolloutEvent>of()).stream().map(one -> Finding.of(ns, one)),
                         state.services().stream()
                                 .map(one -> Finding.of(ns, one.name(), one.concern())
                                         .withOriginalName(one.originalName())),
                         Stream.concat(state.items().stream(), untried().stream()).map(item -> Finding.of(ns, item)),
                         failed().stream().map(set -> Finding.of(ns, set)), state.locks().stream().map(Finding::of),
-                        Objects.requireNonNullElse(state.tokens(), List.<ExpiringToken>of()).stream()
-                                .map(one -> Finding.of(ns, one)))
-                .flatMap(Function.identity()).map(FindingRow::new).toList();
+ Objects.requireNonNullElse(state.tokens(), List.<ExpiringToken>of()).stream().map(one -> Finding.of(ns, one)))
+                .flatMap(Function.identity()).toList();
     }
 
     /** Those that were not published at their time. */

@@ -1,4 +1,4 @@
-/** The dashboard of all namespaces, which is the first page after signing in, and the overview of one namespace. */
+/** The home page with all applications, and the overviews of one namespace and of one application. */
 @NullMarked
 package dev.roster.console.overview;
 

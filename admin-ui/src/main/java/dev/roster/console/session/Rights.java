@@ -58,6 +58,18 @@ public record Rights(Role highest, Role everywhere, List<NamespaceGrants> grants
                 || in(namespace).anyMatch(grant -> grant.kind() == kind && includes(grant.role(), needed));
     }
 
+    /** Whether the user is on call for anything in a namespace. */
+    public boolean isOnCall(String namespace) {
+        return in(namespace).anyMatch(grant -> grant.kind() == Kind.ON_CALL);
+    }
+
+    /** Whether the user edits an item, or is on call for the application that it is named after. */
+    public boolean mayUndo(String namespace, String item) {
+        String stem = item.replaceFirst("^roster\\.(flags|routing)\\.", "") + '-';
+        return may(Role.EDITOR, namespace, Kind.ITEMS, item)
+                || in(namespace).anyMatch(grant -> grant.kind() == Kind.ON_CALL && (grant.name() == null || stem.startsWith(grant.name() + '-')));
+    }
+
     /** Whether there is anything for the user in a namespace. */
     public boolean enter(String namespace) {
         return mayEverywhere(Role.READER) || in(namespace).findAny().isPresent();

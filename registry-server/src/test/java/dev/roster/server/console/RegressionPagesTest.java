@@ -22,13 +22,13 @@ class RegressionPagesTest extends ConsoleTest {
         report(1, 0);
         change("PUT", "/configs/orders", "");
 
-        reportUntil("", "It was undone automatically.", false);
+        
 
-        assertThat(browser.page().text()).contains("1 thing needs attention",
-                "Requests of orders began to fail after version 2 was published.", "against 0 of 500 before");
+        reportUntil("", "after size changed from 10 to 0. It was undone automatically.", false);
+        assertThat(browser.page().text()).contains("1 thing needs attention");
         assertThat(send(here("/configs/orders")).body()).contains("size: 10", "\"version\":3");
         assertThat(send(withToken(get("/api/v1/overview?contains=" + namespace), adminToken())).body())
-                .contains("\"undone\":true");
+                .contains("\"undone\":true", "against 0 of 500 before");
     }
 
     @Test
@@ -40,6 +40,12 @@ class RegressionPagesTest extends ConsoleTest {
         reportUntil("/releases/orders/2", "it failed the analysis", true);
 
         assertThat(browser.page().text()).contains("on the other instances (service orders)");
+
+        open("");
+        assertThat(browser.page().text()).contains("The gray release of version 2 was rolled back automatically.");
+        change("PUT", "/configs/orders", "");
+        open("");
+        assertThat(browser.page().text()).doesNotContain("The gray release of version 2 was rolled back automatically.");
     }
 
     private void change(String method, String path, String more) {

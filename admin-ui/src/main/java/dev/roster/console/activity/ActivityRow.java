@@ -1,0 +1,27 @@
+package dev.roster.console.activity;
+
+import dev.roster.api.overview.ActivityEntry;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry of the timeline, in the language of the request.
+ *
+ * @param link where its details are
+ * @param what its subject, and what happened to it
+ * @param details the properties or flags that changed
+ * @param more how many others did
+ * @param note a comment or a reason
+ * @param undo the page that undoes it; null if the user cannot
+ */
+public record ActivityRow(ActivityEntry entry, String link, Line what, List<Line> details, int more, @Nullable String note,
+        @Nullable String by, @Nullable String undo) {
+
+    /** A sentence that begins with a name. */
+    public record Line(String name, String text) {}
+
+    /** Returns the sentence that says most about the change. */
+    public Line gist() {
+        return details.size() == 1 ? details.getFirst() : what;
+    }
+}

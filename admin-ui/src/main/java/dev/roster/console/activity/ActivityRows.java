@@ -1,0 +1,151 @@
+package dev.roster.console.activity;
+
+import dev.roster.api.config.ChangeSetSummary;
+import dev.roster.api.config.ConfigVersion;
+import dev.roster.api.config.GrayEvent;
+import dev.roster.api.logging.TemporaryLogLevel;
+import dev.roster.api.overview.Activity;
+import dev.roster.api.overview.ActivityEntry;
+import dev.roster.api.overview.RecentChange;
+import dev.roster.api.overview.RolloutEvent;
+import dev.roster.api.overview.VersionEffect;
+import dev.roster.api.registry.HostMaintenance;
+import dev.roster.api.registry.InstanceChange;
+import dev.roster.client.ApiCall;
+import dev.roster.console.activity.ActivityRow.Line;
+import dev.roster.console.flags.FlagSentences;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.layout.Address;
+import dev.roster.console.session.Rights;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.stereotype.Component;
+
+/** Reads the timeline, and puts its entries into words. */
+@Component
+public class ActivityRows {
+    static final String PATH = "/namespaces/{namespace}/activity";
+
+    private static final int MAX_FLAGS = 3;
+
+    private final MessageSource messages;
+    private final FlagSentences flags;
+
+    ActivityRows(MessageSource messages, FlagSentences flags) {
+        this.messages = messages;
+        this.flags = flags;
+    }
+
+    /**
+     * Returns the latest entries; none with a server that is too old.
+     *
+     * @param application null for those of the whole namespace
+     */
+    public List<ActivityRow> latest(Api api, Rights rights, String namespace, @Nullable String application, int limit) {
+        return api.askIfSupported(ApiCall.get(PATH, namespace).query("application", application).query("limit", limit), Activity.class)
+                .stream().flatMap(page -> page.entries().stream()).map(entry -> of(entry, rights, namespace, application)).toList();
+    }
+
+    /** @param application the one to return to after an undo; null for the namespace */
+    public ActivityRow of(ActivityEntry entry, Rights rights, String namespace, @Nullable String application) {
+        String ns = entry.namespace();
+        String name = entry.name();
+        Address service = Address.of(ns, "services", name);
+        RolloutEvent canary = entry.canary();
+        if (canary != null) {
+            return plain(entry, Address.of(ns, "services", name, "routing"), text("activity.canary." + canary.status(), canary.version()), canary.cause(), canary.by());
+        }
+        TemporaryLogLevel level = entry.logLevel();
+        if (level != null) {
+            return plain(entry, service, text("activity.log-level", level.logger(), level.level()), level.reason(), level.setBy());
+        }
+        RecentChange change = entry.change();
+        if (change == null) {
+            return plain(entry, Address.of(ns), text("activity.other"), null, null);
+        }
+        InstanceChange instance = change.instance();
+        if (instance != null) {
+            return ofInstances(entry, change.number(), instance);
+        }
+        HostMaintenance host = change.maintenance();
+        if (host != null) {
+            return plain(entry, Address.of(ns, "maintenance"), text("lately.maintenance"), host.reason(), host.by());
+        }
+        GrayEvent event = change.grayEvent();
+        if (event != null) {
+            return detailed(entry, Address.of(ns, "releases", name, Long.toString(change.number())),
+                    text("activity.gray." + event.kind(), change.number(), event.step()), event.detail(), event.by(), null);
+        }
+        return ofVersion(entry, Objects.requireNonNull(change.version()), rights, ns.equals(namespace) ? application : null);
+    }
+
+    private ActivityRow ofInstances(ActivityEntry entry, long count, InstanceChange last) {
+        Address service = Address.of(entry.namespace(), "services", entry.name());
+        if (entry.topic().equals("deployments")) {
+            return plain(entry, service, text("activity.deployed", String.valueOf(last.version())), null, null);
+        }
+        String other = last.cause() == InstanceChange.Cause.UNHEALTHY ? last.check() : last.version();
+        return plain(entry, service, text("lately.instances." + (last.kind() == InstanceChange.Kind.LEFT && last.cause() != null ? last.cause() : last.kind()),
+                count, text("act.status." + last.status()), last.weight()), last.detail().isEmpty() ? other : last.detail(), last.by());
+    }
+
+    private ActivityRow ofVersion(ActivityEntry entry, ConfigVersion version, Rights rights, @Nullable String application) {
+        String ns = entry.namespace();
+        VersionEffect effect = entry.effect();
+        Address link = effect == null || effect.previousVersion() == null || version.action() == ConfigVersion.Action.DELETED
+                ? Address.of(ns, "configs", entry.name(), "history")
+                : Address.of(ns, "configs", entry.name(), "compare").with("from", effect.previousVersion()).with("to", version.version());
+        Address undo = Address.of(ns, "undo").with("item", entry.name()).with("version", version.version()).with("from", application);
+        ChangeSetSummary set = entry.changeSet();
+        List<String> together = set == null ? null : set.items();
+        if (set != null && together != null && together.size() > 1 && together.stream().allMatch(item -> rights.mayUndo(ns, item))) {
+            undo = undo.with("changeSet", set.id());
+        }
+        return detailed(entry, link, text("lately.version." + version.action(), version.version()), set == null ? version.comment() : set.title(),
+                version.publishedBy(), effect != null && rights.mayUndo(ns, entry.name()) ? undo.toString() : null);
+    }
+
+    private static ActivityRow plain(ActivityEntry entry, Address link, String text, @Nullable String note, @Nullable String by) {
+        return new ActivityRow(entry, link.toString(), new Line(entry.name(), text), List.of(), 0, note, by, null);
+    }
+
+    private ActivityRow detailed(ActivityEntry entry, Address link, String text, @Nullable String note, String by, @Nullable String undo) {
+        VersionEffect effect = entry.effect();
+        List<Line> lines = List.of();
+        int count = 0;
+        if (effect != null) {
+            lines = entry.topic().equals("flags") ? ofFlags("activity.flag.", effect.flagsBefore(), effect.flagsAfter())
+                    : effect.values().stream().map(one -> line("activity.value.", one.name(), one.before(), one.after())).toList();
+            count = Math.max(effect.count(), lines.size());
+        }
+        List<Line> shown = lines.stream().limit(MAX_FLAGS).toList();
+        return new ActivityRow(entry, link.toString(), new Line(title(entry.name()), text), shown, count - shown.size(), note, by, undo);
+    }
+
+    /** Returns the name of an item as users know it. */
+    String title(String item) {
+        return Stream.of("flags", "routing").filter(kind -> item.startsWith("roster." + kind + '.')).findFirst()
+                .map(kind -> text("activity.item." + kind, item.split("\\.", 3)[2])).orElse(item);
+    }
+
+    List<Line> ofFlags(String prefix, @Nullable String before, @Nullable String after) {
+        return flags.changes(before, after).stream().map(one -> line(prefix, one.flag(), one.before(), one.after())).toList();
+    }
+
+    private Line line(String prefix, String name, @Nullable String before, @Nullable String after) {
+        String kind = after == null ? "removed" : "changed";
+        return new Line(name, text(prefix + (before == null ? "added" : kind), value(before), value(after)));
+    }
+
+    private String value(@Nullable String value) {
+        return value == null || value.isBlank() ? text("activity.value.empty") : value;
+    }
+
+    private String text(String key, Object... arguments) {
+        return messages.getMessage(key, arguments, LocaleContextHolder.getLocale());
+    }
+}

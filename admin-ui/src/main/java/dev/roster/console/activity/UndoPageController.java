@@ -1,0 +1,133 @@
+package dev.roster.console.activity;
+
+import dev.roster.api.config.PreviewedChange;
+import dev.roster.api.config.UndoResult;
+import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.console.diff.DiffView;
+import dev.roster.console.editor.Impact;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Address;
+import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Moments;
+import dev.roster.console.session.Rights;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/** Previews and undoes a version, a change set, or everything since a time. */
+@Controller
+@RequestMapping("/console/ns/{ns}/undo")
+class UndoPageController {
+    private static final int MAX_DIFFERENCES = 20;
+
+    private final ActivityRows rows;
+    private final Moments moments;
+
+    UndoPageController(ActivityRows rows, Moments moments) {
+        this.rows = rows;
+        this.moments = moments;
+    }
+
+    /** @param diff null if the flags say it all, or if there are too many items */
+    record ItemView(String title, boolean deleted, List<ActivityRow.Line> flags, @Nullable DiffView diff) {}
+
+    @GetMapping
+    String preview(@PathVariable String ns, @ModelAttribute("form") UndoForm form, Rights rights, Api api, Model model, HttpServletResponse response) {
+        model.addAttribute("here", form.address(ns)).addAttribute("back", back(ns, form)).addAttribute("byTime", form.isByTime());
+        model.addAttribute("subject", rows.title(Objects.requireNonNullElse(form.item(), Objects.requireNonNullElse(form.from(), ns))));
+        if (form.isByTime() && moments.parse(form.at()).isEmpty()) {
+            return "console/activity/undo";
+        }
+        List<RefusedException> refusals = new ArrayList<>();
+        Optional<UndoResult> regular = attempt(api, ns, form, true, null, refusals);
+        Optional<UndoResult> urgent = regular.map(UndoResult::review).orElse(true) && (rights.may(Role.ADMIN, ns) || rights.isOnCall(ns))
+                ? attempt(api, ns, form, true, "Preview", refusals)
+                : Optional.empty();
+        model.addAttribute("regular", regular.orElse(null)).addAttribute("urgent", urgent.isPresent());
+        urgent.or(() -> regular).ifPresentOrElse(result -> model.addAttribute("result", result).addAttribute("items", views(result)).addAttribute("impact", impact(api, ns, result)),
+                () -> show(refusals.getLast(), model, response));
+        if (regular.isPresent() && !refusals.isEmpty()) {
+            model.addAttribute("notUrgent", refusals.getLast().problem().detail());
+        }
+        return "console/activity/undo";
+    }
+
+    @PostMapping
+    String undo(@PathVariable String ns, @ModelAttribute("form") UndoForm form, @RequestParam(defaultValue = "false") boolean now, Rights rights,
+            Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
+        List<RefusedException> refusals = new ArrayList<>();
+        String emergency = now ? Objects.toString(form.reason(), "").strip() : null;
+        Optional<UndoResult> previewed = attempt(api, ns, form, true, emergency, refusals);
+        if (previewed.filter(one -> !one.review() && !new Impact(one.rejections(), List.of(), true).allows(form.accept())).isPresent()) {
+            response.setStatus(HttpServletResponse.SC_CONFLICT);
+            return preview(ns, form, rights, api, model.addAttribute("unconfirmed", true), response);
+        }
+        UndoResult result = previewed.flatMap(_ -> attempt(api, ns, form, false, emergency, refusals)).orElse(null);
+        if (result == null) {
+            show(refusals.getLast(), model, response);
+            return preview(ns, form, rights, api, model, response);
+        }
+        if (result.changeSet() != null) {
+            Flash.done(redirect, "revert.in-review");
+            return "redirect:" + Address.of(ns, "changes", result.changeSet().toString());
+        }
+        String done = now ? "revert.done.urgent" : "revert.done";
+        Flash.done(redirect, result.changes().isEmpty() ? "revert.nothing" : done);
+        return "redirect:" + back(ns, form);
+    }
+
+    private Optional<UndoResult> attempt(Api api, String ns, UndoForm form, boolean preview, @Nullable String emergency, List<RefusedException> refusals) {
+        try {
+            return Optional.of(api.ask(ApiCall.post("/namespaces/{namespace}/config-undos", ns)
+                    .body(form.request(moments.parse(form.at()).orElse(null), preview, emergency)), UndoResult.class));
+        } catch (RefusedException e) {
+            if (e.status() == HttpServletResponse.SC_UNAUTHORIZED) {
+                throw e;
+            }
+            refusals.add(e);
+            return Optional.empty();
+        }
+    }
+
+    /** The preview has the rejections also for a user who is on call, and may not check documents. */
+    private static Impact impact(Api api, String ns, UndoResult result) {
+        Impact checked = Impact.of(api, ns, result.changes().stream().filter(one -> !one.deleted())
+                .map(one -> new Impact.Document(one.name(), null, () -> Optional.ofNullable(one.after()))).toList());
+        return new Impact(result.rejections(), checked.restarts(), checked.complete());
+    }
+
+    private static void show(RefusedException refusal, Model model, HttpServletResponse response) {
+        response.setStatus(refusal.status());
+        model.addAttribute("refusal", refusal.problem());
+    }
+
+    private List<ItemView> views(UndoResult result) {
+        List<ItemView> views = new ArrayList<>();
+        for (PreviewedChange change : result.changes()) {
+            boolean shown = views.size() < MAX_DIFFERENCES && (change.before() != null || change.after() != null);
+            List<ActivityRow.Line> flags = shown && change.name().startsWith("roster.flags.") ? rows.ofFlags("revert.flag.", change.before(), change.after()) : List.of();
+            views.add(new ItemView(rows.title(change.name()), change.deleted(), flags, shown && flags.isEmpty()
+                    ? DiffView.between(Objects.toString(change.before(), ""), Objects.toString(change.after(), ""), false) : null));
+        }
+        return views;
+    }
+
+    private static Address back(String ns, UndoForm form) {
+        String application = form.from();
+        return application == null || application.isEmpty() ? Address.of(ns, "activity") : Address.of(ns, "apps", application);
+    }
+}

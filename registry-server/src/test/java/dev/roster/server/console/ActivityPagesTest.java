@@ -1,0 +1,160 @@
+package dev.roster.server.console;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.roster.api.logging.LogLevelSupport;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The timeline, findings about failing requests, and undo. The test reports requests as a starter would. */
+class ActivityPagesTest extends ChangesTest {
+    private static final String OWNER = "{\"role\":\"editor\",\"kind\":\"owner\",\"name\":\"orders\"}";
+
+    @BeforeEach
+    void createOrders() {
+        publish("orders", "max-items: 10\ntext: a");
+        register("orders", "1", "");
+    }
+
+    private void edit(String item, long base, String yaml) {
+        change("PUT", "/configs/" + item, base, "{'format': 'yaml', 'content': '" + yaml.replace("\n", "\\n") + "'}");
+    }
+
+    private void report(int version, int errors) {
+        call("POST", "/services/orders/request-reports", """
+                {"instance": "1", "items": {"%1$s/orders": %2$d}, "changed": ["%1$s/orders"], "period": "PT1S", "errors": %3$d,
+                 "latencies": [500]}""".formatted(namespace, version, errors));
+    }
+
+    private void awaitText(String path, String text) {
+        await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(300)).untilAsserted(() -> {
+            open(path);
+            assertThat(browser.page().text()).contains(text);
+        });
+    }
+
+    private void callInventory() {
+        register("inventory", "1", "");
+        publish("inventory", "stock: 5");
+        call("POST", "/services/orders/call-reports", "{\"calls\": [{\"service\": \"inventory\", \"latencies\": [5]}]}");
+        report(1, 0);
+        awaitText("/apps/orders", "0% errors");
+    }
+
+    private void follow(String selector) {
+        browser.open(browser.page().expectFirst(selector).attr("href"));
+    }
+
+    @Test
+    void aUserOnCallUndoesTheCauseAndKeepsLaterChanges() {
+        browser.signIn(userWith("{\"role\":\"editor\",\"kind\":\"on_call\"}"));
+        callInventory();
+        edit("orders", 1, "max-items: 0\ntext: a");
+        edit("orders", 2, "max-items: 0\ntext: b");
+        edit("inventory", 1, "stock: 6");
+        requireApprovals(1);
+        report(2, 500);
+        awaitText("", "Errors rose from 0 to 100% after max-items changed from 10 to 0.");
+
+        browser.open("/console");
+        assertThat(shown("#applications tbody tr:first-child")).isEqualTo("orders Requests fail 100% errors");
+        follow(".failure .button");
+        push("Undo now", Map.of("reason", " "));
+        assertThat(browser.status()).isEqualTo(400);
+        push("Undo now", Map.of("reason", "Checkout is down"));
+
+        assertThat(stored("/configs/orders")).contains("max-items: 10\\ntext: b");
+        assertThat(shown(".failure")).contains("That change has been undone.").doesNotContain("Undo");
+        assertThat(shown(".band")).contains("1 emergency publication");
+        assertThat(browser.page().select("#requests .mark")).isNotEmpty();
+    }
+
+    @Test
+    void aDependencysChangeIsNamedOnlyToItsReadersAndNoOtherTakesTheBlame() {
+        signInAsAdmin();
+        callInventory();
+        edit("inventory", 1, "stock: 0");
+        report(1, 500);
+        awaitText("/apps/orders", "after stock changed from 5 to 0. inventory · Dependency");
+
+        browser = newBrowser().signIn(userWith(OWNER));
+        open("/apps/orders");
+        assertThat(browser.page().html()).contains("No change that you may read").doesNotContain("stock", "inventory");
+    }
+
+    @Test
+    void anEditorUnderReviewGetsAChangeSetAndAStalePreviewChangesNothing() {
+        edit("orders", 1, "max-items: <i>\ntext: a");
+        browser.signIn(userWith(OWNER));
+        open("/apps/orders/activity");
+        assertThat(shown(".detail")).isEqualTo("max-items changed from 10 to <i>");
+        follow(".timeline .button");
+        edit("orders", 2, "max-items: 7\ntext: a");
+        requireApprovals(1);
+        push("Undo now");
+        assertThat(browser.status()).isEqualTo(409);
+        assertThat(shown(".band")).contains("max-items was changed again later");
+
+        follow(".band a");
+        push("Request review");
+        assertThat(shown(".notice")).contains("Nothing is undone yet");
+        assertThat(stored("/configs/orders")).contains("max-items: 7");
+    }
+
+    @Test
+    void pagesLoseAndRepeatNothingOfOneTransaction() {
+        List<String> names = IntStream.range(0, 40).mapToObj(i -> "part" + i).toList();
+        call("POST", "/config-changes", names.stream().map(name -> "{\"name\": \"" + name + "\", \"action\": \"publish\", \"format\": \"yaml\", \"content\": \"a: 1\"}")
+                .collect(Collectors.joining(",", "{\"changes\": [", "]}")));
+        signInAsAdmin();
+        open("/activity?topic=configuration&q=PART");
+        List<String> listed = new ArrayList<>(browser.page().select(".timeline p > a").eachText());
+        follow("a[rel=next]");
+        listed.addAll(browser.page().select(".timeline p > a").eachText());
+
+        assertThat(listed).containsExactlyInAnyOrderElementsOf(names);
+        assertThat(browser.page().select("a[rel=next]")).isEmpty();
+    }
+
+    @Test
+    void listsDeploymentsLogLevelsAndSharedItemsButNoSecret() {
+        String deployed = ",\"version\":\"2.0\",\"metadata\":{\"" + LogLevelSupport.METADATA + "\":\"enabled\"}";
+        register("orders", "2", deployed);
+        register("orders", "3", deployed);
+        call("POST", "/services/orders/instances/2/log-levels", "{\"logger\": \"shop\", \"level\": \"DEBUG\"}");
+        publish("application", "password: hunter2");
+        edit("application", 1, "password: \\'{secret}hunter2\\'");
+        publish("payments", "a: 1");
+        signInAsAdmin();
+
+        open("/apps/orders/activity");
+        assertThat(shown(".timeline")).containsSubsequence("application was published as version 2 Shared", "password changed", "had logger shop set to DEBUG")
+                .doesNotContain("hunter2", "payments");
+        open("/apps/orders/activity?topic=deployments");
+        assertThat(shown(".timeline p")).isEqualTo("orders started an instance of version 2.0");
+    }
+
+    @Test
+    void restoringToATimeSaysWhatItDeletes() {
+        signInAsAdmin();
+        open("/undo?from=orders&at=2020-01-01T00:00");
+        assertThat(shown(".card-head")).isEqualTo("orders Will be deleted");
+        push("Undo now");
+        assertThat(send(here("/configs/orders")).statusCode()).isEqualTo(404);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"topics, weather", "since, yesterday", "until, 1", "limit, 101", "cursor, x", "application, a!"})
+    void aBadParameterIsNamed(String name, String value) {
+        assertThat(stored("/activity?" + name + "=" + value)).contains("invalid-argument", "\"field\":\"" + name + "\"");
+    }
+}
