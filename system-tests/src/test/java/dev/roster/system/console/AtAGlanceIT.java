@@ -77,7 +77,9 @@ class AtAGlanceIT {
         console.follow("Connect an application");
         assertThat(console.page().locator("#dependency")).containsText("registry-client-starter");
         look("first-service");
-        console.follow("Agents");
+        console.follow("Administration");
+        assertThat(console.main()).not().containsText("Agents");
+        console.open("/console/agents");
         look("agents-empty");
 
         JavaProcess agent = startAgent(first);
@@ -238,7 +240,7 @@ class AtAGlanceIT {
     private void pressKeys(String page, String... keys) {
         List.of(keys).forEach(console.page().keyboard()::press);
         console.page().waitForURL("**/console/" + page);
-        System.out.printf("From the dashboard to %s: 1 click, or %d keys%n", page, keys.length);
+        System.out.printf("From the dashboard to %s: 2 clicks, or %d keys%n", page, keys.length);
     }
 
     private void reloadUntil(String path, String selector, String text) {
