@@ -4312,7 +4312,7 @@ paths:
         - {name: until, in: query, description: 'The newest time', schema: {type: string, format: date-time}}
         - {name: details, in: query, description: 'Whether versions come with their effect and change set', schema: {type: boolean, default: true}}
         - {name: limit, in: query, description: 'Maximum entries; at most 100 with details', schema: {type: integer, format: int32, minimum: 1, maximum: 1000, default: 20}}
-        - {name: cursor, in: query, description: 'The nextCursor of the previous page', schema: {type: string}}
+        - {name: before, in: query, description: 'The nextCursor of the previous page; it does not expire', schema: {type: string}}
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
       responses:

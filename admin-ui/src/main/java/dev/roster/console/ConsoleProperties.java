@@ -28,7 +28,8 @@ public record ConsoleProperties(@DefaultValue("true") boolean enabled, @Nullable
     private static final Duration MAX_TIMEOUT = Duration.ofHours(12);
 
     /** Creates settings without a manual. */
-    public ConsoleProperties(boolean enabled, @Nullable URI serverUrl, @Nullable String sslBundle, Duration sessionTimeout) {
+    public ConsoleProperties(boolean enabled, @Nullable URI serverUrl, @Nullable String sslBundle,
+            Duration sessionTimeout) {
         this(enabled, serverUrl, sslBundle, sessionTimeout, null);
     }
 

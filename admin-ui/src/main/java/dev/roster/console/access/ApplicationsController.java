@@ -92,7 +92,8 @@ class ApplicationsController {
             return APPLICATION;
         }
         try {
-            api.tell(ApiCall.put("/namespaces/{ns}/applications/{application}", ns, application).body(new ApplicationRequest(Names.in(profiles))));
+            api.tell(ApiCall.put("/namespaces/{ns}/applications/{application}", ns, application)
+                    .body(new ApplicationRequest(Names.in(profiles))));
             Flash.done(redirect, "applications.changed", application);
         } catch (RefusedException e) {
             model.addAttribute("flaw", Flaw.of(e, "profiles")).addAttribute("typed", profiles);
@@ -150,12 +151,15 @@ class ApplicationsController {
     }
 
     static Optional<Application> find(Api api, String ns, String name) {
-        return api.all(ApiCall.get("/namespaces/{ns}/applications", ns), Application.class).filter(found -> found.name().equals(name))
+        return api.all(ApiCall.get("/namespaces/{ns}/applications", ns), Application.class)
+                .filter(found -> found.name().equals(name))
                 .findFirst();
     }
 
     private String page(String ns, @Nullable String cursor, Api api, Model model) {
-        model.addAttribute("page", api.list(ApiCall.get("/namespaces/{ns}/applications", ns).query("limit", PAGE_SIZE).query("cursor", cursor), Application.class));
+        model.addAttribute("page", api.list(
+                ApiCall.get("/namespaces/{ns}/applications", ns).query("limit", PAGE_SIZE).query("cursor", cursor),
+                Application.class));
         model.addAttribute("ends", EndingTokens.byApplication(api, ns, moments.now()));
         model.addAttribute("first", cursor == null);
         return "console/access/applications";

@@ -65,7 +65,10 @@ class GrantsController {
             model.addAttribute("flaw", Flaw.of("things", "grants.flaw.kind"));
             return "console/access/who";
         }
-        AccessReport report = api.ask(ApiCall.get("/namespaces/{ns}/access", ns).query("role", role.name().toLowerCase(Locale.ROOT)).query("kind", kind == null ? null : kind.name().toLowerCase(Locale.ROOT)).query("name", question.grant().name()), AccessReport.class);
+        AccessReport report = api
+                .ask(ApiCall.get("/namespaces/{ns}/access", ns).query("role", role.name().toLowerCase(Locale.ROOT))
+                        .query("kind", kind == null ? null : kind.name().toLowerCase(Locale.ROOT))
+                        .query("name", question.grant().name()), AccessReport.class);
         model.addAttribute("reasons", report.holders().stream().map(Reason::of).toList());
         model.addAttribute("more", report.more());
         return "console/access/who";
@@ -146,7 +149,9 @@ class GrantsController {
     }
 
     private static String page(String ns, @Nullable String cursor, Api api, Model model) {
-        model.addAttribute("page", api.list(ApiCall.get("/namespaces/{ns}/grants", ns).query("limit", PAGE_SIZE).query("cursor", cursor), HolderGrants.class));
+        model.addAttribute("page",
+                api.list(ApiCall.get("/namespaces/{ns}/grants", ns).query("limit", PAGE_SIZE).query("cursor", cursor),
+                        HolderGrants.class));
         model.addAttribute("first", cursor == null);
         return "console/access/grants";
     }

@@ -110,7 +110,8 @@ class GroupsController {
     }
 
     private static String page(Api api, @Nullable String cursor, Model model) {
-        model.addAttribute("page", api.list(ApiCall.get("/groups").query("limit", PAGE_SIZE).query("cursor", cursor), Group.class));
+        model.addAttribute("page",
+                api.list(ApiCall.get("/groups").query("limit", PAGE_SIZE).query("cursor", cursor), Group.class));
         model.addAttribute("first", cursor == null);
         return "console/access/groups";
     }
@@ -123,7 +124,8 @@ class GroupsController {
             return "console/access/group-gone";
         }
         model.addAttribute("group", found.get());
-        model.addAttribute("granted", api.list(ApiCall.get("/grants/{holder}", "group:" + name).query("limit", PAGE_SIZE), HolderGrants.class));
+        model.addAttribute("granted", api
+                .list(ApiCall.get("/grants/{holder}", "group:" + name).query("limit", PAGE_SIZE), HolderGrants.class));
         return view;
     }
 

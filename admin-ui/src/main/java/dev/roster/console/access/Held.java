@@ -20,7 +20,8 @@ record Held(List<Grant> grants, long revision) {
 
     static Held find(Api api, String namespace, String holder) {
         try {
-            HolderGrants present = api.ask(ApiCall.get("/namespaces/{ns}/grants/{holder}", namespace, holder), HolderGrants.class);
+            HolderGrants present = api.ask(ApiCall.get("/namespaces/{ns}/grants/{holder}", namespace, holder),
+                    HolderGrants.class);
             return new Held(present.grants(), present.revision());
         } catch (RefusedException e) {
             if (!e.is("holder-not-found")) {

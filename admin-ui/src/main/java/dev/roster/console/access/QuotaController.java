@@ -57,9 +57,10 @@ class QuotaController {
             }
         }
         String keyBytes = limits.getOrDefault("keyBytes", "");
-        api.tell(ApiCall.put("/namespaces/{ns}/quota", ns).body(new Quota(number(limits.get("instances")), number(limits.get("items")),
-                number(limits.get("streams")), number(limits.get("requests")), number(limits.get("keys")),
-                keyBytes.isEmpty() ? null : Long.valueOf(keyBytes))));
+        api.tell(ApiCall.put("/namespaces/{ns}/quota", ns)
+                .body(new Quota(number(limits.get("instances")), number(limits.get("items")),
+                        number(limits.get("streams")), number(limits.get("requests")), number(limits.get("keys")),
+                        keyBytes.isEmpty() ? null : Long.valueOf(keyBytes))));
         Flash.done(redirect, "quota.done");
         redirect.addAttribute("ns", ns);
         return "redirect:/console/ns/{ns}/access/quota";

@@ -86,8 +86,11 @@ class TokensController {
             try {
                 // A session makes no token that lives longer than itself; whoever shows the password does.
                 Api maker = user.token() == null ? api : gateway.api(user.name(), password);
-                Flash.issued(redirect, maker.ask(ApiCall.post("/tokens").body(new TokenRequest(purpose, role, lifetime, choice.everywhere(), choice.names(),
-                                limits.isEmpty() ? null : limits)), IssuedToken.class));
+                Flash.issued(redirect,
+                        maker.ask(ApiCall.post("/tokens")
+                                .body(new TokenRequest(purpose, role, lifetime, choice.everywhere(), choice.names(),
+                                        limits.isEmpty() ? null : limits)),
+                                IssuedToken.class));
                 return "redirect:/console/tokens";
             } catch (RefusedException e) {
                 flaw = TokenForm.flaw(e);
@@ -132,7 +135,8 @@ class TokensController {
     }
 
     private String page(Api api, @Nullable String cursor, Model model) {
-        Page<Token> page = api.list(ApiCall.get("/tokens").query("limit", PAGE_SIZE).query("cursor", cursor), Token.class);
+        Page<Token> page = api.list(ApiCall.get("/tokens").query("limit", PAGE_SIZE).query("cursor", cursor),
+                Token.class);
         model.addAttribute("page", page);
         Set<String> ending = EndingTokens.among(page.items(), moments.now());
         model.addAttribute("ending", ending);

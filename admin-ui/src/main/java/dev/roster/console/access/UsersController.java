@@ -125,7 +125,8 @@ class UsersController {
     }
 
     private static String page(Api api, @Nullable String cursor, Model model) {
-        model.addAttribute("page", api.list(ApiCall.get("/users").query("limit", PAGE_SIZE).query("cursor", cursor), User.class));
+        model.addAttribute("page",
+                api.list(ApiCall.get("/users").query("limit", PAGE_SIZE).query("cursor", cursor), User.class));
         model.addAttribute("first", cursor == null);
         return "console/access/users";
     }
@@ -147,9 +148,11 @@ class UsersController {
     private static String userPage(String name, Api api, Model model, HttpServletResponse response) {
         String view = page(USER_VIEW, name, api, model, response);
         if (view.equals(USER_VIEW)) {
-            model.addAttribute("granted", api.list(ApiCall.get("/grants/{holder}", "user:" + name).query("limit", PAGE_SIZE), HolderGrants.class));
+            model.addAttribute("granted", api.list(
+                    ApiCall.get("/grants/{holder}", "user:" + name).query("limit", PAGE_SIZE), HolderGrants.class));
             model.addAttribute("groups",
-                    api.all(ApiCall.get("/groups"), Group.class).filter(group -> group.members().contains(name)).toList());
+                    api.all(ApiCall.get("/groups"), Group.class).filter(group -> group.members().contains(name))
+                            .toList());
         }
         return view;
     }

@@ -54,7 +54,8 @@ class AccountController {
             return PasswordFlaw.REPEATED;
         }
         try {
-            gateway.api(user.name(), current).tell(ApiCall.put("/users/{name}", user.name()).body(new UserRequest(null, password)));
+            gateway.api(user.name(), current)
+                    .tell(ApiCall.put("/users/{name}", user.name()).body(new UserRequest(null, password)));
             return null;
         } catch (RefusedException e) {
             return switch (e.status()) {

@@ -19,7 +19,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 @Controller
 class ActivityPageController {
     private static final int PAGE_SIZE = 25;
-    private static final List<String> TOPICS = List.of("configuration", "flags", "routing", "deployments", "instances", "log_levels");
+    private static final List<String> TOPICS = List.of("configuration", "flags", "routing", "deployments", "instances",
+            "log_levels");
 
     private final ActivityRows rows;
 
@@ -28,15 +29,21 @@ class ActivityPageController {
     }
 
     @GetMapping({"/console/ns/{ns}/activity", "/console/ns/{ns}/apps/{app}/activity"})
-    String list(@PathVariable String ns, @PathVariable(required = false) @Nullable String app, @RequestParam(defaultValue = "") String topic,
+    String list(@PathVariable String ns, @PathVariable(required = false) @Nullable String app,
+            @RequestParam(defaultValue = "") String topic,
             @RequestParam(defaultValue = "") String q, @RequestParam(required = false) @Nullable Instant until,
-            @RequestParam(required = false) @Nullable String cursor, @RequestParam(defaultValue = "") String range, Rights rights, Api api, Model model) {
-        Address here = (app == null ? Address.of(ns, "activity") : Address.of(ns, "apps", app, "activity")).with("topic", topic)
+            @RequestParam(required = false) @Nullable String cursor, @RequestParam(defaultValue = "") String range,
+            Rights rights, Api api, Model model) {
+        Address here = (app == null ? Address.of(ns, "activity") : Address.of(ns, "apps", app, "activity"))
+                .with("topic", topic)
                 .with("q", q.strip()).with("range", range);
-        model.addAttribute("app", app).addAttribute("here", here).addAttribute("topics", TOPICS).addAttribute("older", cursor != null || until != null);
-        api.askIfSupported(ApiCall.get(ActivityRows.PATH, ns).query("application", app).query("topics", topic).query("contains", q.strip())
-                .query("until", until).query("cursor", cursor).query("limit", PAGE_SIZE), Activity.class)
-                .ifPresent(page -> model.addAttribute("page", page).addAttribute("rows", page.entries().stream().map(entry -> rows.of(entry, rights, ns, app)).toList()));
+        model.addAttribute("app", app).addAttribute("here", here).addAttribute("topics", TOPICS).addAttribute("older",
+                cursor != null || until != null);
+        api.askIfSupported(ApiCall.get(ActivityRows.PATH, ns).query("application", app).query("topics", topic)
+                .query("contains", q.strip())
+                .query("until", until).query("before", cursor).query("limit", PAGE_SIZE), Activity.class)
+                .ifPresent(page -> model.addAttribute("page", page).addAttribute("rows",
+                        page.entries().stream().map(entry -> rows.of(entry, rights, ns, app)).toList()));
         model.addAttribute("requests", app == null ? null : RequestsCard.of(api, rights, ns, app, range));
         model.addAttribute("restores", app == null ? rights.may(Role.EDITOR, ns) : rights.mayUndo(ns, app));
         return "console/activity/activity";

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param note a comment or a reason
  * @param undo the page that undoes it; null if the user cannot
  */
-public record ActivityRow(ActivityEntry entry, String link, Line what, List<Line> details, int more, @Nullable String note,
+public record ActivityRow(ActivityEntry entry, String link, Line what, List<Line> details, int more,
+        @Nullable String note,
         @Nullable String by, @Nullable String undo) {
 
     /** A sentence that begins with a name. */

@@ -46,8 +46,11 @@ public class ActivityRows {
      * @param application null for those of the whole namespace
      */
     public List<ActivityRow> latest(Api api, Rights rights, String namespace, @Nullable String application, int limit) {
-        return api.askIfSupported(ApiCall.get(PATH, namespace).query("application", application).query("limit", limit), Activity.class)
-                .stream().flatMap(page -> page.entries().stream()).map(entry -> of(entry, rights, namespace, application)).toList();
+        return api
+                .askIfSupported(ApiCall.get(PATH, namespace).query("application", application).query("limit", limit),
+                        Activity.class)
+                .stream().flatMap(page -> page.entries().stream())
+                .map(entry -> of(entry, rights, namespace, application)).toList();
     }
 
     /** @param application the one to return to after an undo; null for the namespace */
@@ -57,11 +60,13 @@ public class ActivityRows {
         Address service = Address.of(ns, "services", name);
         RolloutEvent canary = entry.canary();
         if (canary != null) {
-            return plain(entry, Address.of(ns, "services", name, "routing"), text("activity.canary." + canary.status(), canary.version()), canary.cause(), canary.by());
+            return plain(entry, Address.of(ns, "services", name, "routing"),
+                    text("activity.canary." + canary.status(), canary.version()), canary.cause(), canary.by());
         }
         TemporaryLogLevel level = entry.logLevel();
         if (level != null) {
-            return plain(entry, service, text("activity.log-level", level.logger(), level.level()), level.reason(), level.setBy());
+            return plain(entry, service, text("activity.log-level", level.logger(), level.level()), level.reason(),
+                    level.setBy());
         }
         RecentChange change = entry.change();
         if (change == null) {
@@ -78,9 +83,11 @@ public class ActivityRows {
         GrayEvent event = change.grayEvent();
         if (event != null) {
             return detailed(entry, Address.of(ns, "releases", name, Long.toString(change.number())),
-                    text("activity.gray." + event.kind(), change.number(), event.step()), event.detail(), event.by(), null);
+                    text("activity.gray." + event.kind(), change.number(), event.step()), event.detail(), event.by(),
+                    null);
         }
-        return ofVersion(entry, Objects.requireNonNull(change.version()), rights, ns.equals(namespace) ? application : null);
+        return ofVersion(entry, Objects.requireNonNull(change.version()), rights,
+                ns.equals(namespace) ? application : null);
     }
 
     private ActivityRow ofInstances(ActivityEntry entry, long count, InstanceChange last) {
@@ -89,41 +96,54 @@ public class ActivityRows {
             return plain(entry, service, text("activity.deployed", String.valueOf(last.version())), null, null);
         }
         String other = last.cause() == InstanceChange.Cause.UNHEALTHY ? last.check() : last.version();
-        return plain(entry, service, text("lately.instances." + (last.kind() == InstanceChange.Kind.LEFT && last.cause() != null ? last.cause() : last.kind()),
-                count, text("act.status." + last.status()), last.weight()), last.detail().isEmpty() ? other : last.detail(), last.by());
+        return plain(entry, service, text("lately.instances."
+                + (last.kind() == InstanceChange.Kind.LEFT && last.cause() != null ? last.cause() : last.kind()),
+                count, text("act.status." + last.status()), last.weight()),
+                last.detail().isEmpty() ? other : last.detail(), last.by());
     }
 
-    private ActivityRow ofVersion(ActivityEntry entry, ConfigVersion version, Rights rights, @Nullable String application) {
+    private ActivityRow ofVersion(ActivityEntry entry, ConfigVersion version, Rights rights,
+            @Nullable String application) {
         String ns = entry.namespace();
         VersionEffect effect = entry.effect();
-        Address link = effect == null || effect.previousVersion() == null || version.action() == ConfigVersion.Action.DELETED
-                ? Address.of(ns, "configs", entry.name(), "history")
-                : Address.of(ns, "configs", entry.name(), "compare").with("from", effect.previousVersion()).with("to", version.version());
-        Address undo = Address.of(ns, "undo").with("item", entry.name()).with("version", version.version()).with("from", application);
+        Address link = effect == null || effect.previousVersion() == null
+                || version.action() == ConfigVersion.Action.DELETED
+                        ? Address.of(ns, "configs", entry.name(), "history")
+                        : Address.of(ns, "configs", entry.name(), "compare").with("from", effect.previousVersion())
+                                .with("to", version.version());
+        Address undo = Address.of(ns, "undo").with("item", entry.name()).with("version", version.version()).with("from",
+                application);
         ChangeSetSummary set = entry.changeSet();
         List<String> together = set == null ? null : set.items();
-        if (set != null && together != null && together.size() > 1 && together.stream().allMatch(item -> rights.mayUndo(ns, item))) {
+        if (set != null && together != null && together.size() > 1
+                && together.stream().allMatch(item -> rights.mayUndo(ns, item))) {
             undo = undo.with("changeSet", set.id());
         }
-        return detailed(entry, link, text("lately.version." + version.action(), version.version()), set == null ? version.comment() : set.title(),
+        return detailed(entry, link, text("lately.version." + version.action(), version.version()),
+                set == null ? version.comment() : set.title(),
                 version.publishedBy(), effect != null && rights.mayUndo(ns, entry.name()) ? undo.toString() : null);
     }
 
-    private static ActivityRow plain(ActivityEntry entry, Address link, String text, @Nullable String note, @Nullable String by) {
+    private static ActivityRow plain(ActivityEntry entry, Address link, String text, @Nullable String note,
+            @Nullable String by) {
         return new ActivityRow(entry, link.toString(), new Line(entry.name(), text), List.of(), 0, note, by, null);
     }
 
-    private ActivityRow detailed(ActivityEntry entry, Address link, String text, @Nullable String note, String by, @Nullable String undo) {
+    private ActivityRow detailed(ActivityEntry entry, Address link, String text, @Nullable String note, String by,
+            @Nullable String undo) {
         VersionEffect effect = entry.effect();
         List<Line> lines = List.of();
         int count = 0;
         if (effect != null) {
-            lines = entry.topic().equals("flags") ? ofFlags("activity.flag.", effect.flagsBefore(), effect.flagsAfter())
-                    : effect.values().stream().map(one -> line("activity.value.", one.name(), one.before(), one.after())).toList();
+            lines = entry.topic().equals("flags")
+                    ? ofFlags("activity.flag.", effect.flagsBefore(), effect.flagsAfter())
+                    : effect.values().stream()
+                            .map(one -> line("activity.value.", one.name(), one.before(), one.after())).toList();
             count = Math.max(effect.count(), lines.size());
         }
         List<Line> shown = lines.stream().limit(MAX_FLAGS).toList();
-        return new ActivityRow(entry, link.toString(), new Line(title(entry.name()), text), shown, count - shown.size(), note, by, undo);
+        return new ActivityRow(entry, link.toString(), new Line(title(entry.name()), text), shown, count - shown.size(),
+                note, by, undo);
     }
 
     /** Returns the name of an item as users know it. */
@@ -133,7 +153,8 @@ public class ActivityRows {
     }
 
     List<Line> ofFlags(String prefix, @Nullable String before, @Nullable String after) {
-        return flags.changes(before, after).stream().map(one -> line(prefix, one.flag(), one.before(), one.after())).toList();
+        return flags.changes(before, after).stream().map(one -> line(prefix, one.flag(), one.before(), one.after()))
+                .toList();
     }
 
     private Line line(String prefix, String name, @Nullable String before, @Nullable String after) {

@@ -33,18 +33,25 @@ public record RequestsCard(RequestChart chart, boolean hour, List<Mark> marks, b
     public record Mark(long x, Instant at, int count, String names) {}
 
     /** Returns null if the user may not read the service, or if the server is too old. */
-    public static @Nullable RequestsCard of(Api api, Rights rights, String namespace, String application, String range) {
+    public static @Nullable RequestsCard of(Api api, Rights rights, String namespace, String application,
+            String range) {
         if (!rights.may(Role.READER, namespace, Grant.Kind.SERVICES, application)) {
             return null;
         }
-        return api.askIfSupported(ApiCall.get("/namespaces/{namespace}/services/{service}/requests", namespace, application), RequestCharts.class)
+        return api
+                .askIfSupported(
+                        ApiCall.get("/namespaces/{namespace}/services/{service}/requests", namespace, application),
+                        RequestCharts.class)
                 .map(charts -> {
                     // A day's chart of a few minutes would show nothing.
-                    boolean hour = range.equals("hour") || (range.isEmpty() && sum(charts.day(), CallSummary::calls) <= sum(charts.hour(), CallSummary::calls));
+                    boolean hour = range.equals("hour") || (range.isEmpty()
+                            && sum(charts.day(), CallSummary::calls) <= sum(charts.hour(), CallSummary::calls));
                     RequestChart chart = hour ? charts.hour() : charts.day();
-                    Activity changes = api.ask(ApiCall.get(ActivityRows.PATH, namespace).query("application", application)
-                            .query("topics", "configuration,flags,routing,deployments,log_levels").query("since", chart.start())
-                            .query("details", false).query("limit", MAX_CHANGES), Activity.class);
+                    Activity changes = api
+                            .ask(ApiCall.get(ActivityRows.PATH, namespace).query("application", application)
+                                    .query("topics", "configuration,flags,routing,deployments,log_levels")
+                                    .query("since", chart.start())
+                                    .query("details", false).query("limit", MAX_CHANGES), Activity.class);
                     return new RequestsCard(chart, hour, marks(chart, changes.entries()), changes.nextCursor() == null);
                 }).orElse(null);
     }
@@ -52,9 +59,14 @@ public record RequestsCard(RequestChart chart, boolean hour, List<Mark> marks, b
     private static List<Mark> marks(RequestChart chart, List<ActivityEntry> newestFirst) {
         int last = chart.points().size() - 1;
         return newestFirst.stream().collect(Collectors.groupingBy(
-                one -> Math.clamp(Duration.between(chart.start(), one.at()).dividedBy(chart.resolution()), 0, last), TreeMap::new, Collectors.toList()))
-                .entrySet().stream().map(point -> new Mark(Math.round(point.getKey() * CallChart.WIDTH / last), point.getValue().getFirst().at(),
-                        point.getValue().size(), point.getValue().stream().map(ActivityEntry::name).distinct().limit(MAX_NAMES).collect(Collectors.joining(", "))))
+                one -> Math.clamp(Duration.between(chart.start(), one.at()).dividedBy(chart.resolution()), 0, last),
+                TreeMap::new, Collectors.toList()))
+                .entrySet().stream()
+                .map(point -> new Mark(Math.round(point.getKey() * CallChart.WIDTH / last),
+                        point.getValue().getFirst().at(),
+                        point.getValue().size(),
+                        point.getValue().stream().map(ActivityEntry::name).distinct().limit(MAX_NAMES)
+                                .collect(Collectors.joining(", "))))
                 .toList();
     }
 
@@ -78,6 +90,7 @@ public record RequestsCard(RequestChart chart, boolean hour, List<Mark> marks, b
         List<List<CallSummary>> points = List.of(chart.points());
         double seconds = (double) chart.resolution().toSeconds();
         return List.of(CallChart.of("errors", points, true, point -> 100.0 * point.errors() / point.calls()),
-                CallChart.of("rate", points, false, point -> point.calls() / seconds), CallChart.of("latency", points, true, CallSummary::p95Millis));
+                CallChart.of("rate", points, false, point -> point.calls() / seconds),
+                CallChart.of("latency", points, true, CallSummary::p95Millis));
     }
 }

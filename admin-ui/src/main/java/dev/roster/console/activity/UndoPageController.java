@@ -46,19 +46,25 @@ class UndoPageController {
     record ItemView(String title, boolean deleted, List<ActivityRow.Line> flags, @Nullable DiffView diff) {}
 
     @GetMapping
-    String preview(@PathVariable String ns, @ModelAttribute("form") UndoForm form, Rights rights, Api api, Model model, HttpServletResponse response) {
-        model.addAttribute("here", form.address(ns)).addAttribute("back", back(ns, form)).addAttribute("byTime", form.isByTime());
-        model.addAttribute("subject", rows.title(Objects.requireNonNullElse(form.item(), Objects.requireNonNullElse(form.from(), ns))));
+    String preview(@PathVariable String ns, @ModelAttribute("form") UndoForm form, Rights rights, Api api, Model model,
+            HttpServletResponse response) {
+        model.addAttribute("here", form.address(ns)).addAttribute("back", back(ns, form)).addAttribute("byTime",
+                form.isByTime());
+        model.addAttribute("subject",
+                rows.title(Objects.requireNonNullElse(form.item(), Objects.requireNonNullElse(form.from(), ns))));
         if (form.isByTime() && moments.parse(form.at()).isEmpty()) {
             return "console/activity/undo";
         }
         List<RefusedException> refusals = new ArrayList<>();
         Optional<UndoResult> regular = attempt(api, ns, form, true, null, refusals);
-        Optional<UndoResult> urgent = regular.map(UndoResult::review).orElse(true) && (rights.may(Role.ADMIN, ns) || rights.isOnCall(ns))
-                ? attempt(api, ns, form, true, "Preview", refusals)
-                : Optional.empty();
+        Optional<UndoResult> urgent = regular.map(UndoResult::review).orElse(true)
+                && (rights.may(Role.ADMIN, ns) || rights.isOnCall(ns))
+                        ? attempt(api, ns, form, true, "Preview", refusals)
+                        : Optional.empty();
         model.addAttribute("regular", regular.orElse(null)).addAttribute("urgent", urgent.isPresent());
-        urgent.or(() -> regular).ifPresentOrElse(result -> model.addAttribute("result", result).addAttribute("items", views(result)).addAttribute("impact", impact(api, ns, result)),
+        urgent.or(() -> regular).ifPresentOrElse(
+                result -> model.addAttribute("result", result).addAttribute("items", views(result))
+                        .addAttribute("impact", impact(api, ns, result)),
                 () -> show(refusals.getLast(), model, response));
         if (regular.isPresent() && !refusals.isEmpty()) {
             model.addAttribute("notUrgent", refusals.getLast().problem().detail());
@@ -67,12 +73,15 @@ class UndoPageController {
     }
 
     @PostMapping
-    String undo(@PathVariable String ns, @ModelAttribute("form") UndoForm form, @RequestParam(defaultValue = "false") boolean now, Rights rights,
+    String undo(@PathVariable String ns, @ModelAttribute("form") UndoForm form,
+            @RequestParam(defaultValue = "false") boolean now, Rights rights,
             Api api, Model model, HttpServletResponse response, RedirectAttributes redirect) {
         List<RefusedException> refusals = new ArrayList<>();
         String emergency = now ? Objects.toString(form.reason(), "").strip() : null;
         Optional<UndoResult> previewed = attempt(api, ns, form, true, emergency, refusals);
-        if (previewed.filter(one -> !one.review() && !new Impact(one.rejections(), List.of(), true).allows(form.accept())).isPresent()) {
+        if (previewed
+                .filter(one -> !one.review() && !new Impact(one.rejections(), List.of(), true).allows(form.accept()))
+                .isPresent()) {
             response.setStatus(HttpServletResponse.SC_CONFLICT);
             return preview(ns, form, rights, api, model.addAttribute("unconfirmed", true), response);
         }
@@ -90,7 +99,8 @@ class UndoPageController {
         return "redirect:" + back(ns, form);
     }
 
-    private Optional<UndoResult> attempt(Api api, String ns, UndoForm form, boolean preview, @Nullable String emergency, List<RefusedException> refusals) {
+    private Optional<UndoResult> attempt(Api api, String ns, UndoForm form, boolean preview, @Nullable String emergency,
+            List<RefusedException> refusals) {
         try {
             return Optional.of(api.ask(ApiCall.post("/namespaces/{namespace}/config-undos", ns)
                     .body(form.request(moments.parse(form.at()).orElse(null), preview, emergency)), UndoResult.class));
@@ -119,15 +129,21 @@ class UndoPageController {
         List<ItemView> views = new ArrayList<>();
         for (PreviewedChange change : result.changes()) {
             boolean shown = views.size() < MAX_DIFFERENCES && (change.before() != null || change.after() != null);
-            List<ActivityRow.Line> flags = shown && change.name().startsWith("roster.flags.") ? rows.ofFlags("revert.flag.", change.before(), change.after()) : List.of();
+            List<ActivityRow.Line> flags = shown && change.name().startsWith("roster.flags.")
+                    ? rows.ofFlags("revert.flag.", change.before(), change.after())
+                    : List.of();
             views.add(new ItemView(rows.title(change.name()), change.deleted(), flags, shown && flags.isEmpty()
-                    ? DiffView.between(Objects.toString(change.before(), ""), Objects.toString(change.after(), ""), false) : null));
+                    ? DiffView.between(Objects.toString(change.before(), ""), Objects.toString(change.after(), ""),
+                            false)
+                    : null));
         }
         return views;
     }
 
     private static Address back(String ns, UndoForm form) {
         String application = form.from();
-        return application == null || application.isEmpty() ? Address.of(ns, "activity") : Address.of(ns, "apps", application);
+        return application == null || application.isEmpty()
+                ? Address.of(ns, "activity")
+                : Address.of(ns, "apps", application);
     }
 }

@@ -27,7 +27,8 @@ public record CallChart(String measure, double top, List<String> lines) {
                 .filter(point -> point.calls() > 0).mapToDouble(value).reduce(1, Math::max);
         double unit = Math.pow(10, Math.floor(Math.log10(highest)));
         double top = Math.ceil(highest / unit) * unit;
-        return new CallChart(measure, top, series.stream().map(points -> line(points, withLast, point -> value.applyAsDouble(point) / top)).toList());
+        return new CallChart(measure, top, series.stream()
+                .map(points -> line(points, withLast, point -> value.applyAsDouble(point) / top)).toList());
     }
 
     private static String line(List<CallSummary> points, boolean withLast, ToDoubleFunction<CallSummary> height) {

@@ -64,7 +64,7 @@ record RolloutRow(Rollout rollout, @Nullable ReleaseView gray, @Nullable Ending 
     }
 
     private static String page(Rollout one) {
-        return one.kind().equals("canary") 
+        return one.kind().equals("canary")
                 ? "services/" + one.name() + "/routing"
                 : "releases/" + one.name() + "/" + one.version();
     }

@@ -56,7 +56,8 @@ public final class FormEdits {
         String compared = fields.get(COMPARED);
         ModelAndView page = compared == null
                 ? new EditorPage(new Item(api, edit.namespace, edit.item), form, step, messages).checked(false)
-                : editor.submit(edit.namespace, form, step, compared, fields.containsKey("urgent"), fields.getOrDefault("accept", ""), false, rights, api,
+                : editor.submit(edit.namespace, form, step, compared, fields.containsKey("urgent"),
+                        fields.getOrDefault("accept", ""), false, rights, api,
                         redirect);
         String view = Objects.requireNonNull(page.getViewName());
         if (view.equals("console/editor/editor")) {

@@ -26,11 +26,14 @@ class AdministrationController {
     @GetMapping("/console/ns/{ns}/administration")
     String list(@ModelAttribute("shell") Shell shell, Rights rights, Api api, Model model) {
         BiFunction<String, Set<Area>, Section> section = (key, all) -> {
-            List<Area> shown = all.stream().filter(one -> one.isOffered(rights, shell.namespace()) && isInUse(one, api)).toList();
-            return new Section(key, shown.stream().map(Area::key).toList(), shown.stream().map(one -> one.path(shell.namespace())).toList());
+            List<Area> shown = all.stream().filter(one -> one.isOffered(rights, shell.namespace()) && isInUse(one, api))
+                    .toList();
+            return new Section(key, shown.stream().map(Area::key).toList(),
+                    shown.stream().map(one -> one.path(shell.namespace())).toList());
         };
         model.addAttribute("sections", List.of(section.apply("namespace", EnumSet.range(Area.RULES, Area.APPLICATIONS)),
-                section.apply("people", EnumSet.range(Area.TOKENS, Area.AUDIT)), section.apply("server", EnumSet.range(Area.NAMESPACES, Area.API))));
+                section.apply("people", EnumSet.range(Area.TOKENS, Area.AUDIT)),
+                section.apply("server", EnumSet.range(Area.NAMESPACES, Area.API))));
         return "console/layout/administration";
     }
 
@@ -39,7 +42,8 @@ class AdministrationController {
             return switch (area) {
                 case PROTOCOLS -> api.askIfSupported(ApiCall.get("/protocols").query("limit", 1), ProtocolListing.class)
                         .filter(all -> !all.protocols().isEmpty()).isPresent();
-                case AGENTS -> api.askIfSupported(ApiCall.get("/agents").query("limit", 1), AgentListing.class).filter(all -> all.total() > 0).isPresent();
+                case AGENTS -> api.askIfSupported(ApiCall.get("/agents").query("limit", 1), AgentListing.class)
+                        .filter(all -> all.total() > 0).isPresent();
                 case DATACENTERS -> api.askIfSupported(ApiCall.get("/datacenters"), DataCenters.class)
                         .filter(all -> all.name() != null || !all.followers().isEmpty()).isPresent();
                 default -> true;

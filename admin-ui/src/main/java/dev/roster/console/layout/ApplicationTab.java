@@ -29,15 +29,18 @@ record ApplicationTab(String application, Tab tab) {
         return switch (parts[4]) {
             case "apps" -> of(name, below.isEmpty() ? Tab.OVERVIEW : Tab.ACTIVITY);
             case "effective" -> of(parameter.apply("application"), Tab.CONFIGURATION);
-            case "flags" -> of(below.isEmpty() ? parameter.apply("set") : name, Tab.FLAGS).filter(one -> !one.application.equals("application"));
-            case "services" -> of(name, below.equals("routing") || below.equals("canary") ? Tab.TRAFFIC : Tab.INSTANCES);
+            case "flags" -> of(below.isEmpty() ? parameter.apply("set") : name, Tab.FLAGS)
+                    .filter(one -> !one.application.equals("application"));
+            case "services" ->
+                of(name, below.equals("routing") || below.equals("canary") ? Tab.TRAFFIC : Tab.INSTANCES);
             case "applications" -> of(name, Tab.ACCESS);
             default -> Optional.empty();
         };
     }
 
     private static Optional<ApplicationTab> of(@Nullable String name, Tab tab) {
-        return Optional.ofNullable(name).filter(NAME.asMatchPredicate()).map(valid -> new ApplicationTab(Lanes.baselineOf(valid), tab));
+        return Optional.ofNullable(name).filter(NAME.asMatchPredicate())
+                .map(valid -> new ApplicationTab(Lanes.baselineOf(valid), tab));
     }
 
     String path(String namespace, Tab other) {

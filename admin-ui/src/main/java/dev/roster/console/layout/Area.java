@@ -24,7 +24,8 @@ enum Area {
     /** That of those who call Roster. */
     TOKENS("t", false), USERS("u", false), GROUPS("e", false), AUDIT("a", false),
     /** That of Roster as a whole. */
-    NAMESPACES("n", false), CLUSTER("m", false), PROTOCOLS("f", false), AGENTS("i", false), DATACENTERS("d", false), API("x", false),
+    NAMESPACES("n", false), CLUSTER("m", false), PROTOCOLS("f", false), AGENTS("i", false), DATACENTERS("d",
+            false), API("x", false),
     /** Without a link in the frame. */
     SEARCH("", false), ACCOUNT("", false), NONE("", false);
 

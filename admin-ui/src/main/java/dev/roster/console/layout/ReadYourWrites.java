@@ -62,7 +62,8 @@ final class ReadYourWrites implements HandlerInterceptor, WebMvcConfigurer {
     }
 
     private void catchUp(ConsoleUser user) {
-        FutureTask<Boolean> barrier = new FutureTask<>(() -> gateway.api(user.token()).withoutRetries().tell(ApiCall.get("/namespaces").query("consistency", "linearizable")), true);
+        FutureTask<Boolean> barrier = new FutureTask<>(() -> gateway.api(user.token()).withoutRetries()
+                .tell(ApiCall.get("/namespaces").query("consistency", "linearizable")), true);
         Thread.ofVirtual().name("console-catch-up").start(barrier);
         try {
             barrier.get(MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);

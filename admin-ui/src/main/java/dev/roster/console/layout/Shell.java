@@ -28,8 +28,9 @@ public final class Shell {
     private static final int MAX_ENVIRONMENTS = 6;
 
     /** What another namespace can have too, as opposed to a version, a change set or an instance. */
-    private static final Pattern KEPT = Pattern.compile("/console/ns/[^/]+(/(?:configs/[\\w.-]+(?:/history|/table)?|dependencies|maintenance"
-            + "|effective|compare|imports|git|emergencies|access/who|access/quota))(?:/.*)?");
+    private static final Pattern KEPT = Pattern
+            .compile("/console/ns/[^/]+(/(?:configs/[\\w.-]+(?:/history|/table)?|dependencies|maintenance"
+                    + "|effective|compare|imports|git|emergencies|access/who|access/quota))(?:/.*)?");
 
     private final @Nullable ConsoleUser user;
     private final Supplier<Rights> rights;
@@ -45,7 +46,8 @@ public final class Shell {
     private final Supplier<List<String>> namespaces;
     private final Supplier<Optional<OverviewCounts>> counts;
 
-    Shell(@Nullable ConsoleUser user, Supplier<Rights> rights, String namespace, String path, MultiValueMap<String, String> query,
+    Shell(@Nullable ConsoleUser user, Supplier<Rights> rights, String namespace, String path,
+            MultiValueMap<String, String> query,
             Theme theme, Locale language, @Nullable String here, String apiUrl, Supplier<List<String>> namespaces,
             Supplier<Optional<OverviewCounts>> counts) {
         this.user = user;
@@ -62,8 +64,6 @@ public final class Shell {
         this.namespaces = SingletonSupplier.of(namespaces);
         this.counts = counts;
     }
-
-    
 
     /**
      * A link of the navigation.
@@ -119,8 +119,12 @@ public final class Shell {
     /** The tabs of that application which the user may see. */
     public List<Entry> tabs() {
         ApplicationTab open = tab;
-        return open == null ? List.of() : Stream.of(ApplicationTab.Tab.values()).filter(one -> open.isOffered(one, rights(), namespace))
-                .map(one -> new Entry(one.name().toLowerCase(Locale.ROOT), "", open.path(namespace, one), one == open.tab())).toList();
+        return open == null
+                ? List.of()
+                : Stream.of(ApplicationTab.Tab.values()).filter(one -> open.isOffered(one, rights(), namespace))
+                        .map(one -> new Entry(one.name().toLowerCase(Locale.ROOT), "", open.path(namespace, one),
+                                one == open.tab()))
+                        .toList();
     }
 
     /** The namespaces that are other stages of this one, with it, in their order. */
@@ -148,9 +152,13 @@ public final class Shell {
 
     /** How much needs attention or is under way, by the key of an entry. Asks the server. */
     public Map<String, Integer> numbers() {
-        return counts.get().map(known -> Map.of(Area.DASHBOARD.key(), known.servicesInNeed() + known.failingServices() + known.regressions() + known.rollbacks(),
-                Area.CONFIGS.key(), known.failedItems(), Area.CHANGES.key(), known.underWay() + known.failedChangeSets(),
-                Area.COORDINATION.entry(), known.longHeldLocks())).orElse(Map.of());
+        return counts.get()
+                .map(known -> Map.of(Area.DASHBOARD.key(),
+                        known.servicesInNeed() + known.failingServices() + known.regressions() + known.rollbacks(),
+                        Area.CONFIGS.key(), known.failedItems(), Area.CHANGES.key(),
+                        known.underWay() + known.failedChangeSets(),
+                        Area.COORDINATION.entry(), known.longHeldLocks()))
+                .orElse(Map.of());
     }
 
     /** The way to this page: its namespace, the area, and the thing that it is about. */
@@ -161,7 +169,10 @@ public final class Shell {
         }
         if (tab != null) {
             crumbs.add(new Crumb("nav.dashboard", null, Area.DASHBOARD.path(namespace)));
-            crumbs.add(new Crumb(null, tab.application(), tab.tab() == ApplicationTab.Tab.OVERVIEW ? null : tab.path(namespace, ApplicationTab.Tab.OVERVIEW)));
+            crumbs.add(new Crumb(null, tab.application(),
+                    tab.tab() == ApplicationTab.Tab.OVERVIEW
+                            ? null
+                            : tab.path(namespace, ApplicationTab.Tab.OVERVIEW)));
         }
         if (area == Area.NONE || tab != null) {
             return crumbs;

@@ -73,7 +73,8 @@ public class Shells {
 
     /** The address of the manual, or null. */
     @ModelAttribute(name = "manual", binding = false)
-    @Nullable URI manual() {
+    @Nullable
+    URI manual() {
         return manual;
     }
 
@@ -95,7 +96,8 @@ public class Shells {
         String path = request.getRequestURI().substring(request.getContextPath().length());
         String query = request.getQueryString();
         String here = "GET".equals(request.getMethod()) ? query == null ? path : path + "?" + query : null;
-        return new Shell(user, rights, namespace, path, UriComponentsBuilder.newInstance().query(query).build().getQueryParams(), Theme.of(request),
+        return new Shell(user, rights, namespace, path,
+                UriComponentsBuilder.newInstance().query(query).build().getQueryParams(), Theme.of(request),
                 LocaleContextHolder.getLocale(),
                 here, apiUrl(request), namespaces, counts);
     }
@@ -151,7 +153,9 @@ public class Shells {
 
     private Optional<OverviewCounts> counts(ConsoleUser user, String namespace) {
         try {
-            return Optional.of(gateway.api(user.token()).ask(ApiCall.get("/namespaces/{ns}/overview", namespace).query("limit", 0), Overview.class).counts());
+            return Optional.of(gateway.api(user.token())
+                    .ask(ApiCall.get("/namespaces/{ns}/overview", namespace).query("limit", 0), Overview.class)
+                    .counts());
         } catch (GatewayException e) {
             // A page is of use without them.
             return Optional.empty();

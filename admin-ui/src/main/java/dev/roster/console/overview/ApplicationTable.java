@@ -34,19 +34,24 @@ record ApplicationTable(List<Column> columns, Slice<Row> rows) {
     record Cell(String namespace, @Nullable String link, String mark, String health, String facts) {}
 
     static ApplicationTable of(ApplicationListing listing, MessageSource messages) {
-        List<String> all = Environments.inOrder(listing.statuses().stream().map(ApplicationStatus::namespace).distinct().toList());
+        List<String> all = Environments
+                .inOrder(listing.statuses().stream().map(ApplicationStatus::namespace).distinct().toList());
         boolean aligned = all.size() <= MAX_COLUMNS;
         List<Row> rows = new ArrayList<>();
         for (List<ApplicationStatus> worstFirst : listing.statuses().stream()
-                .collect(Collectors.groupingBy(ApplicationStatus::name, LinkedHashMap::new, Collectors.toList())).values()) {
-            ApplicationStatus main = worstFirst.stream().filter(one -> one.health().equals(worstFirst.getFirst().health()))
+                .collect(Collectors.groupingBy(ApplicationStatus::name, LinkedHashMap::new, Collectors.toList()))
+                .values()) {
+            ApplicationStatus main = worstFirst.stream()
+                    .filter(one -> one.health().equals(worstFirst.getFirst().health()))
                     .max(Comparator.comparingInt(one -> all.indexOf(one.namespace()))).orElseThrow();
             rows.add(new Row(Objects.requireNonNullElse(main.originalName(), main.name()), link(main), all.stream()
                     .map(namespace -> worstFirst.stream().filter(one -> one.namespace().equals(namespace)).findFirst()
                             .map(one -> cell(one, messages)).orElseGet(() -> new Cell(namespace, null, "", "", "")))
                     .filter(cell -> aligned || cell.link != null).toList()));
         }
-        return new ApplicationTable(all.stream().filter(_ -> aligned).map(name -> new Column(name, Environments.isProduction(name))).toList(),
+        return new ApplicationTable(
+                all.stream().filter(_ -> aligned).map(name -> new Column(name, Environments.isProduction(name)))
+                        .toList(),
                 new Slice<>(rows, listing.offset(), listing.total()));
     }
 
@@ -58,7 +63,8 @@ record ApplicationTable(List<Column> columns, Slice<Row> rows) {
             facts.add(messages.getMessage("apps.errors", new Object[]{errors}, locale));
         }
         if (!status.versions().isEmpty()) {
-            facts.add(status.versions().stream().limit(2).collect(Collectors.joining(", ", "", status.versions().size() > 2 ? ", …" : "")));
+            facts.add(status.versions().stream().limit(2)
+                    .collect(Collectors.joining(", ", "", status.versions().size() > 2 ? ", …" : "")));
         }
         if (status.pendingChanges() > 0) {
             facts.add(messages.getMessage("apps.pending", new Object[]{status.pendingChanges()}, locale));
@@ -69,7 +75,8 @@ record ApplicationTable(List<Column> columns, Slice<Row> rows) {
             default -> status.health();
         };
         return new Cell(status.namespace(), link(status), "status " + mark,
-                messages.getMessage("apps.health." + status.health(), new Object[]{status.healthyInstances(), status.instances()}, locale),
+                messages.getMessage("apps.health." + status.health(),
+                        new Object[]{status.healthyInstances(), status.instances()}, locale),
                 String.join(" · ", facts));
     }
 

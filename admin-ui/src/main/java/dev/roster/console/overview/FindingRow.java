@@ -19,8 +19,11 @@ import org.jspecify.annotations.Nullable;
 record FindingRow(Finding finding, @Nullable ActivityRow lastChange) {
 
     static List<FindingRow> of(List<Finding> findings, ActivityRows rows, Rights rights) {
-        return findings.stream().map(one -> new FindingRow(one, Optional.ofNullable(one.failure()).map(RequestFailure::lastChange)
-                .map(change -> rows.of(change, rights, one.namespace(), one.name())).orElse(null))).toList();
+        return findings
+                .stream().map(one -> new FindingRow(one,
+                        Optional.ofNullable(one.failure()).map(RequestFailure::lastChange)
+                                .map(change -> rows.of(change, rights, one.namespace(), one.name())).orElse(null)))
+                .toList();
     }
 
     /** Whether callers of a service are affected, as opposed to a warning. */

@@ -50,19 +50,23 @@ class OverviewController {
 
     /** With an older server, goes to the namespace that was viewed last. */
     @GetMapping({"/console", "/console/"})
-    String dashboard(@ModelAttribute("shell") Shell shell, @RequestParam(defaultValue = "") String q, @RequestParam(defaultValue = "0") int from, Rights rights, Api api, Model model) {
+    String dashboard(@ModelAttribute("shell") Shell shell, @RequestParam(defaultValue = "") String q,
+            @RequestParam(defaultValue = "0") int from, Rights rights, Api api, Model model) {
         if (rights.highest() == Role.NONE) {
             return "console/overview/nothing";
         }
         ApiCall call = ApiCall.get("/overview").query("limit", NAMESPACES).query("findings", FINDINGS);
-        Optional<GlobalOverview> all = api.askIfKnown(call.query("applications", ApplicationTable.ROWS).query("applicationContains", q.strip())
-                .query("applicationOffset", Math.max(0, from)), GlobalOverview.class).or(() -> api.askIfSupported(call, GlobalOverview.class));
+        Optional<GlobalOverview> all = api
+                .askIfKnown(call.query("applications", ApplicationTable.ROWS).query("applicationContains", q.strip())
+                        .query("applicationOffset", Math.max(0, from)), GlobalOverview.class)
+                .or(() -> api.askIfSupported(call, GlobalOverview.class));
         if (all.isEmpty()) {
             return "redirect:/console/ns/" + shell.namespace();
         }
         model.addAttribute("all", all.get()).addAttribute("cluster", cluster(rights, api));
         model.addAttribute("findings", FindingRow.of(all.get().findings(), activity, rights));
-        model.addAttribute("table", all.map(GlobalOverview::applications).map(listing -> ApplicationTable.of(listing, messages)).orElse(null));
+        model.addAttribute("table", all.map(GlobalOverview::applications)
+                .map(listing -> ApplicationTable.of(listing, messages)).orElse(null));
         model.addAttribute("q", q.strip());
         ClusterSpace space = all.get().space();
         model.addAttribute("purges", space != null && space.namespaces().stream().limit(1).anyMatch(
@@ -85,9 +89,11 @@ class OverviewController {
         }
         String whose = owner.isEmpty() ? null : owner;
         long keys = whose == null && rights.maySome(Role.READER, ns, Kind.KV)
-                ? api.ask(ApiCall.get("/namespaces/{ns}/key-trees", ns), KeyTrees.class).trees().stream().mapToLong(KeyTreeSummary::count).sum()
+                ? api.ask(ApiCall.get("/namespaces/{ns}/key-trees", ns), KeyTrees.class).trees().stream()
+                        .mapToLong(KeyTreeSummary::count).sum()
                 : 0;
-        OverviewPage page = new OverviewPage(api.ask(overviewOf(ns).query("owner", whose), Overview.class), whose, keys);
+        OverviewPage page = new OverviewPage(api.ask(overviewOf(ns).query("owner", whose), Overview.class), whose,
+                keys);
         model.addAttribute("page", page).addAttribute("findings", FindingRow.of(page.findings(), activity, rights));
         model.addAttribute("changes", activity.latest(api, rights, ns, null, CHANGES));
         model.addAttribute("cluster", cluster(rights, api));
@@ -96,7 +102,8 @@ class OverviewController {
     }
 
     @GetMapping("/console/ns/{ns}/apps/{app}")
-    String application(@PathVariable String ns, @PathVariable String app, @RequestParam(defaultValue = "") String range, Rights rights, Api api, Model model) {
+    String application(@PathVariable String ns, @PathVariable String app, @RequestParam(defaultValue = "") String range,
+            Rights rights, Api api, Model model) {
         if (!rights.may(Role.READER, ns, Kind.ITEMS, app)) {
             rights.require(Role.READER, ns, Kind.SERVICES, app);
         }

@@ -40,13 +40,15 @@ record OverviewPage(Overview state, @Nullable String owner, long keys) {
                 .of(failures.stream().map(one -> Finding.of(ns, one, regressions)),
                         regressions.stream().filter(one -> failures.stream().noneMatch(other -> other.includes(one)))
                                 .map(one -> Finding.of(ns, one)),
-                        Objects.requireNonNullElse(state.rollbacks(), List.<RolloutEvent>of()).stream().map(one -> Finding.of(ns, one)),
+                        Objects.requireNonNullElse(state.rollbacks(), List.<RolloutEvent>of()).stream()
+                                .map(one -> Finding.of(ns, one)),
                         state.services().stream()
                                 .map(one -> Finding.of(ns, one.name(), one.concern())
                                         .withOriginalName(one.originalName())),
                         Stream.concat(state.items().stream(), untried().stream()).map(item -> Finding.of(ns, item)),
                         failed().stream().map(set -> Finding.of(ns, set)), state.locks().stream().map(Finding::of),
- Objects.requireNonNullElse(state.tokens(), List.<ExpiringToken>of()).stream().map(one -> Finding.of(ns, one)))
+                        Objects.requireNonNullElse(state.tokens(), List.<ExpiringToken>of()).stream()
+                                .map(one -> Finding.of(ns, one)))
                 .flatMap(Function.identity()).toList();
     }
 

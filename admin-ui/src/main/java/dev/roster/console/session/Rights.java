@@ -67,7 +67,8 @@ public record Rights(Role highest, Role everywhere, List<NamespaceGrants> grants
     public boolean mayUndo(String namespace, String item) {
         String stem = item.replaceFirst("^roster\\.(flags|routing)\\.", "") + '-';
         return may(Role.EDITOR, namespace, Kind.ITEMS, item)
-                || in(namespace).anyMatch(grant -> grant.kind() == Kind.ON_CALL && (grant.name() == null || stem.startsWith(grant.name() + '-')));
+                || in(namespace).anyMatch(grant -> grant.kind() == Kind.ON_CALL
+                        && (grant.name() == null || stem.startsWith(grant.name() + '-')));
     }
 
     /** Whether there is anything for the user in a namespace. */

@@ -152,7 +152,8 @@ class ClientGatewayTest {
     void tellsAServerThatIsAwayFromOneThatRefuses() {
         server.stop(0);
 
-        assertThatThrownBy(() -> gateway.api(null).tell(ApiCall.get("/cluster"))).isInstanceOfSatisfying(ServerAwayException.class,
+        assertThatThrownBy(() -> gateway.api(null).tell(ApiCall.get("/cluster"))).isInstanceOfSatisfying(
+                ServerAwayException.class,
                 e -> assertThat(e.outcomeUnknown()).isFalse());
     }
 

@@ -118,7 +118,7 @@ class LayoutTest extends PageTest {
         assertThat(browser.page().select(".switcher-value").text()).isEqualTo("staging");
 
         browser.open("/console");
-        assertThat(browser.link("Overview").attr("href")).isEqualTo("/console/ns/staging");
+        assertThat(browser.link("Overview of staging").attr("href")).isEqualTo("/console/ns/staging");
     }
 
     @Test
@@ -155,16 +155,19 @@ class LayoutTest extends PageTest {
         server.grant("eve", "tools", new Grant(Role.EDITOR, Kind.ITEMS, "probe-*"));
 
         browser.signIn("eve");
-        assertThat(browser.link("Overview").attr("href")).isEqualTo("/console/ns/shop");
+        assertThat(browser.link("Overview of shop").attr("href")).isEqualTo("/console/ns/shop");
         assertThat(browser.page().select(".switcher li a").eachText()).containsExactly("shop", "tools");
         assertThat(browser.page().select(".switcher form")).as("all others are closed").isEmpty();
-        assertThat(browser.page().select(".nav a").eachText()).containsExactly("Overview", "Services", "Dashboard",
+        assertThat(browser.page().select(".nav a").eachText()).containsExactly("Applications", "Activity",
+                "Administration");
+        assertThat(browser.page().select(".context a").eachText()).contains("Services");
+        assertThat(browser.click("Administration").select("main a").eachText()).containsExactlyInAnyOrder(
                 "Namespaces",
                 "Tokens", "API explorer");
         assertThat(browser.page().select(".me-role").text()).isEqualTo("In namespaces");
 
         browser.open("/console/ns/tools");
-        assertThat(browser.page().select(".nav a").eachText()).contains("Configuration").doesNotContain("Services");
+        assertThat(browser.page().select("nav a").eachText()).contains("Configuration").doesNotContain("Services");
         assertThat(browser.open("/console/account").select("table").text()).contains("tools Editor on items probe-*");
     }
 
@@ -184,10 +187,11 @@ class LayoutTest extends PageTest {
         server.addUser("eve", Role.NONE, "correct horse battery");
         server.grant("eve", "shop", new Grant(Role.ADMIN));
         browser.signIn("eve");
-        assertThat(browser.page().select(".nav a").eachText()).contains("Access");
+        assertThat(browser.click("Administration").select("main a").eachText()).contains("Access");
 
         server.grant("eve", "shop", new Grant(Role.READER));
 
-        assertThat(browser.open("/console").select(".nav a").eachText()).contains("Services").doesNotContain("Access");
+        assertThat(browser.click("Administration").select("main a").eachText()).contains("Policies")
+                .doesNotContain("Access");
     }
 }

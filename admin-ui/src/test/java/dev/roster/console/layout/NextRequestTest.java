@@ -96,7 +96,7 @@ class NextRequestTest extends PageTest {
     void takesTheAddressOfTheConsoleWithASlash() {
         browser.open("/console/");
 
-        assertThat(browser.page().title()).isEqualTo("Dashboard · Roster");
+        assertThat(browser.page().title()).isEqualTo("Applications · Roster");
     }
 
     private void createGroup() {

@@ -23,7 +23,7 @@ class OverviewTest extends PageTest {
         browser.signIn("mira");
 
         assertThat(browser.location()).isEqualTo("/console");
-        assertThat(browser.page().select(".nav [aria-current=page]").eachText()).containsExactly("Dashboard");
+        assertThat(browser.page().select(".nav [aria-current=page]").eachText()).containsExactly("Applications");
         assertThat(browser.page().select("#first-steps a").eachAttr("href")).containsExactly(
                 "/console/ns/default/services", "/console/ns/default/editor", "/console/ns/default/imports");
     }

@@ -21,7 +21,7 @@ class ProblemPagesTest extends PageTest {
         assertThat(browser.status()).isEqualTo(404);
         assertThat(browser.header("Content-Type")).startsWith("text/html");
         assertThat(browser.page().select("h1").text()).isEqualTo("Page not found");
-        assertThat(browser.page().select("nav a").eachText()).contains("Services");
+        assertThat(browser.page().select("nav a").eachText()).contains("Applications");
     }
 
     @Test

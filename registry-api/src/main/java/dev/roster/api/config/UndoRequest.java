@@ -22,4 +22,5 @@ import org.jspecify.annotations.Nullable;
 public record UndoRequest(@Nullable Long changeSet, @Nullable Instant at, @Nullable String application,
         @Nullable Boolean preview, @Nullable Long revision, @Nullable UndoResolution conflicts,
         @Nullable Boolean restoreSecrets,
-        @Nullable Boolean enableFlags, @Nullable String comment, @Nullable String emergency, @Nullable String item, @Nullable Long version) {}
+        @Nullable Boolean enableFlags, @Nullable String comment, @Nullable String emergency, @Nullable String item,
+        @Nullable Long version) {}

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param entries the newest first
  * @param nextCursor for older entries; null if there are none
  */
-public record Activity(long revision, Instant instancesSince, List<ActivityEntry> entries, @Nullable String nextCursor) {
+public record Activity(long revision, Instant instancesSince, List<ActivityEntry> entries,
+        @Nullable String nextCursor) {
 
     public Activity {
         entries = List.copyOf(entries);

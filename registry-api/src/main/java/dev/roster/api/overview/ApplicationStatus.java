@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param pendingChanges its change sets that wait, and its rollouts that run
  * @param items the first of its own items
  */
-public record ApplicationStatus(String name, @Nullable String originalName, String namespace, String health, int instances,
-        int healthyInstances, List<String> versions, @Nullable Double errorPercent, int pendingChanges, List<String> items) {
+public record ApplicationStatus(String name, @Nullable String originalName, String namespace, String health,
+        int instances,
+        int healthyInstances, List<String> versions, @Nullable Double errorPercent, int pendingChanges,
+        List<String> items) {
 
     public ApplicationStatus {
         versions = List.copyOf(versions);

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
         @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock, @Nullable String originalName,
-        @Nullable ChangeRegression regression, @Nullable RequestFailure failure, @Nullable RolloutEvent rollback, @Nullable ExpiringToken token) {
+        @Nullable ChangeRegression regression, @Nullable RequestFailure failure, @Nullable RolloutEvent rollback,
+        @Nullable ExpiringToken token) {
 
     /** Creates one that is not about a regression. */
     public Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
@@ -47,7 +48,8 @@ public record Finding(String namespace, String name, @Nullable ServiceConcern co
 
     /** Returns a copy with the original name of its service. */
     public Finding withOriginalName(@Nullable String original) {
-        return new Finding(namespace, name, concern, item, changeSet, lock, original, regression, failure, rollback, token);
+        return new Finding(namespace, name, concern, item, changeSet, lock, original, regression, failure, rollback,
+                token);
     }
 
     /** Returns the finding about an item. */

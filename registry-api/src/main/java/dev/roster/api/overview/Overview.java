@@ -37,7 +37,8 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
         List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
         List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners,
         @Nullable List<AdoptionSummary> ineffectiveItems, @Nullable List<ChangeRegression> regressions,
-        @Nullable List<RequestFailure> failures, @Nullable List<RolloutEvent> rollbacks, @Nullable ApplicationStatus application, @Nullable List<ExpiringToken> tokens) {
+        @Nullable List<RequestFailure> failures, @Nullable List<RolloutEvent> rollbacks,
+        @Nullable ApplicationStatus application, @Nullable List<ExpiringToken> tokens) {
     public Overview {
         services = List.copyOf(services);
         items = List.copyOf(items);

@@ -25,7 +25,8 @@ package dev.roster.api.overview;
  */
 public record OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
         int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
-        int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions, int failingServices, int rollbacks, int expiringTokens) {
+        int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions,
+        int failingServices, int rollbacks, int expiringTokens) {
 
     /** Creates counts without regressions. */
     public OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
@@ -46,7 +47,8 @@ public record OverviewCounts(int services, int servicesInNeed, int instances, in
 
     /** Returns how many services, items, change sets, locks, publications, rollouts and tokens need attention. */
     public int attention() {
-        return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks + regressions + failingServices + rollbacks + expiringTokens;
+        return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks + regressions
+                + failingServices + rollbacks + expiringTokens;
     }
 
     /** Returns how many change sets and gray releases are on their way to everybody. */

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param flagsBefore the previous document of a flag set; null for other items, and in a large response
  * @param flagsAfter its new document, likewise
  */
-public record VersionEffect(@Nullable Long previousVersion, int count, List<ChangedValue> values, @Nullable String flagsBefore,
+public record VersionEffect(@Nullable Long previousVersion, int count, List<ChangedValue> values,
+        @Nullable String flagsBefore,
         @Nullable String flagsAfter) {
 
     public VersionEffect {

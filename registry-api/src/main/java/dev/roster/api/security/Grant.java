@@ -32,8 +32,9 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
         Set<Grant> all = Set.copyOf(grants);
         return grants.stream().map(grant -> grant.name != null && grant.onEachKind().anyMatch(grant::equals)
                 && grant.onEachKind().allMatch(all::contains)
-                ? new Grant(grant.role, Kind.ALL, grant.name)
-                : grant).distinct().toList();
+                        ? new Grant(grant.role, Kind.ALL, grant.name)
+                        : grant)
+                .distinct().toList();
     }
 
     private Stream<Grant> onEachKind() {

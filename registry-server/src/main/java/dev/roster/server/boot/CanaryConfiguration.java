@@ -77,7 +77,8 @@ class CanaryConfiguration {
     }
 
     @Bean
-    CallStatistics callStatistics(Store store, RequestHistory history, StepSamples samples, MissingServiceExchange missing, Peers peers,
+    CallStatistics callStatistics(Store store, RequestHistory history, StepSamples samples,
+            MissingServiceExchange missing, Peers peers,
             ClusterView cluster,
             InstantSource clock) {
         return new CallStatistics(store, history, samples, missing, peers, reachable(cluster), clock);
@@ -94,7 +95,8 @@ class CanaryConfiguration {
     }
 
     @Bean
-    ServedRequests servedRequests(Store store, RequestHistory history, Peers peers, ClusterView cluster, InstantSource clock) {
+    ServedRequests servedRequests(Store store, RequestHistory history, Peers peers, ClusterView cluster,
+            InstantSource clock) {
         return new ServedRequests(store, history, CanaryState::runs, peers, reachable(cluster), clock);
     }
 

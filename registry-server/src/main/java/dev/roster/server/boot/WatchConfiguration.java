@@ -33,7 +33,8 @@ import org.springframework.context.annotation.Import;
 
 /** Reads across features: the change stream and its limits, search and overviews. */
 @Configuration(proxyBeanMethods = false)
-@Import({ReadFence.class, Namespaces.class, Search.class, NamespaceSummaries.class, Timeline.class, LastChanges.class, VersionEffects.class, LogLevelHistory.class})
+@Import({ReadFence.class, Namespaces.class, Search.class, NamespaceSummaries.class, Timeline.class, LastChanges.class,
+        VersionEffects.class, LogLevelHistory.class})
 class WatchConfiguration {
 
     @Bean

@@ -45,7 +45,8 @@ class ActivityPagesTest extends ChangesTest {
     private void callInventory() {
         register("inventory", "1", "");
         publish("inventory", "stock: 5");
-        call("POST", "/services/orders/call-reports", "{\"calls\": [{\"service\": \"inventory\", \"latencies\": [5]}]}");
+        call("POST", "/services/orders/call-reports",
+                "{\"calls\": [{\"service\": \"inventory\", \"latencies\": [5]}]}");
         report(1, 0);
         awaitText("/apps/orders", "0% errors");
     }
@@ -113,8 +114,11 @@ class ActivityPagesTest extends ChangesTest {
     @Test
     void pagesLoseAndRepeatNothingOfOneTransaction() {
         List<String> names = IntStream.range(0, 40).mapToObj(i -> "part" + i).toList();
-        call("POST", "/config-changes", names.stream().map(name -> "{\"name\": \"" + name + "\", \"action\": \"publish\", \"format\": \"yaml\", \"content\": \"a: 1\"}")
-                .collect(Collectors.joining(",", "{\"changes\": [", "]}")));
+        call("POST", "/config-changes",
+                names.stream()
+                        .map(name -> "{\"name\": \"" + name
+                                + "\", \"action\": \"publish\", \"format\": \"yaml\", \"content\": \"a: 1\"}")
+                        .collect(Collectors.joining(",", "{\"changes\": [", "]}")));
         signInAsAdmin();
         open("/activity?topic=configuration&q=PART");
         List<String> listed = new ArrayList<>(browser.page().select(".timeline p > a").eachText());
@@ -137,7 +141,9 @@ class ActivityPagesTest extends ChangesTest {
         signInAsAdmin();
 
         open("/apps/orders/activity");
-        assertThat(shown(".timeline")).containsSubsequence("application was published as version 2 Shared", "password changed", "had logger shop set to DEBUG")
+        assertThat(shown(".timeline"))
+                .containsSubsequence("application was published as version 2 Shared", "password changed",
+                        "had logger shop set to DEBUG")
                 .doesNotContain("hunter2", "payments");
         open("/apps/orders/activity?topic=deployments");
         assertThat(shown(".timeline p")).isEqualTo("orders started an instance of version 2.0");
@@ -153,8 +159,9 @@ class ActivityPagesTest extends ChangesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"topics, weather", "since, yesterday", "until, 1", "limit, 101", "cursor, x", "application, a!"})
+    @CsvSource({"topics, weather", "since, yesterday", "until, 1", "limit, 101", "before, x", "application, a!"})
     void aBadParameterIsNamed(String name, String value) {
-        assertThat(stored("/activity?" + name + "=" + value)).contains("invalid-argument", "\"field\":\"" + name + "\"");
+        assertThat(stored("/activity?" + name + "=" + value)).contains("invalid-argument",
+                "\"field\":\"" + name + "\"");
     }
 }

@@ -21,12 +21,15 @@ class ApplicationPagesTest extends ChangesTest {
         publish(name + "batch", "a: 1");
         publish(name + "batch-eu", "a: 1");
         publish("application-" + name, "a: 1");
-        change("POST", "/configs/" + name + "-eu/gray-releases", 1, "{'format': 'yaml', 'content': 'a: 2', 'steps': [{'percentage': 50, 'bake': 'PT1H'}]}");
+        change("POST", "/configs/" + name + "-eu/gray-releases", 1,
+                "{'format': 'yaml', 'content': 'a: 2', 'steps': [{'percentage': 50, 'bake': 'PT1H'}]}");
         signInAsAdmin().open("/console?q=" + name);
 
-        assertThat(browser.page().select("#applications thead th").eachText()).containsExactly("Application", name + "-dev", name + "-staging", name + "-prod");
+        assertThat(browser.page().select("#applications thead th").eachText()).containsExactly("Application",
+                name + "-dev", name + "-staging", name + "-prod");
         assertThat(browser.page().select("#applications tbody tr").eachText()).containsExactly(
-                name + " 1 of 1 up <b>dev 1 of 1 up <b>staging · 1 pending change 1 of 1 up <b>prod", name + "batch No instances to show");
+                name + " 1 of 1 up <b>dev 1 of 1 up <b>staging · 1 pending change 1 of 1 up <b>prod",
+                name + "batch No instances to show");
         assertThat(shown("th.production")).isEqualTo(name + "-prod");
 
         open("/apps/" + name + "/activity");
@@ -41,8 +44,10 @@ class ApplicationPagesTest extends ChangesTest {
         signInAsAdmin();
         open("/configs/orders/versions/1");
 
-        assertThat(browser.page().select(".nav a").eachText()).containsExactly("Applications", "Configuration", "Feature flags", "Changes", "Activity", "Data", "Administration");
-        assertThat(browser.page().select(".switcher a[aria-current]").attr("href")).isEqualTo("/console/ns/" + namespace + "/configs/orders");
+        assertThat(browser.page().select(".nav a").eachText()).containsExactly("Applications", "Configuration",
+                "Feature flags", "Changes", "Activity", "Data", "Administration");
+        assertThat(browser.page().select(".switcher a[aria-current]").attr("href"))
+                .isEqualTo("/console/ns/" + namespace + "/configs/orders");
         open("/administration");
         assertThat(shown("a")).contains("Policies", "Users", "Cluster").doesNotContain("Data centers");
     }
@@ -56,14 +61,17 @@ class ApplicationPagesTest extends ChangesTest {
         browser.signIn(userWith("{\"role\":\"editor\",\"kind\":\"owner\",\"name\":\"orders\"}"));
         open("/apps/orders");
         Elements tabs = browser.page().select(".context-tabs a");
-        assertThat(tabs.eachText()).containsExactly("Overview", "Configuration", "Flags", "Traffic", "Instances", "Activity", "Access");
+        assertThat(tabs.eachText()).containsExactly("Overview", "Configuration", "Flags", "Traffic", "Instances",
+                "Activity", "Access");
 
-        Stream.concat(tabs.eachAttr("href").stream(), Stream.of("/console", "/console/ns/" + namespace + "/activity")).forEach(path -> {
-            browser.open(path);
-            assertThat(browser.status()).as(path).isEqualTo(200);
-            assertThat(browser.page().html()).as(path).contains("orders").doesNotContain("payments", "iban");
-        });
-        for (String path : List.of("/apps/payments", "/apps/payments/activity", "/undo?item=payments&version=2", "/undo?at=2020-01-01T00:00",
+        Stream.concat(tabs.eachAttr("href").stream(), Stream.of("/console", "/console/ns/" + namespace + "/activity"))
+                .forEach(path -> {
+                    browser.open(path);
+                    assertThat(browser.status()).as(path).isEqualTo(200);
+                    assertThat(browser.page().html()).as(path).contains("orders").doesNotContain("payments", "iban");
+                });
+        for (String path : List.of("/apps/payments", "/apps/payments/activity", "/undo?item=payments&version=2",
+                "/undo?at=2020-01-01T00:00",
                 "/undo?from=payments&at=2020-01-01T00:00")) {
             open(path);
             assertThat(browser.status()).as(path).isEqualTo(403);

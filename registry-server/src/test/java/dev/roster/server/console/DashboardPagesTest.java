@@ -31,9 +31,10 @@ class DashboardPagesTest extends ConsoleTest {
 
         assertThat(browser.page().select("h1, .verdict").eachText()).containsExactly("3 things need attention",
                 "In 2 of 2 namespaces.");
-        assertThat(browser.page().select("tbody th").eachText()).containsExactly("Down: orders in " + namespace,
+        assertThat(browser.page().select("#attention + table tbody th").eachText()).containsExactly(
+                "Down: orders in " + namespace,
                 "Warning: limits config item in " + namespace, "Warning: planned in " + first);
-        assertThat(browser.page().select("tbody td:last-child a").eachAttr("href")).containsExactly(
+        assertThat(browser.page().select("#attention + table tbody td:last-child a").eachAttr("href")).containsExactly(
                 "/console/ns/" + namespace + "/services/orders?show=attention",
                 "/console/ns/" + namespace + "/configs/limits#clients",
                 "/console/ns/" + first + "/services/planned/subscribers");

@@ -8,9 +8,7 @@ class DataCenterPagesTest extends ConsoleTest {
 
     @Test
     void tellsAReaderHowToFollowAnotherDataCenter() {
-        browser.signIn(user("datacenter-reader", "reader")).open("/console/cluster");
-
-        browser.click("Data centers");
+        browser.signIn(user("datacenter-reader", "reader")).open("/console/datacenters");
 
         assertThat(browser.page().select("main").text()).contains("No other data centers", "roster.federation:",
                 "followers:");

@@ -18,11 +18,12 @@ class FramePagesTest extends ConsoleTest {
     void staysInEachAreaWhenAnotherNamespaceIsChosen() {
         signInAsAdmin();
         open("");
-        List<String> areas = browser.page().select(".nav a[href^=/console/ns/]").eachAttr("href");
+        List<String> areas = browser.page().select("[data-shortcut][href^=/console/ns/]").eachAttr("href");
         assertThat(areas).hasSizeGreaterThan(5);
 
         for (String area : areas) {
-            assertThat(browser.open(area).select(".nav [aria-current=page]").attr("href")).isEqualTo(area);
+            assertThat(browser.open(area).select("[aria-current=page]").eachAttr("href"))
+                    .contains(area.replaceFirst("(rules|access|applications)$", "administration"));
             browser.press(browser.button("Go"), Map.of("name", "not-there-yet"));
 
             assertThat(browser.location()).isEqualTo(area.replace(namespace, "not-there-yet"));
@@ -35,7 +36,7 @@ class FramePagesTest extends ConsoleTest {
     void offersOnlyEntriesThatOpen(String things) {
         browser.signIn(userWith("{\"role\":\"reader\"" + things + "}"));
 
-        for (String entry : browser.page().select(".nav a").eachAttr("href")) {
+        for (String entry : browser.page().select(".nav a, [data-shortcut]").eachAttr("href")) {
             browser.open(entry);
             assertThat(browser.status()).as(entry).isEqualTo(200);
         }

@@ -27,6 +27,7 @@ class GrantPagesTest extends AdministrationTest {
     @Test
     void givesARightInPlainWords() {
         browser.signIn("admin").open("/console/ns/shop");
+        browser.click("Administration");
         browser.click("Access");
         assertThat(browser.page().select(".empty h2").text()).startsWith("No grants in this namespace");
 
@@ -231,16 +232,17 @@ class GrantPagesTest extends AdministrationTest {
     void isForAdminsOfTheNamespace(String page) {
         putGrants("stock", "user:eve", List.of(new Grant(Role.ADMIN)));
         browser.signIn("eve").open("/console/ns/stock");
-        assertThat(browser.page().select("nav a").eachText()).contains("Access", "Applications");
+        assertThat(browser.click("Administration").select("main a").eachText()).contains("Access",
+                "Application identities");
         assertThat(browser.open(page.replace("shop", "stock")).select(".problem-status").text()).isNotEqualTo("403");
 
         browser.open(page);
 
         assertThat(browser.status()).isEqualTo(403);
-        assertThat(browser.page().select("nav a:contains(Access)").attr("href")).as("where eve may go")
-                .isEqualTo("/console/ns/stock/access");
         assertThat(browser.page().select("main").text()).contains("You need: Admin in the whole namespace",
                 "An admin of the namespace shop can grant it.");
+        assertThat(browser.click("Administration").select("main a:contains(Access)").attr("href"))
+                .as("where eve may go").isEqualTo("/console/ns/stock/access");
     }
 
     private void grant(String holder, Grant... grants) {

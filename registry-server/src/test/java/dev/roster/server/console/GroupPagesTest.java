@@ -122,7 +122,8 @@ class GroupPagesTest extends AdministrationTest {
     void areForAdminsOfEverythingOnly(String page) {
         putGrants("default", "user:mira", List.of(new Grant(Role.ADMIN)));
         browser.signIn("mira");
-        assertThat(browser.page().select("nav a").eachText()).contains("Access").doesNotContain("Groups", "Users");
+        assertThat(browser.click("Administration").select("main a").eachText()).contains("Access")
+                .doesNotContain("Groups", "Users");
 
         browser.open(page);
 

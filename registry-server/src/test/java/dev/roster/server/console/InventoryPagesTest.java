@@ -67,7 +67,7 @@ class InventoryPagesTest extends ConsoleTest {
     @ValueSource(strings = {"/console/protocols", "/console/agents"})
     void needsARoleInAllNamespaces(String page) {
         browser.signIn(userWith("{\"role\":\"admin\"}"));
-        assertThat(browser.page().select(".nav a").eachAttr("href")).doesNotContain(page);
+        assertThat(browser.click("Administration").select("main a").eachAttr("href")).doesNotContain(page);
 
         browser.open(page);
 

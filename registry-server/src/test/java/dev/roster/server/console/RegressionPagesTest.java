@@ -22,8 +22,6 @@ class RegressionPagesTest extends ConsoleTest {
         report(1, 0);
         change("PUT", "/configs/orders", "");
 
-        
-
         reportUntil("", "after size changed from 10 to 0. It was undone automatically.", false);
         assertThat(browser.page().text()).contains("1 thing needs attention");
         assertThat(send(here("/configs/orders")).body()).contains("size: 10", "\"version\":3");
@@ -45,7 +43,8 @@ class RegressionPagesTest extends ConsoleTest {
         assertThat(browser.page().text()).contains("The gray release of version 2 was rolled back automatically.");
         change("PUT", "/configs/orders", "");
         open("");
-        assertThat(browser.page().text()).doesNotContain("The gray release of version 2 was rolled back automatically.");
+        assertThat(browser.page().text())
+                .doesNotContain("The gray release of version 2 was rolled back automatically.");
     }
 
     private void change(String method, String path, String more) {

@@ -28,7 +28,7 @@ class UserPagesTest extends AdministrationTest {
     @ValueSource(strings = {"/console/users", "/console/users/admin", "/console/users/admin/delete"})
     void areForAdminsOnly(String page) {
         browser.signIn("mira");
-        assertThat(browser.page().select("nav a").eachText()).doesNotContain("Users");
+        assertThat(browser.click("Administration").select("main a").eachText()).doesNotContain("Users");
 
         browser.open(page);
         assertThat(browser.status()).isEqualTo(403);

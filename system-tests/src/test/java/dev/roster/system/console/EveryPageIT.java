@@ -54,7 +54,8 @@ class EveryPageIT {
             }""";
 
     /** What every namespace has, however empty it is. */
-    private static final List<String> LISTS = List.of("", "/activity", "/apps/orders", "/apps/orders/activity", "/administration", "/undo", "/services", "/dependencies", "/maintenance", "/configs",
+    private static final List<String> LISTS = List.of("", "/activity", "/apps/orders", "/apps/orders/activity",
+            "/administration", "/undo", "/services", "/dependencies", "/maintenance", "/configs",
             "/effective",
             "/flags", "/flags/new", "/flags?set=orders", "/flags/orders/_segment",
             "/compare", "/changes", "/emergencies", "/rules", "/git", "/git/settings", "/coordination", "/keys",
@@ -76,7 +77,8 @@ class EveryPageIT {
     @TestFactory
     Stream<DynamicTest> ofAFullNamespace() {
         return Stream.concat(pages(PRODUCTION, LISTS), pages(PRODUCTION, List.of(
-                "/undo?item=catalog&version=2", "/services?q=ordrs", "/services/orders", "/services/orders/instances/orders-9",
+                "/undo?item=catalog&version=2", "/services?q=ordrs", "/services/orders",
+                "/services/orders/instances/orders-9",
                 "/services/checkout/instances/checkout-0",
                 "/services/orders/subscribers", "/services/orders/routing",
                 "/services/orders/routing/rule", "/changes/rollout", "/changes/rollout?service=orders",
@@ -102,10 +104,12 @@ class EveryPageIT {
 
     @TestFactory
     Stream<DynamicTest> withTheLongestName() {
-        return pages(PRODUCTION, List.of("/apps/LONG", "/apps/LONG/activity", "/services?q=settlement", "/services/LONG", "/services/LONG/instances/LONG",
-                "/services/LONG/instances/LONG/log-levels",
-                "/configs/LONG", "/editor?item=LONG", "/coordination/locks/LONG",
-                "/keys?prefix=/schema/LONG/&key=/schema/LONG/LONG"));
+        return pages(PRODUCTION,
+                List.of("/apps/LONG", "/apps/LONG/activity", "/services?q=settlement", "/services/LONG",
+                        "/services/LONG/instances/LONG",
+                        "/services/LONG/instances/LONG/log-levels",
+                        "/configs/LONG", "/editor?item=LONG", "/coordination/locks/LONG",
+                        "/keys?prefix=/schema/LONG/&key=/schema/LONG/LONG"));
     }
 
     @TestFactory

@@ -34,7 +34,8 @@ class HomeBenchmarkIT {
 
     @Test
     void comparesThePagesWithTheEarlierOverviews() throws Exception {
-        Path baseline = Optional.ofNullable(System.getProperty("roster.baseline.jar")).map(Path::of).orElseGet(ReleasedServer.C92B3094::jar);
+        Path baseline = Optional.ofNullable(System.getProperty("roster.baseline.jar")).map(Path::of)
+                .orElseGet(ReleasedServer.C92B3094::jar);
         try (Chromium chromium = new Chromium();
                 RosterProcess earlier = RosterProcess.builder().serverJar(baseline).build();
                 RosterProcess current = RosterProcess.builder().build();
@@ -58,8 +59,10 @@ class HomeBenchmarkIT {
         try (ExecutorService threads = Executors.newFixedThreadPool(32)) {
             for (String namespace : List.of("dev", "test", "qa", "staging", "production")) {
                 Caller caller = new Caller(server.client().retryingFor(PATIENCE).inNamespace(namespace));
-                for (Future<?> done : IntStream.range(0, APPLICATIONS).mapToObj(i -> threads.submit(() -> caller.put("/services/app" + i + "/instances/1",
-                        Map.of("host", "127.0.0.1", "port", 8080, "persistent", true, "version", "1.4." + i % 7)))).toList()) {
+                for (Future<?> done : IntStream.range(0, APPLICATIONS).mapToObj(i -> threads.submit(() -> caller.put(
+                        "/services/app" + i + "/instances/1",
+                        Map.of("host", "127.0.0.1", "port", 8080, "persistent", true, "version", "1.4." + i % 7))))
+                        .toList()) {
                     done.get();
                 }
                 IntStream.range(0, APPLICATIONS / BATCH).forEach(batch -> publish(caller, batch, 0));
@@ -75,15 +78,22 @@ class HomeBenchmarkIT {
 
     private static void publish(Caller caller, int batch, long base) {
         caller.post("/config-changes", Map.of("changes", IntStream.range(batch * BATCH, (batch + 1) * BATCH)
-                .mapToObj(i -> new ConfigChangeRequest("app" + i, ConfigChangeRequest.Action.PUBLISH, base == 0 ? null : base, ConfigFormat.YAML, "size: " + base, null, null)).toList()));
+                .mapToObj(i -> new ConfigChangeRequest("app" + i, ConfigChangeRequest.Action.PUBLISH,
+                        base == 0 ? null : base, ConfigFormat.YAML, "size: " + base, null, null))
+                .toList()));
     }
 
     /** The servers take turns, and the first half of the rounds warms them up. */
-    private static void compare(ConsoleBrowser before, String overview, ConsoleBrowser after, String path, String text) {
-        List<double[]> rounds = IntStream.range(0, 2 * ROUNDS).mapToObj(_ -> new double[]{millis(before, overview, "attention"), millis(after, path, text)})
+    private static void compare(ConsoleBrowser before, String overview, ConsoleBrowser after, String path,
+            String text) {
+        List<double[]> rounds = IntStream.range(0, 2 * ROUNDS)
+                .mapToObj(_ -> new double[]{millis(before, overview, "attention"), millis(after, path, text)})
                 .toList().subList(ROUNDS, 2 * ROUNDS);
-        double[] medians = IntStream.of(0, 1).mapToDouble(side -> rounds.stream().mapToDouble(round -> round[side]).sorted().toArray()[ROUNDS / 2]).toArray();
-        System.out.printf("%s: %.1f ms, the earlier %s: %.1f ms, ratio %.2f%n", path, medians[1], overview, medians[0], medians[1] / medians[0]);
+        double[] medians = IntStream.of(0, 1)
+                .mapToDouble(side -> rounds.stream().mapToDouble(round -> round[side]).sorted().toArray()[ROUNDS / 2])
+                .toArray();
+        System.out.printf("%s: %.1f ms, the earlier %s: %.1f ms, ratio %.2f%n", path, medians[1], overview, medians[0],
+                medians[1] / medians[0]);
     }
 
     private static double millis(ConsoleBrowser console, String path, String text) {

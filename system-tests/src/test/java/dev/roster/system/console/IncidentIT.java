@@ -44,7 +44,8 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated
 class IncidentIT {
     private static final Path DEMO = Path.of("..", "config-samples", "demo").toAbsolutePath();
-    private static final ConditionFactory SOON = await().atMost(Duration.ofMinutes(4)).pollInSameThread().pollInterval(Duration.ofSeconds(1));
+    private static final ConditionFactory SOON = await().atMost(Duration.ofMinutes(4)).pollInSameThread()
+            .pollInterval(Duration.ofSeconds(1));
     private static final List<String> ITEMS = List.of("orders", "application", "inventory");
     private static final String FLAGS = "roster.flags.inventory";
 
@@ -85,22 +86,29 @@ class IncidentIT {
     }
 
     private long chartedErrors() {
-        return production.get("/services/orders/requests", RequestCharts.class).day().points().stream().mapToLong(CallSummary::errors).sum();
+        return production.get("/services/orders/requests", RequestCharts.class).day().points().stream()
+                .mapToLong(CallSummary::errors).sum();
     }
 
     private void startShop() throws IOException {
         cluster = keep(RosterCluster.start(3, member -> member.startTimeout(Duration.ofMinutes(4))));
         production = new Caller(cluster.client().retryingFor(Duration.ofMinutes(1)).inNamespace("production"));
         for (String item : ITEMS) {
-            production.publish(item, 0, Files.readString(DEMO.resolve("items/" + item + ".yaml")).strip() + "\nbanner: 0\n", "First version");
+            production.publish(item, 0,
+                    Files.readString(DEMO.resolve("items/" + item + ".yaml")).strip() + "\nbanner: 0\n",
+                    "First version");
         }
-        production.client().configs().create(FLAGS, new PublishRequest(ConfigFormat.JSON, Files.readString(DEMO.resolve("items/" + FLAGS + ".json")), null));
-        cluster.client().api().tell(ApiCall.put("/users/on-call").body(Map.of("role", "none", "password", Company.PASSWORD)));
-        production.put("/grants/user:on-call", Map.of("grants", List.of(Map.of("role", "editor"), Map.of("role", "editor", "kind", "on_call"))));
+        production.client().configs().create(FLAGS, new PublishRequest(ConfigFormat.JSON,
+                Files.readString(DEMO.resolve("items/" + FLAGS + ".json")), null));
+        cluster.client().api()
+                .tell(ApiCall.put("/users/on-call").body(Map.of("role", "none", "password", Company.PASSWORD)));
+        production.put("/grants/user:on-call",
+                Map.of("grants", List.of(Map.of("role", "editor"), Map.of("role", "editor", "kind", "on_call"))));
         production.put("/publish-rules", Map.of("reviewRequired", true, "approvals", 1));
         production.in("staging").put("/grants/user:on-call", Map.of("grants", List.of(Map.of("role", "editor"))));
         for (String name : List.of("orders", "inventory")) {
-            production.in("staging").put("/services/" + name + "/instances/1", Map.of("host", "127.0.0.1", "port", 8080, "persistent", true, "version", "1.1.0"));
+            production.in("staging").put("/services/" + name + "/instances/1",
+                    Map.of("host", "127.0.0.1", "port", 8080, "persistent", true, "version", "1.1.0"));
         }
         reviewer = production.as("on-call");
         start("inventory");
@@ -110,10 +118,14 @@ class IncidentIT {
     private JavaProcess start(String name) throws IOException {
         production.put("/applications/" + name, Map.of());
         Path home = Files.createDirectory(directory.resolve(name));
-        Files.writeString(home.resolve("token"), production.post("/applications/" + name + "/tokens", Map.of("description", "demo"), IssuedToken.class).secret());
-        return keep(JavaProcess.start(Runtime.version().feature(), home, List.of("-Duser.home=" + home, "-jar", DEMO.resolve("target/demo-sample.jar").toString(),
-                "--spring.application.name=" + name, "--roster.client.namespace=production", "--roster.client.token-file=token",
-                "--roster.client.addresses=" + cluster.addresses().stream().map(URI::toString).collect(Collectors.joining(",")))));
+        Files.writeString(home.resolve("token"), production
+                .post("/applications/" + name + "/tokens", Map.of("description", "demo"), IssuedToken.class).secret());
+        return keep(JavaProcess.start(Runtime.version().feature(), home,
+                List.of("-Duser.home=" + home, "-jar", DEMO.resolve("target/demo-sample.jar").toString(),
+                        "--spring.application.name=" + name, "--roster.client.namespace=production",
+                        "--roster.client.token-file=token",
+                        "--roster.client.addresses="
+                                + cluster.addresses().stream().map(URI::toString).collect(Collectors.joining(",")))));
     }
 
     private void endOutage(String item, String good, String bad, String finding) throws InterruptedException {
@@ -126,7 +138,8 @@ class IncidentIT {
         look("home-" + item, "/console");
         Locator row = phone.page().locator(".failure").first();
         System.out.println(row.innerText().replaceAll("\\s+", " "));
-        assertThat(phone.page().locator(".failure").allInnerTexts()).allSatisfy(text -> assertThat(text).contains("Errors rose from", finding));
+        assertThat(phone.page().locator(".failure").allInnerTexts())
+                .allSatisfy(text -> assertThat(text).contains("Errors rose from", finding));
         look("undo-" + item, ConsoleBrowser.link(row, "Undo").getAttribute("href"));
 
         phone.open("/console");
@@ -137,7 +150,8 @@ class IncidentIT {
 
         assertThat(phone.main().innerText()).contains("The undo is published");
         awaitRecovery();
-        assertThat(production.client().configs().get("orders").content()).as("a later change").contains("banner: " + (notes - 2));
+        assertThat(production.client().configs().get("orders").content()).as("a later change")
+                .contains("banner: " + (notes - 2));
     }
 
     private void tap(Locator target) {
@@ -160,7 +174,8 @@ class IncidentIT {
     /** The admin proposes and publishes, and the editor approves. */
     private void publish(String item, String pattern, String replacement) throws InterruptedException {
         ConfigItem current = production.client().configs().get(item);
-        ChangeSet set = production.draft("Update " + item, Map.of(item, current.content().replaceFirst(pattern, replacement)));
+        ChangeSet set = production.draft("Update " + item,
+                Map.of(item, current.content().replaceFirst(pattern, replacement)));
         production.act(reviewer.act(production.act(set, "request_review"), "approve"), "publish");
         Thread.sleep(250);
     }
@@ -175,7 +190,8 @@ class IncidentIT {
             page.evaluate(AxeBuilder.getAxeScript());
             for (int width : List.of(1440, 390)) {
                 page.emulateMedia(new Page.EmulateMediaOptions().setReducedMotion(ReducedMotion.REDUCE)
-                        .setColorScheme((width == 1440) == language.equals("en") ? ColorScheme.LIGHT : ColorScheme.DARK));
+                        .setColorScheme(
+                                (width == 1440) == language.equals("en") ? ColorScheme.LIGHT : ColorScheme.DARK));
                 page.setViewportSize(width, 844);
                 phone.screenshot("incident-" + name + "-" + language + "-" + width);
                 assertThat((List<?>) page.evaluate(EveryPageIT.FIND_FLAWS)).as(name).isEmpty();

@@ -130,7 +130,7 @@ class ConsoleIT {
             console.signIn(eve, "correct horse battery");
             assertThat(console.page()).hasURL(Pattern.compile("/console$"));
             assertThat(console.page().locator("main .list a")).hasText("payments");
-            assertThat(console.page().locator("nav.nav")).not().containsText("Access");
+            assertThat(console.page().locator("a[href$='/access']")).hasCount(0);
 
             console.open("/console/ns/payments/editor?name=stock");
             assertThat(console.page().locator("main")).containsText("Editor on the item stock");

@@ -55,7 +55,9 @@ public final class ApplicationItems {
 
     /** Returns the name of an item without the prefix of flag sets and routing rules. */
     public static String stem(String item) {
-        return item.startsWith(FLAG_SET) ? item.substring(FLAG_SET.length()) : RoutingRules.serviceOf(item).orElse(item);
+        return item.startsWith(FLAG_SET)
+                ? item.substring(FLAG_SET.length())
+                : RoutingRules.serviceOf(item).orElse(item);
     }
 
     /** Returns grants that approximate {@link #belongs}, with the service and the items that all applications read. */

@@ -40,7 +40,8 @@ public final class LogLevelHistory {
                 String[] names = stored.key().utf8().split("[/!]", -1);
                 ServiceKey service = new ServiceKey(new NamespaceName(names[1]), new ServiceName(names[2]));
                 StoredLevel.read(stored)
-                        .forEach(level -> byId.putIfAbsent(level.id(), new Entry(service, level.show(level.setAt(), false))));
+                        .forEach(level -> byId.putIfAbsent(level.id(),
+                                new Entry(service, level.show(level.setAt(), false))));
             }
         }
         seen = view.revision().value();
@@ -53,6 +54,8 @@ public final class LogLevelHistory {
     public synchronized List<Entry> of(Caller caller, NamespaceName namespace) {
         follow();
         return byId.values().stream()
-                .filter(one -> one.service.namespace().equals(namespace) && caller.may(Role.EDITOR, one.service.place())).toList();
+                .filter(one -> one.service.namespace().equals(namespace)
+                        && caller.may(Role.EDITOR, one.service.place()))
+                .toList();
     }
 }

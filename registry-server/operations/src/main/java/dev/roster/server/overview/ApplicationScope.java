@@ -33,10 +33,12 @@ public record ApplicationScope(Map<ItemKey, Relation> items, Map<ServiceKey, Rel
         scope.services.put(application, Relation.OWN);
         scope.add(itemsOf(view, application), Relation.OWN);
         scope.add(uses.items().stream(), Relation.SHARED);
-        scope.add(itemsOf(view, new ServiceKey(application.namespace(), new ServiceName(ApplicationItems.SHARED))), Relation.SHARED);
+        scope.add(itemsOf(view, new ServiceKey(application.namespace(), new ServiceName(ApplicationItems.SHARED))),
+                Relation.SHARED);
         for (ServiceKey called : uses.services()) {
             scope.services.put(called, Relation.DEPENDENCY);
-            scope.add(Stream.concat(itemsOf(view, called), requests.uses(called).items().stream()), Relation.DEPENDENCY);
+            scope.add(Stream.concat(itemsOf(view, called), requests.uses(called).items().stream()),
+                    Relation.DEPENDENCY);
         }
         return scope;
     }
@@ -51,7 +53,8 @@ public record ApplicationScope(Map<ItemKey, Relation> items, Map<ServiceKey, Rel
         String name = application.name().value();
         Predicate<ItemKey> own = item -> ApplicationItems.belongs(item.name().value(), name,
                 other -> Application.exists(view, namespace, other) || (ServiceName.isValid(other) && !view
-                        .read(RegistryChanges.range(new ServiceKey(namespace, new ServiceName(other))), 1).keys().isEmpty()));
+                        .read(RegistryChanges.range(new ServiceKey(namespace, new ServiceName(other))), 1).keys()
+                        .isEmpty()));
         ConfigView config = new ConfigView(view);
         return Stream.concat(
                 Stream.of(name, ApplicationItems.FLAG_SET + name, RoutingRules.itemName(name)).filter(ItemName::isValid)

@@ -42,7 +42,8 @@ public final class LastChanges {
     private final InstantSource clock;
 
     /** The outage of a shared item has many findings, on pages that refresh. */
-    private final Cache<Question, Optional<TimelineEntry>> known = Caffeine.newBuilder().maximumSize(1000).executor(Runnable::run).build();
+    private final Cache<Question, Optional<TimelineEntry>> known = Caffeine.newBuilder().maximumSize(1000)
+            .executor(Runnable::run).build();
 
     /** @param period lets a result expire, since the replica may not have had the change yet */
     private record Question(ServiceKey service, Onset onset, long period) {}
@@ -65,25 +66,35 @@ public final class LastChanges {
                     .filter(one -> Duration.between(one.onset().at(), began).abs().compareTo(REPORT_DELAY) <= 0)
                     .min(Comparator.comparing(one -> one.onset().at())).ifPresent(chain::add);
         }
-        return chain.reversed().stream().flatMap(one -> ofOne(one).map(found -> one.equals(failing) || found.relation() != Relation.OWN
-                ? found
-                : new TimelineEntry(found.position(), found.topic(), found.namespace(), found.name(), Relation.DEPENDENCY, found.change()))
+        return chain.reversed().stream().flatMap(one -> ofOne(one)
+                .map(found -> one.equals(failing) || found.relation() != Relation.OWN
+                        ? found
+                        : new TimelineEntry(found.position(), found.topic(), found.namespace(), found.name(),
+                                Relation.DEPENDENCY, found.change()))
                 .stream()).findFirst().filter(found -> found.isReadableBy(caller));
     }
 
     private Optional<TimelineEntry> ofOne(FailingService service) {
-        return known.get(new Question(service.key(), service.onset(), clock.millis() / REPORT_DELAY.toMillis()), _ -> find(service.key(), service.onset()));
+        return known.get(new Question(service.key(), service.onset(), clock.millis() / REPORT_DELAY.toMillis()),
+                _ -> find(service.key(), service.onset()));
     }
 
     private Optional<TimelineEntry> find(ServiceKey service, Onset onset) {
-        List<Set<ItemKey>> used = requests.uses(service).services().stream().map(called -> requests.uses(called).items()).toList();
+        List<Set<ItemKey>> used = requests.uses(service).services().stream()
+                .map(called -> requests.uses(called).items()).toList();
         // A dependency without the starter does not tell which of its items it uses.
-        Predicate<ItemKey> ofDependency = item -> used.stream().anyMatch(items -> items.isEmpty() || items.contains(item));
+        Predicate<ItemKey> ofDependency = item -> used.stream()
+                .anyMatch(items -> items.isEmpty() || items.contains(item));
         List<TimelineEntry> reached = timeline.list(READS_ALL, new TimelineQuery(service.namespace(), service.name(),
-                EnumSet.range(Topic.CONFIGURATION, Topic.DEPLOYMENTS), "", onset.at().minus(BEFORE), TimelineEntry.Position.after(onset.at()), MAX_CANDIDATES))
+                EnumSet.range(Topic.CONFIGURATION, Topic.DEPLOYMENTS), "", onset.at().minus(BEFORE),
+                TimelineEntry.Position.after(onset.at()), MAX_CANDIDATES))
                 .stream().filter(one -> one.topic() == Topic.ROUTING
-                        || (one.relation() == Relation.DEPENDENCY ? one.item().filter(ofDependency.negate()).isEmpty() : hadReached(one, onset))).toList();
-        return reached.stream().filter(one -> one.item().filter(onset.untried()::contains).isPresent()).findFirst().or(() -> reached.stream().findFirst());
+                        || (one.relation() == Relation.DEPENDENCY
+                                ? one.item().filter(ofDependency.negate()).isEmpty()
+                                : hadReached(one, onset)))
+                .toList();
+        return reached.stream().filter(one -> one.item().filter(onset.untried()::contains).isPresent()).findFirst()
+                .or(() -> reached.stream().findFirst());
     }
 
     /** The first instance that failed has told which versions it used. */
@@ -91,8 +102,9 @@ public final class LastChanges {
         return onset.versions().isEmpty() || switch (entry.change()) {
             case Change.OfItem(var _, var item, var version) -> version.action() == ReleaseEntry.Action.DELETED
                     || onset.versions().getOrDefault(item, 0L) >= version.version();
-            case Change.OfGrayRelease(var _, var release, var event) -> event.kind() == GrayRelease.GrayEvent.Kind.STARTED
-                    && onset.versions().getOrDefault(release.item(), 0L) == release.version();
+            case Change.OfGrayRelease(var _, var release, var event) ->
+                event.kind() == GrayRelease.GrayEvent.Kind.STARTED
+                        && onset.versions().getOrDefault(release.item(), 0L) == release.version();
             default -> true;
         };
     }

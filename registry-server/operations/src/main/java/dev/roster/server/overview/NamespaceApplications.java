@@ -45,7 +45,8 @@ public final class NamespaceApplications {
     }
 
     private static final class Parts {
-        @Nullable ServiceHealth service;
+        @Nullable
+        ServiceHealth service;
         final List<String> items = new ArrayList<>(1);
         Health health = Health.NONE;
         int pending;
@@ -56,7 +57,8 @@ public final class NamespaceApplications {
     private final Function<ServiceKey, Optional<Double>> errorPercent;
     private final Map<String, Parts> byName;
 
-    NamespaceApplications(ReadView view, Caller caller, NamespaceName namespace, NamespaceSummary summary, RequestHistory requests) {
+    NamespaceApplications(ReadView view, Caller caller, NamespaceName namespace, NamespaceSummary summary,
+            RequestHistory requests) {
         this.namespace = namespace;
         this.summary = summary;
         this.byName = HashMap.newHashMap(summary.services().size());
@@ -64,15 +66,18 @@ public final class NamespaceApplications {
                 .map(RequestHistory.ErrorRate::percent);
         summary.services().stream().filter(one -> !one.key().isLanes()).forEach(this::add);
         Application.names(view, namespace).stream()
-                .filter(name -> caller.may(Role.READER, AccessScope.of(AccessScope.Kind.SERVICES, namespace, name))).forEach(this::parts);
+                .filter(name -> caller.may(Role.READER, AccessScope.of(AccessScope.Kind.SERVICES, namespace, name)))
+                .forEach(this::parts);
         summary.failing().forEach(one -> lower(one.key().name().value(), Health.FAILING));
         // In the order of their names, orders comes before its profile orders-eu.
-        new ConfigView(view).itemKeys(namespace, null, item -> caller.may(Role.READER, item.place()), ItemAdoptions.MAX_ITEMS)
+        new ConfigView(view)
+                .itemKeys(namespace, null, item -> caller.may(Role.READER, item.place()), ItemAdoptions.MAX_ITEMS)
                 .forEach(item -> ownerOf(item.name()).ifPresent(name -> parts(name).items.add(item.name().value())));
         addFindings();
         summary.waitingChangeSets().forEach(set -> ownersOf(set).forEach(name -> parts(name).pending++));
         summary.grayReleases().forEach(one -> ownerOf(one.item().name()).ifPresent(name -> parts(name).pending++));
-        CanaryState.of(view, namespace).stream().filter(one -> one.isRunning() && caller.may(Role.READER, one.service().place()))
+        CanaryState.of(view, namespace).stream()
+                .filter(one -> one.isRunning() && caller.may(Role.READER, one.service().place()))
                 .forEach(one -> parts(one.service().name().value()).pending++);
     }
 
@@ -87,10 +92,16 @@ public final class NamespaceApplications {
     }
 
     private void addFindings() {
-        Stream.of(Stream.concat(summary.failedItems().stream(), summary.untriedItems().stream()).flatMap(one -> ownerOf(one.item().name()).stream()),
+        Stream.of(
+                Stream.concat(summary.failedItems().stream(), summary.untriedItems().stream())
+                        .flatMap(one -> ownerOf(one.item().name()).stream()),
                 summary.failedChangeSets().stream().flatMap(this::ownersOf),
-                summary.tokens().stream().map(one -> one.application()), summary.regressions().stream().map(one -> one.service().value()),
-                summary.rollbacks().stream().flatMap(one -> NamespaceSummary.isCanary(one) ? Stream.of(one.name()) : ownerOf(new ItemName(one.name())).stream()))
+                summary.tokens().stream().map(one -> one.application()),
+                summary.regressions().stream().map(one -> one.service().value()),
+                summary.rollbacks().stream()
+                        .flatMap(one -> NamespaceSummary.isCanary(one)
+                                ? Stream.of(one.name())
+                                : ownerOf(new ItemName(one.name())).stream()))
                 .flatMap(names -> names).forEach(name -> lower(name, Health.WARNING));
     }
 
@@ -107,7 +118,8 @@ public final class NamespaceApplications {
         if (byName.containsKey(item.value())) {
             return Optional.of(item.value());
         }
-        return ApplicationItems.applicationOf(item.value(), name -> name.equals(ApplicationItems.SHARED) || byName.containsKey(name))
+        return ApplicationItems
+                .applicationOf(item.value(), name -> name.equals(ApplicationItems.SHARED) || byName.containsKey(name))
                 .or(() -> Optional.of(ApplicationItems.stem(item.value())))
                 .filter(name -> !name.equals(ApplicationItems.SHARED) && ServiceName.isValid(name));
     }
@@ -128,9 +140,13 @@ public final class NamespaceApplications {
             return new ApplicationStatus(name, service.map(ServiceHealth::originalName).orElse(null), namespace.value(),
                     parts.health.name().toLowerCase(Locale.ROOT), service.map(ServiceHealth::instances).orElse(0),
                     service.map(ServiceHealth::healthy).orElse(0),
-                    service.stream().flatMap(one -> one.versions().most().stream()).map(ServiceHealth.Distribution.Part::value).toList(),
+                    service.stream().flatMap(one -> one.versions().most().stream())
+                            .map(ServiceHealth.Distribution.Part::value).toList(),
                     errorPercent.apply(new ServiceKey(namespace, new ServiceName(name)))
-.filter(_ -> parts.health == Health.FAILING || service.filter(one -> one.healthy() == 0).isEmpty()).orElse(null), parts.pending,
+                            .filter(_ -> parts.health == Health.FAILING
+                                    || service.filter(one -> one.healthy() == 0).isEmpty())
+                            .orElse(null),
+                    parts.pending,
                     parts.items.stream().limit(MAX_ITEMS).toList());
         });
     }
@@ -143,16 +159,20 @@ public final class NamespaceApplications {
     public static ApplicationListing list(List<NamespaceApplications> all, String contains, int offset, int limit) {
         Map<String, Health> worst = new HashMap<>();
         all.forEach(one -> one.byName.forEach((name, parts) -> {
-            if (contains.isEmpty() || name.toLowerCase(Locale.ROOT).contains(contains) || Optional.ofNullable(parts.service)
-                    .map(ServiceHealth::originalName).filter(other -> other.toLowerCase(Locale.ROOT).contains(contains)).isPresent()) {
+            if (contains.isEmpty() || name.toLowerCase(Locale.ROOT).contains(contains)
+                    || Optional.ofNullable(parts.service)
+                            .map(ServiceHealth::originalName)
+                            .filter(other -> other.toLowerCase(Locale.ROOT).contains(contains)).isPresent()) {
                 worst.merge(name, parts.health, BinaryOperator.minBy(Comparator.naturalOrder()));
             }
         }));
         int first = offset < worst.size() ? offset : Math.max(0, worst.size() - 1) / limit * limit;
         return new ApplicationListing(worst.size(), first, worst.entrySet().stream()
-                .sorted(Map.Entry.<String, Health>comparingByValue().thenComparing(Map.Entry.comparingByKey())).skip(first).limit(limit)
+                .sorted(Map.Entry.<String, Health>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                .skip(first).limit(limit)
                 .map(Map.Entry::getKey)
-                .flatMap(name -> all.stream().filter(one -> one.byName.containsKey(name)).sorted(Comparator.comparing(one -> one.parts(name).health))
+                .flatMap(name -> all.stream().filter(one -> one.byName.containsKey(name))
+                        .sorted(Comparator.comparing(one -> one.parts(name).health))
                         .limit(MAX_NAMESPACES).flatMap(one -> one.statusOf(name).stream()))
                 .toList());
     }

@@ -112,7 +112,8 @@ public final class NamespaceSummaries {
                 readsItems ? emergencies.waiting(caller, namespace).versions() : List.of(),
                 readsServices ? hosts.list(caller, namespace).hosts() : List.of(),
                 Regression.open(store.view(), caller, namespace),
-                requests.failing(namespace).entrySet().stream().filter(one -> caller.may(Role.READER, one.getKey().place()))
+                requests.failing(namespace).entrySet().stream()
+                        .filter(one -> caller.may(Role.READER, one.getKey().place()))
                         .map(one -> new FailingService(one.getKey(), one.getValue()))
                         .sorted(Comparator.comparingDouble(one -> -one.rate().percent())).toList(),
                 rollbacks(caller, namespace), tokens.in(caller, namespace));
@@ -123,9 +124,11 @@ public final class NamespaceSummaries {
         Instant oldest = clock.instant().minus(AFTER_ROLLBACK);
         Stream<RolloutEvent> gray = grayReleases.ended(namespace, item -> caller.may(Role.READER, item.place()))
                 .takeWhile(one -> one.timeline().getLast().at().isAfter(oldest))
-                .filter(one -> one.status() == GrayRelease.Status.ROLLED_BACK && new ConfigView(view).history(one.item(), Long.MAX_VALUE, 1)
-                        .versions().stream().allMatch(last -> last.version() <= one.version()))
-                .map(one -> new RolloutEvent("gray_release", one.item().name().value(), Long.toString(one.version()), "rolled_back",
+                .filter(one -> one.status() == GrayRelease.Status.ROLLED_BACK
+                        && new ConfigView(view).history(one.item(), Long.MAX_VALUE, 1)
+                                .versions().stream().allMatch(last -> last.version() <= one.version()))
+                .map(one -> new RolloutEvent("gray_release", one.item().name().value(), Long.toString(one.version()),
+                        "rolled_back",
                         one.timeline().getLast().at(), null, one.timeline().getLast().detail()));
         Stream<RolloutEvent> canaries = CanaryState.of(view, namespace).stream()
                 .filter(one -> one.since().isAfter(oldest) && caller.may(Role.READER, one.service().place()))

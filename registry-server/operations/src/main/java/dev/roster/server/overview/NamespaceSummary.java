@@ -43,7 +43,8 @@ import java.util.stream.Stream;
 public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> items, List<ChangeSet> changeSets,
         int approvals,
         List<GrayRelease> grayReleases, List<OrderedClaims> locks, List<Unreviewed> emergencies,
-        List<HostMaintenance> maintenance, List<Regression> regressions, List<FailingService> failing, List<RolloutEvent> rollbacks, List<TokenExpiries.Expiry> tokens) {
+        List<HostMaintenance> maintenance, List<Regression> regressions, List<FailingService> failing,
+        List<RolloutEvent> rollbacks, List<TokenExpiries.Expiry> tokens) {
 
     private static final Set<ChangeSet.Status> WAITING = Set.of(ChangeSet.Status.IN_REVIEW, ChangeSet.Status.APPROVED,
             ChangeSet.Status.SCHEDULED);
@@ -72,7 +73,8 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
 
     /** Returns the regressions that are not part of the finding about a failing service. */
     public List<Regression> otherRegressions() {
-        return only(regressions, one -> failing.stream().noneMatch(service -> service.key().name().equals(one.service()) && !one.at().isBefore(service.onset().at())));
+        return only(regressions, one -> failing.stream().noneMatch(
+                service -> service.key().name().equals(one.service()) && !one.at().isBefore(service.onset().at())));
     }
 
     /** Returns the change sets that were not published at their time. */
@@ -90,11 +92,13 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
         Map<ItemName, String> owners = itemOwners();
         Map<String, String> ofServices = serviceOwners();
         return part(name -> owner.equals(ofServices.get(name)), name -> owner.equals(owners.get(name)),
-                set -> ownersOf(set, owners).anyMatch(owner::equals), lock -> owner.equals(lock.claims().getFirst().owner()), maintenance);
+                set -> ownersOf(set, owners).anyMatch(owner::equals),
+                lock -> owner.equals(lock.claims().getFirst().owner()), maintenance);
     }
 
     /** Returns the part with some services and items. */
-    NamespaceSummary part(Predicate<String> service, Predicate<ItemName> item, Predicate<ChangeSet> set, Predicate<OrderedClaims> lock,
+    NamespaceSummary part(Predicate<String> service, Predicate<ItemName> item, Predicate<ChangeSet> set,
+            Predicate<OrderedClaims> lock,
             List<HostMaintenance> hosts) {
         return new NamespaceSummary(only(services, one -> service.test(one.key().name().value())),
                 only(items, one -> item.test(one.item().name())), only(changeSets, set), approvals,
@@ -103,7 +107,7 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                 only(regressions, one -> item.test(one.item().name()) || service.test(one.service().value())),
                 only(failing, one -> service.test(one.key().name().value())),
                 only(rollbacks, one -> isCanary(one) ? service.test(one.name()) : item.test(new ItemName(one.name()))),
- only(tokens, one -> service.test(one.application())));
+                only(tokens, one -> service.test(one.application())));
     }
 
     static boolean isCanary(RolloutEvent rollout) {
@@ -112,7 +116,8 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
 
     private Map<String, String> serviceOwners() {
         Map<String, String> owners = new HashMap<>();
-        services.forEach(one -> Optional.ofNullable(one.owner()).ifPresent(owner -> owners.put(one.key().name().value(), owner)));
+        services.forEach(one -> Optional.ofNullable(one.owner())
+                .ifPresent(owner -> owners.put(one.key().name().value(), owner)));
         return owners;
     }
 
@@ -126,10 +131,12 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                 .forEach(item -> Optional.ofNullable(item.details().owner()).ifPresent(count));
         failedChangeSets().forEach(set -> ownersOf(set, owners).forEach(count));
         Map<String, String> ofServices = serviceOwners();
-        otherRegressions().forEach(one -> Stream.of(owners.get(one.item().name()), ofServices.get(one.service().value()))
-                .filter(Objects::nonNull).distinct().forEach(count));
+        otherRegressions()
+                .forEach(one -> Stream.of(owners.get(one.item().name()), ofServices.get(one.service().value()))
+                        .filter(Objects::nonNull).distinct().forEach(count));
         failing.forEach(one -> Optional.ofNullable(ofServices.get(one.key().name().value())).ifPresent(count));
-        rollbacks.forEach(one -> Optional.ofNullable(isCanary(one) ? ofServices.get(one.name()) : owners.get(new ItemName(one.name())))
+        rollbacks.forEach(one -> Optional
+                .ofNullable(isCanary(one) ? ofServices.get(one.name()) : owners.get(new ItemName(one.name())))
                 .ifPresent(count));
         tokens.forEach(one -> Optional.ofNullable(ofServices.get(one.application())).ifPresent(count));
         locks.forEach(lock -> count.accept(lock.claims().getFirst().owner()));

@@ -89,10 +89,12 @@ public final class Timeline {
             config.lastChanged(namespace).filter(wanted)
                     .takeWhile(item -> page.reaches(config.findLast(item).orElseThrow().publishedAt().plus(CLOCK_SKEW)))
                     .forEach(item -> addVersions(config, item, page));
-            history.latest(caller, namespace, Integer.MAX_VALUE).forEach(service -> addInstances(service.changes(), page));
+            history.latest(caller, namespace, Integer.MAX_VALUE)
+                    .forEach(service -> addInstances(service.changes(), page));
             if (caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES)) {
-                hosts.list(caller, namespace).hosts().forEach(host -> page.add(Topic.INSTANCES, namespace, host.host(), null, "host",
-                        new Change.OfHost(host.at(), host)));
+                hosts.list(caller, namespace).hosts()
+                        .forEach(host -> page.add(Topic.INSTANCES, namespace, host.host(), null, "host",
+                                new Change.OfHost(host.at(), host)));
             }
         } else {
             scope.items().keySet().stream().filter(wanted).forEach(item -> addVersions(config, item, page));
@@ -101,9 +103,13 @@ public final class Timeline {
         }
         (scope == null ? Stream.of(namespace) : scope.items().keySet().stream().map(ItemKey::namespace).distinct())
                 .forEach(where -> addGrayReleases(caller, where, wanted, page));
-        (scope == null ? CanaryState.of(view, namespace).stream().map(CanaryState::service) : scope.services().keySet().stream())
-                .filter(service -> caller.may(Role.READER, service.place())).flatMap(service -> CanaryState.history(view, service))
-                .forEach(one -> page.add(Topic.DEPLOYMENTS, one.service(), "canary", new Change.OfCanary(one.since(), one.describe(view))));
+        (scope == null
+                ? CanaryState.of(view, namespace).stream().map(CanaryState::service)
+                : scope.services().keySet().stream())
+                .filter(service -> caller.may(Role.READER, service.place()))
+                .flatMap(service -> CanaryState.history(view, service))
+                .forEach(one -> page.add(Topic.DEPLOYMENTS, one.service(), "canary",
+                        new Change.OfCanary(one.since(), one.describe(view))));
         if (query.topics().contains(Topic.LOG_LEVELS)) {
             logLevels.of(caller, namespace).forEach(one -> page.add(Topic.LOG_LEVELS, one.service(), one.level().id(),
                     new Change.OfLogLevel(one.level().setAt(), one.level())));
@@ -115,8 +121,10 @@ public final class Timeline {
     private static void addVersions(ConfigView config, ItemKey item, TimelinePage page) {
         ConfigView.HistoryPage read = config.history(item, Long.MAX_VALUE, 1);
         while (true) {
-            read.versions().stream().filter(one -> one.action() != ReleaseEntry.Action.STAGED).forEach(one -> page.add(item,
-                    HexFormat.of().toHexDigits(one.version()), new Change.OfItem(one.publishedAt(), item, one)));
+            read.versions().stream().filter(one -> one.action() != ReleaseEntry.Action.STAGED)
+                    .forEach(one -> page.add(item,
+                            HexFormat.of().toHexDigits(one.version()),
+                            new Change.OfItem(one.publishedAt(), item, one)));
             if (!read.more() || !page.reaches(read.versions().getLast().publishedAt().plus(CLOCK_SKEW))) {
                 return;
             }
@@ -127,10 +135,12 @@ public final class Timeline {
     /** A promotion appears as the version that it published. */
     private void addGrayReleases(Caller caller, NamespaceName namespace, Predicate<ItemKey> wanted, TimelinePage page) {
         Consumer<GrayRelease> add = release -> release.timeline().stream()
-                .filter(event -> event.kind() != GrayRelease.GrayEvent.Kind.PROMOTED).forEach(event -> page.add(release.item(),
+                .filter(event -> event.kind() != GrayRelease.GrayEvent.Kind.PROMOTED)
+                .forEach(event -> page.add(release.item(),
                         release.version() + "-" + event.kind(), new Change.OfGrayRelease(event.at(), release, event)));
         grayReleases.active(caller, namespace).stream().filter(one -> wanted.test(one.item())).forEach(add);
-        grayReleases.ended(namespace, wanted).takeWhile(one -> page.reaches(one.timeline().getLast().at().plus(CLOCK_SKEW))).forEach(add);
+        grayReleases.ended(namespace, wanted)
+                .takeWhile(one -> page.reaches(one.timeline().getLast().at().plus(CLOCK_SKEW))).forEach(add);
     }
 
     /** A registration is a deployment if its version is neither that of the one before nor that of an older instance. */
@@ -138,14 +148,19 @@ public final class Timeline {
         if (changes.stream().noneMatch(one -> page.reaches(one.at()))) {
             return;
         }
-        List<RegisteredInstance> running = new RegistryView(store.view()).service(changes.getFirst().key().service()).instances();
-        String previous = changes.getLast().kind() == InstanceChange.Kind.REGISTERED ? null : changes.getLast().version();
+        List<RegisteredInstance> running = new RegistryView(store.view()).service(changes.getFirst().key().service())
+                .instances();
+        String previous = changes.getLast().kind() == InstanceChange.Kind.REGISTERED
+                ? null
+                : changes.getLast().version();
         List<InstanceChange> others = new ArrayList<>();
         for (InstanceChange one : changes.reversed()) {
             String version = one.kind() == InstanceChange.Kind.REGISTERED ? one.version() : previous;
             if (version != null && !version.equals(previous) && running.stream()
-                    .noneMatch(other -> version.equals(other.labels().versionOrEmpty()) && other.registeredAt().isBefore(one.at()))) {
-                page.add(Topic.DEPLOYMENTS, one.key().service(), "deployed-" + one.revision(), new Change.OfInstances(one.at(), one, 1));
+                    .noneMatch(other -> version.equals(other.labels().versionOrEmpty())
+                            && other.registeredAt().isBefore(one.at()))) {
+                page.add(Topic.DEPLOYMENTS, one.key().service(), "deployed-" + one.revision(),
+                        new Change.OfInstances(one.at(), one, 1));
             } else {
                 others.addFirst(one);
             }

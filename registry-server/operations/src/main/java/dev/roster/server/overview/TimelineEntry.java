@@ -50,10 +50,13 @@ public record TimelineEntry(Position position, Topic topic, NamespaceName namesp
     }
 
     Optional<ItemKey> item() {
-        return change instanceof Change.OfItem || change instanceof Change.OfGrayRelease ? Optional.of(new ItemKey(namespace, new ItemName(name))) : Optional.empty();
+        return change instanceof Change.OfItem || change instanceof Change.OfGrayRelease
+                ? Optional.of(new ItemKey(namespace, new ItemName(name)))
+                : Optional.empty();
     }
 
     boolean isReadableBy(Caller caller) {
-        return caller.may(Role.READER, item().map(ItemKey::place).orElseGet(() -> AccessScope.of(AccessScope.Kind.SERVICES, namespace, name)));
+        return caller.may(Role.READER,
+                item().map(ItemKey::place).orElseGet(() -> AccessScope.of(AccessScope.Kind.SERVICES, namespace, name)));
     }
 }

@@ -34,16 +34,20 @@ final class TimelinePage {
     }
 
     void add(ItemKey item, String id, Change change) {
-        add(Topic.of(item), item.namespace(), item.name().value(), scope == null ? null : scope.items().get(item), id, change);
+        add(Topic.of(item), item.namespace(), item.name().value(), scope == null ? null : scope.items().get(item), id,
+                change);
     }
 
     void add(Topic topic, ServiceKey service, String id, Change change) {
-        add(topic, service.namespace(), service.name().value(), scope == null ? null : scope.services().get(service), id, change);
+        add(topic, service.namespace(), service.name().value(), scope == null ? null : scope.services().get(service),
+                id, change);
     }
 
-    void add(Topic topic, NamespaceName namespace, String name, ApplicationScope.@Nullable Relation relation, String id, Change change) {
+    void add(Topic topic, NamespaceName namespace, String name, ApplicationScope.@Nullable Relation relation, String id,
+            Change change) {
         if ((scope == null || relation != null) && reaches(change.at()) && query.wants(topic, name)) {
-            TimelineEntry.Position position = new TimelineEntry.Position(change.at().toEpochMilli(), namespace + "/" + name + '/' + id);
+            TimelineEntry.Position position = new TimelineEntry.Position(change.at().toEpochMilli(),
+                    namespace + "/" + name + '/' + id);
             if (position.compareTo(query.before()) < 0
                     && entries.add(new TimelineEntry(position, topic, namespace, name, relation, change))
                     && entries.size() > query.limit()) {

@@ -27,9 +27,11 @@ public final class VersionEffects {
     private static final int MAX_VALUES = 3;
 
     private final Store store;
-    private final Cache<List<ReleaseEntry>, VersionEffect> known = Caffeine.newBuilder().maximumSize(1000).executor(Runnable::run).build();
+    private final Cache<List<ReleaseEntry>, VersionEffect> known = Caffeine.newBuilder().maximumSize(1000)
+            .executor(Runnable::run).build();
 
-    private final Cache<List<ReleaseEntry>, Boolean> undone = Caffeine.newBuilder().maximumSize(1000).executor(Runnable::run).build();
+    private final Cache<List<ReleaseEntry>, Boolean> undone = Caffeine.newBuilder().maximumSize(1000)
+            .executor(Runnable::run).build();
 
     public VersionEffects(Store store) {
         this.store = store;
@@ -45,7 +47,8 @@ public final class VersionEffects {
         Release before = past.release();
         Release after = view.findVersion(item, version).orElse(null);
         Long previous = before == null ? null : before.entry().version();
-        boolean small = Stream.concat(Stream.ofNullable(before), Stream.ofNullable(after)).allMatch(one -> one.content().length() <= MAX_DOCUMENT);
+        boolean small = Stream.concat(Stream.ofNullable(before), Stream.ofNullable(after))
+                .allMatch(one -> one.content().length() <= MAX_DOCUMENT);
         if (small && TimelineEntry.Topic.of(item) == TimelineEntry.Topic.FLAGS) {
             return Optional.of(new VersionEffect(previous, 0, List.of(), masked(before), masked(after)));
         }
@@ -54,7 +57,8 @@ public final class VersionEffects {
         }
         return Optional.of(known.get(List.of(before.entry(), after.entry()), _ -> {
             List<ChangedValues.Value> values = ChangedValues.between(before, after);
-            return new VersionEffect(previous, values.size(), values.stream().limit(MAX_VALUES).map(one -> new ChangedValue(one.name(), one.before(), one.after())).toList(), null, null);
+            return new VersionEffect(previous, values.size(), values.stream().limit(MAX_VALUES)
+                    .map(one -> new ChangedValue(one.name(), one.before(), one.after())).toList(), null, null);
         }));
     }
 
@@ -70,11 +74,14 @@ public final class VersionEffects {
         if (before == null || current == null) {
             return before == null && current == null;
         }
-        return before.content().equals(current.content()) || (after != null && Stream.of(before, after, current).allMatch(one -> one.content().length() <= MAX_DOCUMENT)
+        return before.content().equals(current.content()) || (after != null
+                && Stream.of(before, after, current).allMatch(one -> one.content().length() <= MAX_DOCUMENT)
                 && undone.get(List.of(before.entry(), after.entry(), current.entry()), _ -> {
                     List<ChangedValues.Value> changed = ChangedValues.between(before, after);
-                    Set<String> different = ChangedValues.between(before, current).stream().map(ChangedValues.Value::name).collect(Collectors.toSet());
-                    return !changed.isEmpty() && !different.isEmpty() && changed.stream().noneMatch(one -> different.contains(one.name()));
+                    Set<String> different = ChangedValues.between(before, current).stream()
+                            .map(ChangedValues.Value::name).collect(Collectors.toSet());
+                    return !changed.isEmpty() && !different.isEmpty()
+                            && changed.stream().noneMatch(one -> different.contains(one.name()));
                 }));
     }
 

@@ -68,7 +68,8 @@ class NamespaceSummariesTest {
             new GrayReleases(local.store, releases, new ChangeSetPublisher(local.store, releases, local.clock), reports,
                     local.clock),
             new ClaimDirectory(local.store), new Emergencies(local.store, local.clock),
-            new HostMaintenances(local.store, local.clock), new RequestHistory(new NoPeers(), _ -> true, local.clock), new TokenExpiries(local.store, new TokenUses(local.store, local.clock), local.clock), local.clock);
+            new HostMaintenances(local.store, local.clock), new RequestHistory(new NoPeers(), _ -> true, local.clock),
+            new TokenExpiries(local.store, new TokenUses(local.store, local.clock), local.clock), local.clock);
 
     @AfterEach
     void close() {

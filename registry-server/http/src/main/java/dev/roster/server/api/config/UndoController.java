@@ -72,7 +72,8 @@ final class UndoController {
         Long version = request.version();
         if (item != null || version != null) {
             if (item == null || version == null || changeSet != null || at != null || request.application() != null) {
-                throw ProblemException.invalidArgument("item", item, "item and version together, without changeSet, at and application");
+                throw ProblemException.invalidArgument("item", item,
+                        "item and version together, without changeSet, at and application");
             }
             return undos.revert(caller, ConfigController.key(namespace, item), version, options);
         }

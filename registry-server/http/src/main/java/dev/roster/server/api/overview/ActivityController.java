@@ -8,6 +8,7 @@ import dev.roster.server.feed.ReadFence;
 import dev.roster.server.overview.Timeline;
 import dev.roster.server.overview.TimelineEntry;
 import dev.roster.server.overview.TimelineQuery;
+import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.InstanceHistory;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
@@ -48,7 +49,8 @@ final class ActivityController {
     private final RequestHistory requests;
     private final ReadFence fence;
 
-    ActivityController(Timeline timeline, ActivityRecords records, InstanceHistory instances, RequestHistory requests, ReadFence fence) {
+    ActivityController(Timeline timeline, ActivityRecords records, InstanceHistory instances, RequestHistory requests,
+            ReadFence fence) {
         this.timeline = timeline;
         this.records = records;
         this.instances = instances;
@@ -60,24 +62,31 @@ final class ActivityController {
     @RequiresRole(Role.READER)
     @Heavy
     ResponseEntity<Activity> list(Caller caller, @PathVariable String namespace,
-            @RequestParam(required = false) @Nullable String application, @RequestParam(defaultValue = "") String topics,
+            @RequestParam(required = false) @Nullable String application,
+            @RequestParam(defaultValue = "") String topics,
             @RequestParam(defaultValue = "") String contains, @RequestParam(required = false) @Nullable String since,
-            @RequestParam(required = false) @Nullable String until, @RequestParam(defaultValue = "true") boolean details,
-            @RequestParam(defaultValue = "20") int limit, @RequestParam(required = false) @Nullable String cursor, ReadOptions options) {
+            @RequestParam(required = false) @Nullable String until,
+            @RequestParam(defaultValue = "true") boolean details,
+            @RequestParam(defaultValue = "20") int limit, @RequestParam(required = false) @Nullable String before,
+            ReadOptions options) {
         InvalidArgumentException.checkRange("limit", limit, 1, details ? MAX_LIMIT : MAX_PLAIN_LIMIT);
-        TimelineQuery query = new TimelineQuery(new NamespaceName(namespace), application == null ? null : applicationName(application),
-                topics(topics), contains.toLowerCase(Locale.ROOT), since == null ? Instant.MIN : time("since", since), before(cursor, until), limit + 1);
+        TimelineQuery query = new TimelineQuery(new NamespaceName(namespace),
+                application == null ? null : applicationName(application),
+                topics(topics), contains.toLowerCase(Locale.ROOT), since == null ? Instant.MIN : time("since", since),
+                position(before, until), limit + 1);
         long revision = fence.await(options.linearizable(), options.minRevision());
         List<TimelineEntry> found = timeline.list(caller, query);
         TimelineEntry.Position last = found.size() > limit ? found.get(limit - 1).position() : null;
-        return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(new Activity(revision, instances.since(),
-                found.stream().limit(limit).map(records.writer(caller, details)::entry).toList(),
-                last == null ? null : new Cursor(last.millis(), last.id()).encode()));
+        return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision))
+                .body(new Activity(revision, instances.since(),
+                        found.stream().limit(limit).map(records.writer(caller, details)::entry).toList(),
+                        last == null ? null : new Cursor(last.millis(), last.id()).encode()));
     }
 
     @GetMapping("/api/v1/namespaces/{namespace}/services/{service}/requests")
     @RequiresRole(Role.READER)
-    RequestCharts charts(Caller caller, @PathVariable String namespace, @PathVariable String service, ReadOptions options) {
+    RequestCharts charts(Caller caller, @PathVariable String namespace, @PathVariable String service,
+            ReadOptions options) {
         return requests.charts(caller, new ServiceKey(new NamespaceName(namespace), new ServiceName(service)));
     }
 
@@ -88,12 +97,18 @@ final class ActivityController {
         return new ServiceName(name);
     }
 
-    private static TimelineEntry.Position before(@Nullable String cursor, @Nullable String until) {
+    private static TimelineEntry.Position position(@Nullable String cursor, @Nullable String until) {
         if (cursor != null) {
-            Cursor decoded = Cursor.decode(cursor);
-            return new TimelineEntry.Position(decoded.revision(), decoded.after());
+            try {
+                Cursor decoded = Cursor.decode(cursor);
+                return new TimelineEntry.Position(decoded.revision(), decoded.after());
+            } catch (ProblemException e) {
+                throw new InvalidArgumentException("before", cursor, "the nextCursor of the previous page");
+            }
         }
-        return until == null ? new TimelineEntry.Position(Long.MAX_VALUE, "") : TimelineEntry.Position.after(time("until", until));
+        return until == null
+                ? new TimelineEntry.Position(Long.MAX_VALUE, "")
+                : TimelineEntry.Position.after(time("until", until));
     }
 
     private static Instant time(String field, String text) {
@@ -106,9 +121,14 @@ final class ActivityController {
 
     private static Set<TimelineEntry.Topic> topics(String names) {
         Set<TimelineEntry.Topic> all = EnumSet.allOf(TimelineEntry.Topic.class);
-        return names.isEmpty() ? all : Stream.of(names.split(",", -1))
-                .map(name -> all.stream().filter(topic -> topic.name().equalsIgnoreCase(name)).findFirst().orElseThrow(
-                        () -> new InvalidArgumentException("topics", name, "some of " + all.toString().toLowerCase(Locale.ROOT) + ", with commas")))
-                .collect(Collectors.toSet());
+        return names.isEmpty()
+                ? all
+                : Stream.of(names.split(",", -1))
+                        .map(name -> all.stream().filter(topic -> topic.name().equalsIgnoreCase(name)).findFirst()
+                                .orElseThrow(
+                                        () -> new InvalidArgumentException("topics", name,
+                                                "some of " + all.toString().toLowerCase(Locale.ROOT)
+                                                        + ", with commas")))
+                        .collect(Collectors.toSet());
     }
 }

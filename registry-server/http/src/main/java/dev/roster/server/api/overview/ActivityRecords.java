@@ -67,7 +67,9 @@ final class ActivityRecords {
         RequestFailure failure(FailingService service) {
             Optional<TimelineEntry> last = lastChanges.before(caller, service);
             return new RequestFailure(service.key().name().value(), service.onset().at(), service.rate().percent(),
-                    service.rate().percentBefore(), last.map(this::entry).orElse(null), last.filter(entry -> entry.change() instanceof Change.OfItem one && effects.isUndone(one.item(), one.version().version())).isPresent());
+                    service.rate().percentBefore(), last.map(this::entry).orElse(null),
+                    last.filter(entry -> entry.change() instanceof Change.OfItem one
+                            && effects.isUndone(one.item(), one.version().version())).isPresent());
         }
 
         ActivityEntry entry(TimelineEntry entry) {
@@ -75,10 +77,12 @@ final class ActivityRecords {
             RolloutEvent canary = change instanceof Change.OfCanary one ? one.canary() : null;
             TemporaryLogLevel level = change instanceof Change.OfLogLevel one ? one.level() : null;
             ApplicationScope.Relation relation = entry.relation();
-            return new ActivityEntry(change.at(), entry.topic().name().toLowerCase(Locale.ROOT), entry.namespace().value(), entry.name(),
+            return new ActivityEntry(change.at(), entry.topic().name().toLowerCase(Locale.ROOT),
+                    entry.namespace().value(), entry.name(),
                     relation == null ? null : relation.name().toLowerCase(Locale.ROOT),
                     canary == null && level == null ? RecentChangeController.record(change) : null, canary, level,
-                    detailed && change instanceof Change.OfItem one ? changeSet(one) : null, detailed ? effect(change) : null);
+                    detailed && change instanceof Change.OfItem one ? changeSet(one) : null,
+                    detailed ? effect(change) : null);
         }
 
         private @Nullable VersionEffect effect(Change change) {
@@ -91,18 +95,27 @@ final class ActivityRecords {
             if (effect == null) {
                 return null;
             }
-            room -= Objects.toString(effect.flagsBefore(), "").length() + Objects.toString(effect.flagsAfter(), "").length();
-            return room >= 0 ? effect : new VersionEffect(effect.previousVersion(), effect.count(), effect.values(), null, null);
+            room -= Objects.toString(effect.flagsBefore(), "").length()
+                    + Objects.toString(effect.flagsAfter(), "").length();
+            return room >= 0
+                    ? effect
+                    : new VersionEffect(effect.previousVersion(), effect.count(), effect.values(), null, null);
         }
 
         private @Nullable ChangeSetSummary changeSet(Change.OfItem change) {
             ReleaseEntry version = change.version();
             PublishedDraft draft = new PublishedDraft(change.item().name(),
-                    version.action() == ReleaseEntry.Action.PROMOTED ? Objects.requireNonNull(version.restoredVersion()) : version.version());
+                    version.action() == ReleaseEntry.Action.PROMOTED
+                            ? Objects.requireNonNull(version.restoredVersion())
+                            : version.version());
             // A reader of a service reads its routing rules without any grant on items.
-            return sets.computeIfAbsent(change.item().namespace(), namespace -> caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.ITEMS)
-                    ? changeSets.list(caller, namespace, ChangeSets.KEPT, null).sets()
-                    : List.of()).stream().filter(set -> set.published().contains(draft)).findFirst().map(ChangeSetRecords::summary).orElse(null);
+            return sets
+                    .computeIfAbsent(change.item().namespace(),
+                            namespace -> caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.ITEMS)
+                                    ? changeSets.list(caller, namespace, ChangeSets.KEPT, null).sets()
+                                    : List.of())
+                    .stream().filter(set -> set.published().contains(draft)).findFirst().map(ChangeSetRecords::summary)
+                    .orElse(null);
         }
     }
 }

@@ -68,7 +68,8 @@ final class GlobalOverviewController {
     private final ReadFence fence;
     private final ActivityRecords activity;
 
-    GlobalOverviewController(NamespaceSummaries summaries, Namespaces namespaces, SpaceCensus census, ReadFence fence, ActivityRecords activity) {
+    GlobalOverviewController(NamespaceSummaries summaries, Namespaces namespaces, SpaceCensus census, ReadFence fence,
+            ActivityRecords activity) {
         this.activity = activity;
         this.census = census;
         this.summaries = summaries;
@@ -82,7 +83,8 @@ final class GlobalOverviewController {
     ResponseEntity<GlobalOverview> get(Caller caller, @RequestParam(defaultValue = "") String contains,
             @RequestParam(defaultValue = "need") String order, @RequestParam(defaultValue = "0") int offset,
             @RequestParam(defaultValue = "100") int limit, @RequestParam(defaultValue = "50") int findings,
-            @RequestParam(defaultValue = "0") int applications, @RequestParam(defaultValue = "") String applicationContains,
+            @RequestParam(defaultValue = "0") int applications,
+            @RequestParam(defaultValue = "") String applicationContains,
             @RequestParam(defaultValue = "0") int applicationOffset, ReadOptions options) {
         if (contains.length() > MAX_NAME) {
             throw new InvalidArgumentException("contains", contains, "at most " + MAX_NAME + " characters");
@@ -111,8 +113,12 @@ final class GlobalOverviewController {
                 ordered.skip(offset).limit(limit).toList(),
                 census.warning().map(report -> SpaceRecords.space(report.visibleTo(caller, LARGEST_USERS)))
                         .orElse(null),
-                applications == 0 ? null : NamespaceApplications.list(all.stream().map(one -> summaries.applications(caller, one.name(), one.summary())).toList(),
-                        applicationContains.toLowerCase(Locale.ROOT), applicationOffset, applications));
+                applications == 0
+                        ? null
+                        : NamespaceApplications.list(
+                                all.stream().map(one -> summaries.applications(caller, one.name(), one.summary()))
+                                        .toList(),
+                                applicationContains.toLowerCase(Locale.ROOT), applicationOffset, applications));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
     }
 
@@ -138,7 +144,8 @@ final class GlobalOverviewController {
                 () -> Finding.of(name, service.key().name().value(), HealthRecords.concern(service.concern()))
                         .withOriginalName(service.originalName()))));
         summary.failing().forEach(one -> found.add(new Ranked(Severity.REQUESTS_FAIL, (int) -one.rate().percent(),
-                () -> Finding.of(name, writer.failure(one), summary.regressions().stream().map(OverviewController::regression).toList()))));
+                () -> Finding.of(name, writer.failure(one),
+                        summary.regressions().stream().map(OverviewController::regression).toList()))));
         summary.rollbacks().forEach(one -> found.add(new Ranked(Severity.ROLLBACK, 0, () -> Finding.of(name, one))));
         summary.otherRegressions().forEach(one -> found.add(new Ranked(Severity.REGRESSION, one.undone() ? 1 : 0,
                 () -> Finding.of(name, OverviewController.regression(one)))));
@@ -166,6 +173,8 @@ final class GlobalOverviewController {
                 sum.applyAsInt(OverviewCounts::waitingChangeSets), sum.applyAsInt(OverviewCounts::grayReleases),
                 sum.applyAsInt(OverviewCounts::longHeldLocks), sum.applyAsInt(OverviewCounts::emergencies),
                 sum.applyAsInt(OverviewCounts::hostsInMaintenance), sum.applyAsInt(OverviewCounts::ineffectiveItems),
-                sum.applyAsInt(OverviewCounts::untriedItems), sum.applyAsInt(OverviewCounts::regressions), sum.applyAsInt(OverviewCounts::failingServices), sum.applyAsInt(OverviewCounts::rollbacks), sum.applyAsInt(OverviewCounts::expiringTokens));
+                sum.applyAsInt(OverviewCounts::untriedItems), sum.applyAsInt(OverviewCounts::regressions),
+                sum.applyAsInt(OverviewCounts::failingServices), sum.applyAsInt(OverviewCounts::rollbacks),
+                sum.applyAsInt(OverviewCounts::expiringTokens));
     }
 }

@@ -97,7 +97,9 @@ final class OverviewController {
                 first(shown.maintenance(), limit, one -> Objects.requireNonNull(RegistryRecords.maintenance(one))),
                 HealthRecords.counts(all.owners()), first(shown.ineffectiveItems(), limit, AdoptionRecords::summary),
                 first(shown.regressions(), limit, OverviewController::regression),
-                first(shown.failing(), limit, activity.writer(caller, true)::failure), first(shown.rollbacks(), limit, one -> one), status, first(shown.tokens(), limit, OverviewController::token));
+                first(shown.failing(), limit, activity.writer(caller, true)::failure),
+                first(shown.rollbacks(), limit, one -> one), status,
+                first(shown.tokens(), limit, OverviewController::token));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
     }
 
@@ -108,7 +110,8 @@ final class OverviewController {
                 shown.failedItems().size(), shown.failedChangeSets().size(), shown.waitingChangeSets().size(),
                 shown.grayReleases().size(), shown.locks().size(), shown.emergencies().size(),
                 shown.maintenance().size(), shown.ineffectiveItems().size(), shown.untriedItems().size(),
-                shown.otherRegressions().size(), shown.failing().size(), shown.rollbacks().size(), shown.tokens().size());
+                shown.otherRegressions().size(), shown.failing().size(), shown.rollbacks().size(),
+                shown.tokens().size());
     }
 
     static ChangeRegression regression(Regression one) {

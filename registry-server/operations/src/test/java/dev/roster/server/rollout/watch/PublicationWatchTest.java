@@ -58,7 +58,8 @@ class PublicationWatchTest {
     private final LocalStore local = new LocalStore();
     private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, new SimpleMeterRegistry());
     private final NamespaceRules rules = new NamespaceRules(local.store);
-    private final ServedRequests served = new ServedRequests(local.store, new RequestHistory(new NoPeers(), _ -> true, local.clock), (_, _) -> false, new NoPeers(), _ -> true,
+    private final ServedRequests served = new ServedRequests(local.store,
+            new RequestHistory(new NoPeers(), _ -> true, local.clock), (_, _) -> false, new NoPeers(), _ -> true,
             local.clock);
     private final PublicationWatch watch = new PublicationWatch(local.store, served, new AutomaticUndo(
             new Undos(local.store, releases, new ChangeSets(local.store, local.clock),

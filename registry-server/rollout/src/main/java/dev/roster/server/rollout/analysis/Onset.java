@@ -39,6 +39,6 @@ public record Onset(Instant at, Map<ItemKey, Long> versions, Set<ItemKey> untrie
         return new Onset(in.instant("at"),
                 Traffic.list(in, () -> Map.entry(ServedReport.item(in.text("item")), in.number("version"))).stream()
                         .collect(Collectors.toUnmodifiableMap(Map.Entry::getKey, Map.Entry::getValue)),
- in.texts("untried").stream().map(ServedReport::item).collect(Collectors.toSet()), in.octet("severity"));
+                in.texts("untried").stream().map(ServedReport::item).collect(Collectors.toSet()), in.octet("severity"));
     }
 }

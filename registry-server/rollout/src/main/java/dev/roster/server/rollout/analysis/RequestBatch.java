@@ -12,8 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class RequestBatch {
     CallCounts served = CallCounts.NONE;
     CallCounts called = CallCounts.NONE;
-    @Nullable Onset servedOnset;
-    @Nullable Onset calledOnset;
+    @Nullable
+    Onset servedOnset;
+    @Nullable
+    Onset calledOnset;
 
     /** Items as {@code namespace/name}, and called services by their names. */
     final Set<String> uses = new HashSet<>();
@@ -23,7 +25,8 @@ final class RequestBatch {
         served = served.plus(report.counts());
         // A report that ends with several failures in a row may have begun before them.
         int severity = report.counts().errors() > 0 && report.consecutiveErrors() > 2 ? 100 : severity(report.counts());
-        servedOnset = worse(servedOnset, new Onset(now, report.cohort().items(), untried ? report.cohort().changed() : Set.of(), severity));
+        servedOnset = worse(servedOnset,
+                new Onset(now, report.cohort().items(), untried ? report.cohort().changed() : Set.of(), severity));
         report.cohort().items().keySet().forEach(item -> use(item.toString()));
     }
 

@@ -104,10 +104,11 @@ public final class RequestHistory {
 
     /** Sends the new reports to all members, this one included. Call every second on each member. */
     public void send() {
-        takeUnsent().stream().gather(Gatherers.windowFixed(BATCHES_PER_MESSAGE)).forEach(some -> batches.tell(request -> {
-            request.count(some.size());
-            some.forEach(one -> one.getValue().write(MemberQuery.writeService(request, one.getKey())));
-        }));
+        takeUnsent().stream().gather(Gatherers.windowFixed(BATCHES_PER_MESSAGE))
+                .forEach(some -> batches.tell(request -> {
+                    request.count(some.size());
+                    some.forEach(one -> one.getValue().write(MemberQuery.writeService(request, one.getKey())));
+                }));
     }
 
     private synchronized List<Map.Entry<ServiceKey, RequestBatch>> takeUnsent() {
@@ -138,7 +139,9 @@ public final class RequestHistory {
             }
         } else if (!full) {
             full = true;
-            log.warn("The request history is full. {} and further services get no chart, and no finding when their requests fail", key);
+            log.warn(
+                    "The request history is full. {} and further services get no chart, and no finding when their requests fail",
+                    key);
         }
     }
 

@@ -78,7 +78,8 @@ final class RequestLog {
 
     /** Returns whether a cohort has served too few requests successfully to know that it can. */
     synchronized boolean isUntried(ServiceKey key, Cohort cohort, long now) {
-        return Optional.ofNullable(services.get(key)).map(service -> service.cohorts.get(cohort)).map(history -> history.traffic(now).total())
+        return Optional.ofNullable(services.get(key)).map(service -> service.cohorts.get(cohort))
+                .map(history -> history.traffic(now).total())
                 .filter(all -> all.calls() - all.errors() >= TRIED).isEmpty();
     }
 

@@ -37,7 +37,8 @@ final class RequestSeries {
         advance(now);
         served = served.plus(moreServed);
         called = called.plus(moreCalled);
-        for (CallSummary side : List.of(called.summary(), CallCounts.withHangs(served.summary(), served.unanswered()))) {
+        for (CallSummary side : List.of(called.summary(),
+                CallCounts.withHangs(served.summary(), served.unanswered()))) {
             raise(last, new CallSummary(side.calls() + missedCalls, side.errors() + missedErrors, side.p95Millis()));
         }
     }
@@ -96,7 +97,8 @@ final class RequestSeries {
         writer.number(last).count(used.length);
         for (long slot : used) {
             CallSummary one = at(slot);
-            writer.number(last - slot).number(one.calls()).number(one.errors()).number(Math.round(one.p95Millis() * 10));
+            writer.number(last - slot).number(one.calls()).number(one.errors())
+                    .number(Math.round(one.p95Millis() * 10));
         }
     }
 

@@ -97,7 +97,8 @@ public final class ServedRequests {
                         || (report.cohort().changed().contains(item)
                                 && items.findLast(item).filter(this::isRecent).isPresent()));
         log.add(caller.name(), service, report, clock.millis(), watched);
-        history.served(service, report, report.counts().errors() + report.counts().timeouts() > 0 && log.isUntried(service, report.cohort(), clock.millis()));
+        history.served(service, report, report.counts().errors() + report.counts().timeouts() > 0
+                && log.isUntried(service, report.cohort(), clock.millis()));
         return isWithinRate() && watched ? WHILE_WATCHED : OTHERWISE;
     }
 

@@ -63,7 +63,8 @@ public final class CallStatistics {
     private final MemberQuery callers;
 
     /** @param reachable whether a member is worth asking */
-    public CallStatistics(Store store, RequestHistory history, StepSamples samples, MissingServiceExchange missing, Peers peers,
+    public CallStatistics(Store store, RequestHistory history, StepSamples samples, MissingServiceExchange missing,
+            Peers peers,
             Predicate<String> reachable,
             InstantSource clock) {
         this.store = store;

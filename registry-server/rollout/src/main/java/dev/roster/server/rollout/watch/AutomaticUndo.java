@@ -58,7 +58,8 @@ public final class AutomaticUndo {
     String attempt(ReadView view, ItemKey item, ReleaseEntry version, ServiceKey service) {
         ConfigView config = new ConfigView(view);
         List<ItemKey> items = config.lastChanged(item.namespace())
-.filter(one -> config.findLast(one).filter(last -> last.revision() == version.revision()).isPresent()).limit(MAX_ITEMS + 1).toList();
+                .filter(one -> config.findLast(one).filter(last -> last.revision() == version.revision()).isPresent())
+                .limit(MAX_ITEMS + 1).toList();
         if (items.size() > MAX_ITEMS) {
             return "It was published together with over " + MAX_ITEMS + " other items";
         }

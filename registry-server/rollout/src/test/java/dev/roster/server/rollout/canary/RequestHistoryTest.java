@@ -80,7 +80,8 @@ class RequestHistoryTest extends TwoMembers {
         assertThat(b.history.failing(SHOP)).isEmpty();
         serve(a, 20, 0);
         serve(a, 3, 100);
-        assertThat(b.history.failing(SHOP).get(ORDERS)).extracting("percentBefore", "percent").containsExactly(0.0, 100.0);
+        assertThat(b.history.failing(SHOP).get(ORDERS)).extracting("percentBefore", "percent").containsExactly(0.0,
+                100.0);
         serve(a, 18, 0);
         assertThat(b.history.failing(SHOP)).isEmpty();
     }
@@ -97,8 +98,9 @@ class RequestHistoryTest extends TwoMembers {
     @ParameterizedTest
     @CsvSource({"50, 50, 8, true", "5, 0, 8, false", "50, 50, 20000, false"})
     void requestsThatHangFailButLongJobsDoNot(int timeouts, int completed, int millis, boolean fails) {
-        a.served.report(Callers.of(Role.APPLICATION), ORDERS, new RequestReportRequest("1", null, "1", Map.of(), null, Duration.ofSeconds(1), 0, 0,
-                timeouts, 0, latencies(completed, millis)));
+        a.served.report(Callers.of(Role.APPLICATION), ORDERS,
+                new RequestReportRequest("1", null, "1", Map.of(), null, Duration.ofSeconds(1), 0, 0,
+                        timeouts, 0, latencies(completed, millis)));
         a.history.send();
 
         assertThat(b.history.failing(SHOP).containsKey(ORDERS)).isEqualTo(fails);

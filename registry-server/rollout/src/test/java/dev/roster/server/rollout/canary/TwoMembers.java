@@ -106,7 +106,8 @@ abstract class TwoMembers {
             history = new RequestHistory(peers, id -> !down.contains(id), local.clock);
             statistics = new CallStatistics(local.store, history, samples, exchange, peers, id -> !down.contains(id),
                     local.clock);
-            served = new ServedRequests(local.store, history, CanaryState::runs, peers, id -> !down.contains(id), local.clock);
+            served = new ServedRequests(local.store, history, CanaryState::runs, peers, id -> !down.contains(id),
+                    local.clock);
             returns = new InstanceReturns(local.store, local.clock);
             StepJudge judge = new StepJudge(samples, served, returns, queries, local.clock);
             canaries = new Canaries(local.store, judge, local.clock);

@@ -76,13 +76,15 @@ public final class Undos {
 
     /** Reverts what one version has changed, and keeps what later ones did to other properties. */
     public Undone revert(Caller caller, ItemKey item, long version, UndoOptions options) {
-        return undo(caller, item.namespace(), "Undo version " + version + " of " + item.name(), options, (view, plan) -> {
-            caller.require(Role.READER, item.place());
-            if (new ConfigView(view).history(item, version + 1, 1).versions().stream().noneMatch(one -> one.version() == version)) {
-                throw new InvalidArgumentException("version", version, "one in the history of item " + item);
-            }
-            plan.revert(item, List.of(version));
-        });
+        return undo(caller, item.namespace(), "Undo version " + version + " of " + item.name(), options,
+                (view, plan) -> {
+                    caller.require(Role.READER, item.place());
+                    if (new ConfigView(view).history(item, version + 1, 1).versions().stream()
+                            .noneMatch(one -> one.version() == version)) {
+                        throw new InvalidArgumentException("version", version, "one in the history of item " + item);
+                    }
+                    plan.revert(item, List.of(version));
+                });
     }
 
     /**
