@@ -53,7 +53,7 @@ public class ActivityRows {
                 .map(entry -> of(entry, rights, namespace, application)).toList();
     }
 
-    /** @param application the one to return to after an undo; null for the namespace */
+    /** Returns the row of an entry. Its undo returns to the application, or without one to the namespace. */
     public ActivityRow of(ActivityEntry entry, Rights rights, String namespace, @Nullable String application) {
         String ns = entry.namespace();
         String name = entry.name();

@@ -101,7 +101,7 @@ class IncidentIT {
         production.client().configs().create(FLAGS, new PublishRequest(ConfigFormat.JSON,
                 Files.readString(DEMO.resolve("items/" + FLAGS + ".json")), null));
         cluster.client().api()
-                .tell(ApiCall.put("/users/on-call").body(Map.of("role", "none", "password", Company.PASSWORD)));
+                .tell(ApiCall.put("/users/on-call").patient(Duration.ofMinutes(1)).body(Map.of("role", "none", "password", Company.PASSWORD)));
         production.put("/grants/user:on-call",
                 Map.of("grants", List.of(Map.of("role", "editor"), Map.of("role", "editor", "kind", "on_call"))));
         production.put("/publish-rules", Map.of("reviewRequired", true, "approvals", 1));

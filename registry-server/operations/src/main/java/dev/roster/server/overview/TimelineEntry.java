@@ -35,7 +35,7 @@ public record TimelineEntry(Position position, Topic topic, NamespaceName namesp
         }
     }
 
-    /** @param id orders the changes of one millisecond, such as those of an import */
+    /** A place in the timeline. The id orders the changes of one millisecond, such as those of an import */
     public record Position(long millis, String id) implements Comparable<Position> {
 
         /** Returns the position just after all changes up to a time. */
