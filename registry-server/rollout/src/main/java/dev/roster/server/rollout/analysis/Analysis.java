@@ -91,7 +91,10 @@ public final class Analysis {
         CallCounts all = candidate.total();
         Reference reference = reference(candidate.first());
         if (all.calls() < MIN_REQUESTS) {
-            return new Judgement(Kind.NOT_JUDGED, "Too few requests: " + all.calls());
+            boolean neverSucceeded = all.errors() > 0 && all.errors() == all.calls() && reference.all.calls() >= MIN_REQUESTS
+                    && Failure.ERROR.rate(reference.all) < 0.5;
+            return neverSucceeded ? new Judgement(Kind.SUSPECT, describe(Failure.ERROR, all, reference))
+                    : new Judgement(Kind.NOT_JUDGED, "Too few requests: " + all.calls());
         }
         return reference.all.calls() < MIN_REQUESTS
                 ? new Judgement(Kind.NOT_JUDGED, "Too few requests to compare with: " + reference.all.calls())

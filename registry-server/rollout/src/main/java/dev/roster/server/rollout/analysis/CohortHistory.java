@@ -46,7 +46,7 @@ final class CohortHistory {
             }
         }
         Traffic.Streak known = streaks.remove(report.instance());
-        if (report.consecutiveErrors() >= MIN_STREAK && (known != null || counts.errors() > 0)
+        if ((report.consecutiveErrors() >= MIN_STREAK || (report.consecutiveErrors() > 1 && failsEveryTrial())) && (known != null || counts.errors() > 0)
                 && streaks.size() < MAX_INSTANCES) {
             streaks.put(report.instance(), new Traffic.Streak(report.instance(), report.consecutiveErrors(),
                     known == null || counts.errors() > 0 ? now : known.failed(), now));
@@ -59,6 +59,11 @@ final class CohortHistory {
             }
         }
         compact(now, watched);
+    }
+
+    /** An instance that was ejected before the change gets one request at a time, and would take minutes for a streak. */
+    private boolean failsEveryTrial() {
+        return spans.size() > 1 && spans.stream().allMatch(span -> span.counts().errors() == span.counts().calls());
     }
 
     void compact(long now, boolean watched) {
