@@ -6,6 +6,7 @@ import dev.roster.routing.InvalidRulesException;
 import dev.roster.routing.RoutingRules;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,12 @@ record CanaryForm(Fields fields, Steps steps) {
     private static final CanaryPlan DEFAULTS = Objects
             .requireNonNull(RoutingRules.read(Map.of("canary", Map.of("version", "any"))).canary());
 
-    /** Proposes the steps and limits of the last plan. The versions are for the user to choose. */
-    static CanaryForm like(@Nullable CanaryPlan last) {
+    /** Proposes the steps and limits of the last plan. Of several versions, it proposes the one that registered last, unless that was judged. */
+    static CanaryForm like(@Nullable CanaryPlan last, List<RoutingEdit.Version> versions) {
+        String newest = versions.stream().limit(1).filter(one -> versions.size() > 1 && !one.promoted() && !one.rolledBack())
+                .map(RoutingEdit.Version::name).findFirst().orElse("");
         CanaryPlan plan = last == null ? DEFAULTS : last;
-        return new CanaryForm(new Fields(Map.of("interval", text(plan.interval()), "sticky",
+        return new CanaryForm(new Fields(Map.of("version", newest, "interval", text(plan.interval()), "sticky",
                 Objects.toString(plan.sticky(), ""), "min-calls", Fields.text(plan.minCalls()), "max-error-increase",
                 Fields.text(plan.maxErrorIncrease()), "max-latency-ratio", Fields.text(plan.maxLatencyRatio()))),
                 Steps.ofPercentages(plan.steps()));

@@ -47,7 +47,7 @@ class RolloutFormController {
         RoutingDocument document = edit.document();
         return document == null
                 ? edit.leave("routing.text-only")
-                : page(edit, document, CanaryForm.like(document.rules().canary()));
+                : page(edit, document, CanaryForm.like(document.rules().canary(), edit.versions()));
     }
 
     @PostMapping

@@ -10,6 +10,7 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.services.PublishedRules;
 import dev.roster.console.services.Services;
 import dev.roster.console.session.Rights;
+import dev.roster.routing.RoutingRules;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -34,7 +35,8 @@ class TrafficController {
         model.addAttribute("reads", rights.may(Role.READER, ns, Kind.ITEMS, routing.item()));
         model.addAttribute("callsCard", CallsCard.of(ns, service, rights, api));
         if (edits) {
-            model.addAttribute("inForm", PublishedRules.of(ns, service, api).rules().stream()
+            RoutingRules published = PublishedRules.of(ns, service, api);
+            model.addAttribute("plan", published.canary()).addAttribute("inForm", published.rules().stream()
                     .map(rule -> RuleForm.of(rule).isPresent()).toList());
             model.addAttribute("pending", api.list(ApiCall.get("/namespaces/{namespace}/change-sets", ns)
                     .query("pending", true).query("limit", MAX_SETS), ChangeSetSummary.class).items().stream()

@@ -2,6 +2,7 @@ package dev.roster.console.services;
 
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceStatus;
+import dev.roster.routing.InstanceLabels;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.StringJoiner;
@@ -22,7 +23,7 @@ public record InstanceFilter(@Nullable String q, @Nullable String show, @Nullabl
         return (ATTENTION.equals(show)
                 ? new InstanceRow(instance).needsAttention()
                 : is(show, label(instance.status())))
-                && is(version, instance.version()) && is(zone, instance.zone()) && contains(instance);
+                && is(version, InstanceLabels.of(instance).version()) && is(zone, instance.zone()) && contains(instance);
     }
 
     static String label(InstanceStatus status) {

@@ -4,6 +4,7 @@ import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceStatus;
 import dev.roster.api.registry.ValueCount;
 import dev.roster.api.registry.ValueCounts;
+import dev.roster.routing.InstanceLabels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -39,7 +40,7 @@ record InstancePage(Query query, int matching, int number, int parts, List<Insta
         Query query = filter.query();
         List<Facet> facets = new ArrayList<>();
         facets.add(statuses(found.stream().filter(rest.without("show")::shows).toList(), query));
-        Facet.of("service.version", query, "version", count(found, rest.without("version"), Instance::version),
+        Facet.of("service.version", query, "version", count(found, rest.without("version"), one -> InstanceLabels.of(one).version()),
                 matching.size()).ifPresent(facets::add);
         Facet.of("service.zone", query, "zone", count(found, rest.without("zone"), Instance::zone), matching.size())
                 .ifPresent(facets::add);

@@ -11,6 +11,7 @@ import dev.roster.api.registry.InstanceOrigin;
 import dev.roster.api.registry.InstanceOverride;
 import dev.roster.api.registry.InstanceStatus;
 import dev.roster.api.registry.StatusSource;
+import dev.roster.routing.InstanceLabels;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -129,5 +130,10 @@ public record InstanceRow(Instance instance) {
             return instance.status().isHealthy() ? 1 : 0;
         }
         return instance.status() != InstanceStatus.UP ? 2 : instance.override() != null ? 3 : 4;
+    }
+
+    /** Returns the version as routing sees it, which may come from the metadata. */
+    public @Nullable String version() {
+        return InstanceLabels.of(instance).version();
     }
 }

@@ -78,4 +78,23 @@ class ApplicationPagesTest extends ChangesTest {
             assertThat(browser.page().html()).doesNotContain("iban");
         }
     }
+
+    @Test
+    void aVersionInTheMetadataIsShownAndProposedAsTheCanary() {
+        register("orders", "1", ",\"metadata\":{\"version\":\"1.0\"}");
+        register("orders", "2", ",\"metadata\":{\"version\":\"2.0\"}");
+        signInAsAdmin();
+        open("/apps/orders");
+        assertThat(shown(".verdict")).isEqualTo("2 of 2 up · 1.0, 2.0");
+        browser.click("Traffic");
+        assertThat(browser.click("Start canary").select("[name=version][checked]").val()).isEqualTo("2.0");
+    }
+
+    @Test
+    void requiredReviewLeadsToTheGrantForUsersOnCall() {
+        requireApprovals(1);
+        signInAsAdmin();
+        open("/rules");
+        assertThat(browser.click("Put a user on call").select("main option[selected]").eachAttr("value")).contains("EDITOR", "ON_CALL");
+    }
 }

@@ -105,7 +105,7 @@ class EffectivePagesTest extends CatalogTest {
         publish("orders-eu", "pool: 40\n");
         report("orders-1", 1, 1);
         open("/configs/orders");
-        browser.click("Compare environments");
+        browser.click("Compare or copy to…");
 
         assertThat(textOf(".verdict")).isEqualTo("2 properties differ. 1 is the same.");
         assertThat(differences()).containsExactly(List.of("debug", "not set", "true orders:3"),

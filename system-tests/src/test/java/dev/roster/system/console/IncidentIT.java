@@ -162,7 +162,7 @@ class IncidentIT {
     private void awaitRecovery() {
         SOON.until(() -> production.get("/overview?application=orders", Overview.class).application(),
                 status -> Double.valueOf(0).equals(status.errorPercent()) && status.health().equals("up"));
-        assertThat(orders.output().strip()).endsWith(" 0 of the last 20 orders failed");
+        SOON.untilAsserted(() -> assertThat(orders.output().strip()).endsWith(" 0 of the last 20 orders failed"));
     }
 
     private void changeHarmlessly(int count) throws InterruptedException {

@@ -169,7 +169,7 @@ class TenTasksIT {
 
     private void compare(ConsoleBrowser console) {
         console.click(link(console.row("orders", "could not apply"), "orders"));
-        console.follow("Compare environments");
+        console.follow("Compare or copy to…");
 
         assertThat(console.row("spring.datasource.url", "orders-db.internal", "orders-db.staging.internal"))
                 .isVisible();

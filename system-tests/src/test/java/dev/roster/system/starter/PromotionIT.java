@@ -69,7 +69,7 @@ class PromotionIT {
             author.signIn("author", PASSWORD);
             author.open("/console/ns/staging/configs/basket");
 
-            click(page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Compare environments")));
+            click(page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Compare or copy to…")));
             assertThat(page.locator("#differences tbody tr")).hasCount(6);
             assertThat(page.locator("#differences")).containsText("you may not read the secrets of staging");
             for (String name : List.of("basket.currencies", "basket.express", "basket.max-items")) {

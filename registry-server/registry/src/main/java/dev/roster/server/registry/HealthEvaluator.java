@@ -166,7 +166,7 @@ final class HealthEvaluator {
 
     static @Nullable String value(RegisteredInstance instance, SharedTrait.Kind kind) {
         return switch (kind) {
-            case VERSION -> instance.registration().traits().version();
+            case VERSION -> instance.labels().version();
             case ZONE -> instance.registration().traits().zone();
             case HOST -> instance.registration().endpoint().host();
         };

@@ -75,6 +75,6 @@ public record InstanceChange(InstanceKey key, Instant at, Kind kind, @Nullable I
     }
 
     private static @Nullable String versionOf(RegisteredInstance instance) {
-        return instance.registration().traits().version();
+        return instance.labels().version();
     }
 }
