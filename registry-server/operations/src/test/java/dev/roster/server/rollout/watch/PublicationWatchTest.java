@@ -217,6 +217,15 @@ class PublicationWatchTest {
         rules.set(ADMIN, SHOP, 0, new RolloutPolicy(true, 0, false, false, Duration.ofMinutes(1), List.of(), null, 0));
     }
 
+    @Test
+    void aChangeJustAfterAnOutageBeganIsNotBlamed() {
+        run(2, 50);
+        publish("orders", "size: 11");
+        run(40, 50);
+
+        assertThat(open()).isEmpty();
+    }
+
     private void publish(String name, String content) {
         releases.apply(ADMIN, List.of(change(name, content)), null);
         receive(name);

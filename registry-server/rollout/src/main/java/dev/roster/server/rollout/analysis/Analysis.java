@@ -91,9 +91,11 @@ public final class Analysis {
         CallCounts all = candidate.total();
         Reference reference = reference(candidate.first());
         if (all.calls() < MIN_REQUESTS) {
-            boolean neverSucceeded = all.errors() > 0 && all.errors() == all.calls() && reference.all.calls() >= MIN_REQUESTS
+            boolean neverSucceeded = all.errors() > 0 && all.errors() == all.calls()
+                    && reference.all.calls() >= MIN_REQUESTS
                     && Failure.ERROR.rate(reference.all) < 0.5;
-            return neverSucceeded ? new Judgement(Kind.SUSPECT, describe(Failure.ERROR, all, reference))
+            return neverSucceeded
+                    ? new Judgement(Kind.SUSPECT, describe(Failure.ERROR, all, reference))
                     : new Judgement(Kind.NOT_JUDGED, "Too few requests: " + all.calls());
         }
         return reference.all.calls() < MIN_REQUESTS
@@ -168,8 +170,12 @@ public final class Analysis {
                     "on the other instances");
         }
         long last = baseline.spans().isEmpty() ? 0 : baseline.last();
+        // An outage that began a second before the change hardly shows in ten seconds.
+        CallCounts lastReport = baseline.between(last, 0);
         return new Reference(baseline.between(last + TIME_BEFORE, 0),
-                List.of(baseline.between(last + JUST_BEFORE, 0)), "before");
+                List.of(baseline.between(last + JUST_BEFORE, 0),
+                        lastReport.errors() < MIN_FAILURES ? CallCounts.NONE : lastReport),
+                "before");
     }
 
     private static String describe(Failure failure, CallCounts counts, Reference reference) {

@@ -46,7 +46,8 @@ final class CohortHistory {
             }
         }
         Traffic.Streak known = streaks.remove(report.instance());
-        if ((report.consecutiveErrors() >= MIN_STREAK || (report.consecutiveErrors() > 1 && failsEveryTrial())) && (known != null || counts.errors() > 0)
+        if ((report.consecutiveErrors() >= MIN_STREAK || (report.consecutiveErrors() > 1 && failsEveryTrial()))
+                && (known != null || counts.errors() > 0)
                 && streaks.size() < MAX_INSTANCES) {
             streaks.put(report.instance(), new Traffic.Streak(report.instance(), report.consecutiveErrors(),
                     known == null || counts.errors() > 0 ? now : known.failed(), now));
