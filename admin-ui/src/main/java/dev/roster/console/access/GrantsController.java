@@ -44,11 +44,13 @@ class GrantsController {
 
     @GetMapping
     String list(@PathVariable String ns, @RequestParam(required = false) @Nullable String cursor,
-            @RequestParam(defaultValue = "") String ownerOf, @RequestParam(defaultValue = "false") boolean onCall, Rights rights,
+            @RequestParam(defaultValue = "") String ownerOf, @RequestParam(defaultValue = "false") boolean onCall,
+            Rights rights,
             Api api, Model model) {
         rights.require(Role.ADMIN, ns);
         GrantForm start = onCall ? new GrantForm("user", "", Role.EDITOR, Kind.ON_CALL, "") : GrantForm.EMPTY;
-        model.addAttribute("form", ownerOf.isEmpty() ? start : new GrantForm("group", "", Role.EDITOR, Kind.OWNER, ownerOf));
+        model.addAttribute("form",
+                ownerOf.isEmpty() ? start : new GrantForm("group", "", Role.EDITOR, Kind.OWNER, ownerOf));
         return page(ns, cursor, api, model);
     }
 

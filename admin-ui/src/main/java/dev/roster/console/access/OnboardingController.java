@@ -1,6 +1,11 @@
 package dev.roster.console.access;
 
+import dev.roster.api.config.ConfigSummary;
+import dev.roster.api.security.Application;
+import dev.roster.api.security.Grant;
+import dev.roster.api.security.HolderGrants;
 import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.layout.Environments;
@@ -51,7 +56,14 @@ class OnboardingController {
         show(form, rights, model);
         Onboarding onboarding = new Onboarding(form, rights, api,
                 user.tokenId() == null ? null : gateway.api(user.name(), password));
-        Optional<Flaw> flaw = onboarding.check();
+        Optional<Flaw> flaw = (form.name() + '-').startsWith("application-")
+                ? Optional.of(Flaw.of("name", "onboarding.flaw.shared"))
+                : onboarding.check();
+        if (flaw.isEmpty() && !form.name().equals(fields.getFirst("takeOver"))) {
+            flaw = form.environments().stream().flatMap(ns -> formerOwner(api, ns, form.name()).stream()).findFirst()
+                    .map(owner -> new Flaw("name", "onboarding.flaw.takes-over", owner));
+            model.addAttribute("takesOver", flaw.isPresent());
+        }
         if (flaw.isPresent()) {
             response.setStatus(400);
             model.addAttribute("flaw", flaw.get());
@@ -63,6 +75,22 @@ class OnboardingController {
         model.addAttribute("group", group).addAttribute("results", results);
         model.addAttribute("complete", results.stream().allMatch(result -> allDone(result.steps())));
         return VIEW;
+    }
+
+    /** Returns the application whose owners would lose items, which count as its profiles until this one exists. */
+    private static Optional<String> formerOwner(Api api, String ns, String name) {
+        if (!name.contains("-")) {
+            return Optional.empty();
+        }
+        return api.all(ApiCall.get("/namespaces/{ns}/grants", ns), HolderGrants.class)
+                .flatMap(held -> held.grants().stream())
+                .filter(grant -> grant.kind() == Grant.Kind.OWNER && name.startsWith(grant.name() + '-')).findFirst()
+                .map(Grant::name)
+                .filter(_ -> api.all(ApiCall.get("/namespaces/{ns}/applications", ns), Application.class)
+                        .noneMatch(one -> one.name().equals(name))
+                        && api.all(ApiCall.get("/namespaces/{ns}/configs", ns).query("prefix", name),
+                                ConfigSummary.class)
+                                .anyMatch(item -> (item.name() + '-').startsWith(name + '-')));
     }
 
     private static boolean allDone(List<Onboarding.Step> steps) {

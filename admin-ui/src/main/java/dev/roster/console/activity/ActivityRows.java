@@ -158,6 +158,10 @@ public class ActivityRows {
     }
 
     private Line line(String prefix, String name, @Nullable String before, @Nullable String after) {
+        if (before != null && before.equals(after)) {
+            // Such as a secret, which is masked on both sides.
+            return new Line(name, text("activity.other"));
+        }
         String kind = after == null ? "removed" : "changed";
         return new Line(name, text(prefix + (before == null ? "added" : kind), value(before), value(after)));
     }

@@ -1,7 +1,9 @@
 package dev.roster.console.activity;
 
+import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.PreviewedChange;
 import dev.roster.api.config.UndoResult;
+import dev.roster.api.overview.Overview;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
@@ -33,6 +35,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 @RequestMapping("/console/ns/{ns}/undo")
 class UndoPageController {
     private static final int MAX_DIFFERENCES = 20;
+    private static final int MAX_RELEASES = 200;
 
     private final ActivityRows rows;
     private final Moments moments;
@@ -64,7 +67,8 @@ class UndoPageController {
         model.addAttribute("regular", regular.orElse(null)).addAttribute("urgent", urgent.isPresent());
         urgent.or(() -> regular).ifPresentOrElse(
                 result -> model.addAttribute("result", result).addAttribute("items", views(result))
-                        .addAttribute("impact", impact(api, ns, result)),
+                        .addAttribute("impact", impact(api, ns, result))
+                        .addAttribute("aborted", aborted(api, ns, result)),
                 () -> show(refusals.getLast(), model, response));
         if (regular.isPresent() && !refusals.isEmpty()) {
             model.addAttribute("notUrgent", refusals.getLast().problem().detail());
@@ -118,6 +122,14 @@ class UndoPageController {
         Impact checked = Impact.of(api, ns, result.changes().stream().filter(one -> !one.deleted())
                 .map(one -> new Impact.Document(one.name(), null, () -> Optional.ofNullable(one.after()))).toList());
         return new Impact(result.rejections(), checked.restarts(), checked.complete());
+    }
+
+    /** An undo acts at once, and so ends what the default plan is rolling out for the same items. */
+    private static List<GrayRelease> aborted(Api api, String ns, UndoResult result) {
+        return api.ask(ApiCall.get("/namespaces/{namespace}/overview", ns).query("limit", MAX_RELEASES), Overview.class)
+                .grayReleases().stream()
+                .filter(release -> result.changes().stream().anyMatch(change -> change.name().equals(release.name())))
+                .toList();
     }
 
     private static void show(RefusedException refusal, Model model, HttpServletResponse response) {

@@ -18,7 +18,8 @@ record CanaryForm(Fields fields, Steps steps) {
 
     /** Proposes the steps and limits of the last plan. Of several versions, it proposes the one that registered last, unless that was judged. */
     static CanaryForm like(@Nullable CanaryPlan last, List<RoutingEdit.Version> versions) {
-        String newest = versions.stream().limit(1).filter(one -> versions.size() > 1 && !one.promoted() && !one.rolledBack())
+        String newest = versions.stream().limit(1)
+                .filter(one -> versions.size() > 1 && !one.promoted() && !one.rolledBack())
                 .map(RoutingEdit.Version::name).findFirst().orElse("");
         CanaryPlan plan = last == null ? DEFAULTS : last;
         return new CanaryForm(new Fields(Map.of("version", newest, "interval", text(plan.interval()), "sticky",

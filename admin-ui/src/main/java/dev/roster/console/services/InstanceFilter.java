@@ -23,7 +23,8 @@ public record InstanceFilter(@Nullable String q, @Nullable String show, @Nullabl
         return (ATTENTION.equals(show)
                 ? new InstanceRow(instance).needsAttention()
                 : is(show, label(instance.status())))
-                && is(version, InstanceLabels.of(instance).version()) && is(zone, instance.zone()) && contains(instance);
+                && is(version, InstanceLabels.of(instance).version()) && is(zone, instance.zone())
+                && contains(instance);
     }
 
     static String label(InstanceStatus status) {

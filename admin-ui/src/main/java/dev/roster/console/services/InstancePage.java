@@ -40,7 +40,8 @@ record InstancePage(Query query, int matching, int number, int parts, List<Insta
         Query query = filter.query();
         List<Facet> facets = new ArrayList<>();
         facets.add(statuses(found.stream().filter(rest.without("show")::shows).toList(), query));
-        Facet.of("service.version", query, "version", count(found, rest.without("version"), one -> InstanceLabels.of(one).version()),
+        Facet.of("service.version", query, "version",
+                count(found, rest.without("version"), one -> InstanceLabels.of(one).version()),
                 matching.size()).ifPresent(facets::add);
         Facet.of("service.zone", query, "zone", count(found, rest.without("zone"), Instance::zone), matching.size())
                 .ifPresent(facets::add);

@@ -150,7 +150,19 @@ class ActivityPagesTest extends ChangesTest {
     }
 
     @Test
-    void restoringToATimeSaysWhatItDeletes() {
+    void thePreviewNamesTheRolloutThatAnUndoAborts() {
+        edit("orders", 1, "max-items: 0\ntext: a");
+        call("PUT", "/rollout-policy", "{\"defaultSteps\": [{\"percentage\": 10, \"bake\": \"PT1H\"}]}");
+        edit("orders", 2, "max-items: 0\ntext: b");
+        signInAsAdmin();
+        open("/undo?item=orders&version=2");
+        assertThat(shown(".band")).contains("aborts the rollout of version 3 of orders, which admin started");
+    }
+
+    @Test
+    void restoringToATimeSaysWhatItDeletesAndLeavesOtherServicesAlone() {
+        register("orders-api", "1", "");
+        publish("orders-api", "a: 1");
         signInAsAdmin();
         open("/undo?from=orders&at=2020-01-01T00:00");
         assertThat(shown(".card-head")).isEqualTo("orders Will be deleted");

@@ -95,6 +95,7 @@ class ApplicationPagesTest extends ChangesTest {
         requireApprovals(1);
         signInAsAdmin();
         open("/rules");
-        assertThat(browser.click("Put a user on call").select("main option[selected]").eachAttr("value")).contains("EDITOR", "ON_CALL");
+        assertThat(browser.click("Put a user on call").select("main option[selected]").eachAttr("value"))
+                .contains("EDITOR", "ON_CALL");
     }
 }

@@ -2,6 +2,8 @@ package dev.roster.server.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.PublishRequest;
 import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.Grant.Kind;
@@ -46,6 +48,21 @@ class OnboardingPagesTest extends AdministrationTest {
 
         assertThat(outcomes("main")).hasSize(7).containsOnly("Already existed");
         assertThat(admin.security().tokens(ALL).items()).hasSize(tokens);
+    }
+
+    @Test
+    void takesNoItemsFromOthersWithoutConfirmation() {
+        putGrants("shop", "user:mira", List.of(OWNER));
+        admin.inNamespace("shop").configs().create("orders-db", new PublishRequest(ConfigFormat.YAML, "a: 1", null));
+        browser.signIn("admin");
+
+        submit(Map.of("name", "application"));
+        assertThat(browser.page().select("#name-error").text()).contains("shared by all applications");
+        submit(Map.of("name", "orders-db"));
+        assertThat(browser.page().select("#name-error").text()).contains("belong to orders");
+        browser.submit("#onboarding", Map.of("takeOver", "orders-db", "password", PASSWORD));
+        assertThat(browser.page().select("h1").text()).isEqualTo("orders-db is set up");
+        admin.inNamespace("shop").configs().delete("orders-db", 1);
     }
 
     @Test

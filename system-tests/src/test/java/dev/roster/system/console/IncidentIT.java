@@ -101,7 +101,8 @@ class IncidentIT {
         production.client().configs().create(FLAGS, new PublishRequest(ConfigFormat.JSON,
                 Files.readString(DEMO.resolve("items/" + FLAGS + ".json")), null));
         cluster.client().api()
-                .tell(ApiCall.put("/users/on-call").patient(Duration.ofMinutes(1)).body(Map.of("role", "none", "password", Company.PASSWORD)));
+                .tell(ApiCall.put("/users/on-call").patient(Duration.ofMinutes(1))
+                        .body(Map.of("role", "none", "password", Company.PASSWORD)));
         production.put("/grants/user:on-call",
                 Map.of("grants", List.of(Map.of("role", "editor"), Map.of("role", "editor", "kind", "on_call"))));
         production.put("/publish-rules", Map.of("reviewRequired", true, "approvals", 1));
@@ -111,6 +112,8 @@ class IncidentIT {
                     Map.of("host", "127.0.0.1", "port", 8080, "persistent", true, "version", "1.1.0"));
         }
         reviewer = production.as("on-call");
+        // The first check of a password takes seconds on a busy machine.
+        reviewer.client().api().tell(ApiCall.get("/identity").patient(Duration.ofMinutes(1)));
         start("inventory");
         orders = start("orders");
     }

@@ -14,6 +14,7 @@ import dev.roster.server.coordination.ClaimDirectory;
 import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.registry.HostMaintenances;
+import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.rollout.analysis.RequestHistory;
 import dev.roster.server.rollout.canary.CanaryState;
 import dev.roster.server.rollout.watch.Regression;
@@ -111,7 +112,10 @@ public final class NamespaceSummaries {
                 grayReleases.active(caller, namespace), longHeld(caller, namespace),
                 readsItems ? emergencies.waiting(caller, namespace).versions() : List.of(),
                 readsServices ? hosts.list(caller, namespace).hosts() : List.of(),
-                Regression.open(store.view(), caller, namespace),
+                Regression.open(store.view(), caller, namespace).stream()
+                        .filter(one -> one.undone()
+                                || !requests.hasRecoveredSince(new ServiceKey(namespace, one.service()), one.at()))
+                        .toList(),
                 requests.failing(namespace).entrySet().stream()
                         .filter(one -> caller.may(Role.READER, one.getKey().place()))
                         .map(one -> new FailingService(one.getKey(), one.getValue()))

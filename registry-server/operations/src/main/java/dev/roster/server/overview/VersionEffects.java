@@ -52,7 +52,8 @@ public final class VersionEffects {
         if (small && TimelineEntry.Topic.of(item) == TimelineEntry.Topic.FLAGS) {
             return Optional.of(new VersionEffect(previous, 0, List.of(), masked(before), masked(after)));
         }
-        if (!small || before == null || after == null) {
+        // Routing rules are lists of objects, whose values say nothing by themselves.
+        if (!small || TimelineEntry.Topic.of(item) == TimelineEntry.Topic.ROUTING || before == null || after == null) {
             return Optional.of(new VersionEffect(previous, 0, List.of(), null, null));
         }
         return Optional.of(known.get(List.of(before.entry(), after.entry()), _ -> {

@@ -29,6 +29,7 @@ final class ErrorWindow {
     private @Nullable Double before;
     private long onsetReceived;
     private boolean failing;
+    private long recovered;
 
     /** @param first not null if these counts include a report with many failures */
     void add(long now, CallCounts counts, @Nullable Onset first) {
@@ -36,7 +37,7 @@ final class ErrorWindow {
             return;
         }
         expire(now);
-        boolean begins = first != null && first.replaces(onset);
+        boolean begins = first != null && (first.replaces(onset) || followsRecovery(first));
         if (begins) {
             before = percent(sum(Long.MIN_VALUE));
             onset = first;
@@ -53,10 +54,22 @@ final class ErrorWindow {
         CallSummary all = sum(Long.MIN_VALUE);
         double share = 100.0 * all.errors() / Math.max(1, all.calls());
         if (failing ? share < FAILING_PERCENT / 2.0 : share < FAILING_PERCENT && now - onsetReceived > LENGTH) {
+            recovered = failing ? now : recovered;
             onset = null;
         }
         failing = onset != null
                 && (failing || (all.errors() >= MIN_ERRORS && share >= FAILING_PERCENT));
+    }
+
+    /** A bad change soon after an undo is an outage of its own, though the window still has the errors of the last one. */
+    private boolean followsRecovery(Onset next) {
+        return onset != null && !next.untried().isEmpty() && !next.versions().equals(onset.versions())
+                && buckets.getLast().errors == 0
+                && buckets.getLast().calls > 0;
+    }
+
+    boolean hasRecoveredSince(long time) {
+        return recovered > time;
     }
 
     private void expire(long now) {

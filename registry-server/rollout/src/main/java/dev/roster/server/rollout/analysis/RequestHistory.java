@@ -222,6 +222,12 @@ public final class RequestHistory {
         return Optional.ofNullable(services.get(service)).flatMap(one -> one.rate(clock.millis()));
     }
 
+    /** Returns whether an outage of a service has ended after a time. Checks no access. */
+    public synchronized boolean hasRecoveredSince(ServiceKey service, Instant time) {
+        return Optional.ofNullable(services.get(service)).filter(one -> one.hasRecoveredSince(time.toEpochMilli()))
+                .isPresent();
+    }
+
     /** Returns the services of a namespace whose requests fail. Checks no access. */
     public synchronized Map<ServiceKey, ErrorRate> failing(NamespaceName namespace) {
         Map<ServiceKey, ErrorRate> found = new TreeMap<>(ORDER);

@@ -40,6 +40,10 @@ final class ServiceRequests {
         }
     }
 
+    boolean hasRecoveredSince(long time) {
+        return served.hasRecoveredSince(time);
+    }
+
     List<String> uses() {
         return List.copyOf(lastUses.keySet());
     }

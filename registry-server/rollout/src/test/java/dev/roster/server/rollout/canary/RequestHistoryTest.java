@@ -82,7 +82,10 @@ class RequestHistoryTest extends TwoMembers {
         serve(a, 3, 100);
         assertThat(b.history.failing(SHOP).get(ORDERS)).extracting("percentBefore", "percent").containsExactly(0.0,
                 100.0);
+        Instant during = local.clock.instant();
+        assertThat(b.history.hasRecoveredSince(ORDERS, during)).isFalse();
         serve(a, 18, 0);
+        assertThat(b.history.hasRecoveredSince(ORDERS, during)).isTrue();
         assertThat(b.history.failing(SHOP)).isEmpty();
     }
 

@@ -121,9 +121,10 @@ public final class Undos {
      * Restores items to a time. Those that were created since are deleted.
      *
      * @param application the one whose items, flags and routing rules are restored; null for the whole namespace
+     * @param isService tells the items of {@code orders-api} from a profile of {@code orders}
      */
     public Undone restore(Caller caller, NamespaceName namespace, @Nullable String application, Instant time,
-            UndoOptions options) {
+            Predicate<String> isService, UndoOptions options) {
         if (time.isAfter(clock.instant())) {
             throw new InvalidArgumentException("at", time, "a time in the past; it is now " + clock.instant());
         }
@@ -136,7 +137,7 @@ public final class Undos {
         return undo(caller, namespace, title, options, (view, plan) -> {
             Predicate<ItemKey> wanted = item -> application == null
                     || ApplicationItems.belongs(item.name().value(), application,
-                            name -> Application.exists(view, namespace, name));
+                            isService.or(name -> Application.exists(view, namespace, name)));
             ConfigView items = new ConfigView(view);
             List<ItemKey> all = Stream.concat(items.itemKeys(namespace, null, wanted, Integer.MAX_VALUE).stream(),
                     items.deletedItems(namespace, "", null, wanted, Integer.MAX_VALUE - 1).items().stream()

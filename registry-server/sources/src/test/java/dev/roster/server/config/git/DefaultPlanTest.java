@@ -161,7 +161,7 @@ class DefaultPlanTest extends GitFixture {
 
         new Undos(local.store, member.releases, new ChangeSets(local.store, local.clock), local.clock).restore(ADMIN,
                 HERE,
-                null, before, new UndoOptions(false, null, null, false, false, null, null));
+                null, before, _ -> false, new UndoOptions(false, null, null, false, false, null, null));
 
         assertThat(seen()).containsOnly("a: 1 o: 1");
         assertThat(host.read("orders.yml")).isEqualTo("o: 1");
