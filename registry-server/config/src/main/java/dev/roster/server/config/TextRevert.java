@@ -29,7 +29,7 @@ record TextRevert(ConfigView items, Instant now) {
         Set<Long> revisions = undone.values().stream().flatMap(List::stream).map(ReleaseEntry::revision)
                 .collect(Collectors.toSet());
         long oldest = Collections.min(revisions);
-        return items.lastChanged(changes.getFirst().item().namespace(), _ -> true, Integer.MAX_VALUE).stream()
+        return items.lastChanged(changes.getFirst().item().namespace())
                 .filter(item -> items.findLast(item).orElseThrow().revision() >= oldest)
                 .allMatch(item -> recent(item).filter(one -> one.isPromotion() && revisions.contains(one.revision()))
                         .allMatch(undone.getOrDefault(item, List.of())::contains));
