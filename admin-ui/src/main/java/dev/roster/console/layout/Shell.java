@@ -44,7 +44,7 @@ public final class Shell {
     private final @Nullable String here;
     private final String apiUrl;
     private final Supplier<List<String>> namespaces;
-    private final Supplier<Optional<OverviewCounts>> counts;
+    private Supplier<Optional<OverviewCounts>> counts;
 
     Shell(@Nullable ConsoleUser user, Supplier<Rights> rights, String namespace, String path,
             MultiValueMap<String, String> query,
@@ -148,6 +148,11 @@ public final class Shell {
     /** Whether the page shows or changes something in a namespace that is named as production. */
     public boolean production() {
         return path.startsWith("/console/ns/") && Environments.isProduction(namespace);
+    }
+
+    /** Takes the counts of the namespace from a page that has them anyway, which saves a call. */
+    public void use(OverviewCounts known) {
+        counts = () -> Optional.of(known);
     }
 
     /** How much needs attention or is under way, by the key of an entry. Asks the server. */

@@ -68,6 +68,8 @@ class OverviewController {
         model.addAttribute("table", all.map(GlobalOverview::applications)
                 .map(listing -> ApplicationTable.of(listing, messages)).orElse(null));
         model.addAttribute("q", q.strip());
+        all.get().namespaces().stream().filter(one -> one.name().equals(shell.namespace())).findFirst()
+                .ifPresent(one -> shell.use(one.counts()));
         ClusterSpace space = all.get().space();
         model.addAttribute("purges", space != null && space.namespaces().stream().limit(1).anyMatch(
                 top -> top.historyBytes() > 0 && rights.may(Role.ADMIN, String.valueOf(top.namespace()))));

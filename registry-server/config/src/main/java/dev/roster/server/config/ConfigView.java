@@ -96,6 +96,13 @@ public final class ConfigView {
         return heads(range, wanted, limit).stream().map(head -> ConfigKeys.readHead(head.key())).toList();
     }
 
+    /** Returns the names of a namespace's first items, in order. It decodes and validates nothing. */
+    public List<String> itemNames(NamespaceName namespace, int limit) {
+        KeyRange all = ConfigKeys.heads(namespace, "");
+        int prefix = all.from().utf8().length();
+        return view.read(all, limit).keys().stream().map(head -> head.key().utf8().substring(prefix)).toList();
+    }
+
     /** Returns the version staged by the item's gray release, if one is running. */
     public OptionalLong grayVersion(ItemKey item) {
         Optional<KeyValue> staged = view.find(GrayMark.of(item)).flatMap(_ -> view.find(ConfigKeys.staged(item)));

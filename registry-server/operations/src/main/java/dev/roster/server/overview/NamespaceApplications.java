@@ -70,9 +70,13 @@ public final class NamespaceApplications {
                 .forEach(this::parts);
         summary.failing().forEach(one -> lower(one.key().name().value(), Health.FAILING));
         // In the order of their names, orders comes before its profile orders-eu.
-        new ConfigView(view)
-                .itemKeys(namespace, null, item -> caller.may(Role.READER, item.place()), ItemAdoptions.MAX_ITEMS)
-                .forEach(item -> ownerOf(item.name()).ifPresent(name -> parts(name).items.add(item.name().value())));
+        boolean readsAll = caller.may(Role.READER, AccessScope.of(namespace));
+        for (String item : new ConfigView(view).itemNames(namespace, ItemAdoptions.MAX_ITEMS)) {
+            if (readsAll || caller.may(Role.READER, AccessScope.of(AccessScope.Kind.ITEMS, namespace, item))) {
+                Optional.ofNullable(byName.get(item)).or(() -> ownerOf(new ItemName(item)).map(this::parts))
+                        .ifPresent(parts -> parts.items.add(item));
+            }
+        }
         addFindings();
         summary.waitingChangeSets().forEach(set -> ownersOf(set).forEach(name -> parts(name).pending++));
         summary.grayReleases().forEach(one -> ownerOf(one.item().name()).ifPresent(name -> parts(name).pending++));
@@ -115,9 +119,6 @@ public final class NamespaceApplications {
     }
 
     private Optional<String> ownerOf(ItemName item) {
-        if (byName.containsKey(item.value())) {
-            return Optional.of(item.value());
-        }
         return ApplicationItems
                 .applicationOf(item.value(), name -> name.equals(ApplicationItems.SHARED) || byName.containsKey(name))
                 .or(() -> Optional.of(ApplicationItems.stem(item.value())))
@@ -158,12 +159,13 @@ public final class NamespaceApplications {
      */
     public static ApplicationListing list(List<NamespaceApplications> all, String contains, int offset, int limit) {
         Map<String, Health> worst = new HashMap<>();
+        BinaryOperator<Health> worse = BinaryOperator.minBy(Comparator.naturalOrder());
         all.forEach(one -> one.byName.forEach((name, parts) -> {
             if (contains.isEmpty() || name.toLowerCase(Locale.ROOT).contains(contains)
                     || Optional.ofNullable(parts.service)
                             .map(ServiceHealth::originalName)
                             .filter(other -> other.toLowerCase(Locale.ROOT).contains(contains)).isPresent()) {
-                worst.merge(name, parts.health, BinaryOperator.minBy(Comparator.naturalOrder()));
+                worst.merge(name, parts.health, worse);
             }
         }));
         int first = offset < worst.size() ? offset : Math.max(0, worst.size() - 1) / limit * limit;
