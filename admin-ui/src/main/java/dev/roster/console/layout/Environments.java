@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public final class Environments {
     /** Usual words for the stages that a change goes through, the last stage first. */
     private static final List<Set<String>> STAGES = List.of(Set.of("production", "prod", "prd", "live"),
-            Set.of("staging", "stage", "stg", "preprod", "pre", "uat"), Set.of("test", "testing", "qa"),
+            Set.of("staging", "stage", "stg", "preprod", "pre", "uat"), Set.of("qa"), Set.of("test", "testing"),
             Set.of("development", "dev"));
 
     private Environments() {}
