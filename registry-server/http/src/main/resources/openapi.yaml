@@ -10172,14 +10172,14 @@ components:
     RequestFailure:
       type: object
       description: 'A service whose requests fail'
-      required: [service, since, errorPercent, undone]
+      required: [service, since, errorPercent, lastChanges, undone]
       properties:
         service: {type: string, description: 'Its name'}
         since: {type: string, format: date-time, description: 'When the first failures were reported'}
         errorPercent: {type: number, format: double, description: 'The share of its latest requests that have failed'}
         errorPercentBefore: {type: number, format: double, description: 'The share before; absent if it had no requests'}
-        lastChange: {$ref: '#/components/schemas/ActivityEntry', description: 'The last change that reached it or a dependency shortly before, which need not be the cause; absent if there is none, or if the caller may not read it'}
-        undone: {type: boolean, description: 'Whether that change has been undone since'}
+        lastChanges: {type: array, items: {$ref: '#/components/schemas/ActivityEntry'}, description: 'The last change that reached it or a dependency shortly before, and those within three seconds of that; they need not be the cause. Empty if the caller may not read all of them'}
+        undone: {type: boolean, description: 'Whether all of them have been undone since'}
     RequestCharts:
       type: object
       description: 'The requests that a service has served, as its instances or its callers report them'
@@ -10530,7 +10530,7 @@ components:
       type: object
       additionalProperties: false
       properties:
-        changeSet: {type: integer, format: int64, description: 'The change set to revert; either this, `item` or `at`'}
+        changeSet: {type: integer, format: int64, description: 'The change set to revert; either this, `versions` or `at`'}
         at: {type: string, format: date-time, description: The time to restore}
         application: {type: string, description: 'With `at`: the application to restore; left out for the whole namespace'}
         preview: {type: boolean, default: false}
@@ -10540,8 +10540,7 @@ components:
         enableFlags: {type: boolean, default: false, description: Whether flags that are disabled now may be enabled}
         comment: {type: string, maxLength: 500}
         emergency: {type: string, minLength: 1, maxLength: 200, description: Why it cannot wait for review; for admins and users who are on call}
-        item: {type: string, description: 'The item of which one version is reverted'}
-        version: {type: integer, format: int64, description: 'With `item`: that version'}
+        versions: {type: object, additionalProperties: {type: array, items: {type: integer, format: int64}}, description: 'The versions to revert, by item; at most 20'}
     UndoResolution: {type: string, enum: [keep, overwrite], description: '`overwrite` loses later edits; other conflicts stay as they are'}
     UndoReason: {type: string, enum: [changed_again, history_pruned, gray_release, secret, disabled_flag]}
     UndoNote:

@@ -1,9 +1,12 @@
 package dev.roster.console.activity;
 
+import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.PreviewedChange;
 import dev.roster.api.config.UndoResult;
+import dev.roster.api.overview.Activity;
 import dev.roster.api.overview.Overview;
+import dev.roster.api.overview.RecentChange;
 import dev.roster.api.security.Role;
 import dev.roster.client.ApiCall;
 import dev.roster.console.diff.DiffView;
@@ -19,6 +22,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -36,6 +41,7 @@ import org.springframework.web.servlet.mvc.support.RedirectAttributes;
 class UndoPageController {
     private static final int MAX_DIFFERENCES = 20;
     private static final int MAX_RELEASES = 200;
+    private static final int MAX_NEARBY = 1000;
 
     private final ActivityRows rows;
     private final Moments moments;
@@ -70,6 +76,10 @@ class UndoPageController {
                         .addAttribute("impact", impact(api, ns, result))
                         .addAttribute("aborted", aborted(api, ns, result)),
                 () -> show(refusals.getLast(), model, response));
+        if (form.item() != null && form.changeSet() == null && form.also() == null
+                && model.containsAttribute("result")) {
+            addCompanions(api, ns, form, model);
+        }
         if (regular.isPresent() && !refusals.isEmpty()) {
             model.addAttribute("notUrgent", refusals.getLast().problem().detail());
         }
@@ -130,6 +140,32 @@ class UndoPageController {
                 .grayReleases().stream()
                 .filter(release -> result.changes().stream().anyMatch(change -> change.name().equals(release.name())))
                 .toList();
+    }
+
+    /** Names the other versions of the same transaction, such as a restore, an import or a Git commit. */
+    private void addCompanions(Api api, String ns, UndoForm form, Model model) {
+        api.all(ApiCall.get("/namespaces/{namespace}/configs/{item}/versions", ns, String.valueOf(form.item())),
+                ConfigVersion.class)
+                .filter(one -> Objects.equals(one.version(), form.version())).findFirst().ifPresent(own -> {
+                    List<RecentChange> others = api
+                            .ask(ApiCall.get(ActivityRows.PATH, ns).query("topics", "configuration,flags,routing")
+                                    .query("details", false)
+                                    .query("since", own.publishedAt().minusSeconds(5))
+                                    .query("until", own.publishedAt().plusSeconds(5)).query("limit", MAX_NEARBY),
+                                    Activity.class)
+                            .entries().stream().flatMap(entry -> Stream.ofNullable(entry.change()))
+                            .filter(one -> one.version() instanceof ConfigVersion other
+                                    && other.revision() == own.revision() && !one.name().equals(form.item()))
+                            .toList();
+                    if (!others.isEmpty()) {
+                        model.addAttribute("companions", others.stream().limit(MAX_DIFFERENCES)
+                                .map(one -> rows.title(one.name())).collect(Collectors.joining(", ")));
+                        model.addAttribute("withCompanions", others.size() >= MAX_DIFFERENCES
+                                ? null
+                                : form.address(ns).with("also", others.stream()
+                                        .map(one -> one.name() + ':' + one.number()).collect(Collectors.joining(","))));
+                    }
+                });
     }
 
     private static void show(RefusedException refusal, Model model, HttpServletResponse response) {

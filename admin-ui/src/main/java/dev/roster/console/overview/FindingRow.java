@@ -1,29 +1,55 @@
 package dev.roster.console.overview;
 
+import dev.roster.api.overview.ActivityEntry;
 import dev.roster.api.overview.Finding;
 import dev.roster.api.overview.RequestFailure;
 import dev.roster.api.registry.ConcernKind;
 import dev.roster.api.registry.ServiceConcern;
 import dev.roster.console.activity.ActivityRow;
 import dev.roster.console.activity.ActivityRows;
+import dev.roster.console.layout.Address;
 import dev.roster.console.session.Rights;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A row of the table of what needs attention.
  *
- * @param lastChange the one before requests began to fail, or null
+ * @param lastChanges those before requests began to fail
  */
-record FindingRow(Finding finding, @Nullable ActivityRow lastChange) {
+record FindingRow(Finding finding, List<ActivityRow> lastChanges) {
 
     static List<FindingRow> of(List<Finding> findings, ActivityRows rows, Rights rights) {
-        return findings
-                .stream().map(one -> new FindingRow(one,
-                        Optional.ofNullable(one.failure()).map(RequestFailure::lastChange)
-                                .map(change -> rows.of(change, rights, one.namespace(), one.name())).orElse(null)))
+        return findings.stream()
+                .map(one -> new FindingRow(one,
+                        Optional.ofNullable(one.failure()).map(RequestFailure::lastChanges).orElse(List.of())
+                                .stream().map(change -> rows.of(change, rights, one.namespace(), one.name())).toList()))
                 .toList();
+    }
+
+    /** Returns the page that undoes those of the last changes which the user may undo in one step, or null. */
+    public @Nullable String undo() {
+        List<ActivityRow> all = lastChanges.stream().filter(one -> one.undo() != null).toList();
+        if (all.isEmpty()) {
+            return null;
+        }
+        ActivityEntry first = all.getFirst().entry();
+        List<ActivityEntry> others = all.stream().skip(1).map(ActivityRow::entry)
+                .filter(one -> one.namespace().equals(first.namespace())).toList();
+        if (others.stream().allMatch(one -> one.changeSet() != null && one.changeSet().equals(first.changeSet()))) {
+            return all.getFirst().undo();
+        }
+        return Address.of(first.namespace(), "undo").with("item", first.name()).with("version", version(first))
+                .with("also",
+                        others.stream().map(one -> one.name() + ':' + version(one)).collect(Collectors.joining(",")))
+                .with("from", first.namespace().equals(finding.namespace()) ? finding.name() : null).toString();
+    }
+
+    private static long version(ActivityEntry entry) {
+        return Objects.requireNonNull(entry.change()).number();
     }
 
     /** Whether callers of a service are affected, as opposed to a warning. */

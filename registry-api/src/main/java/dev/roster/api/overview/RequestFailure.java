@@ -2,6 +2,7 @@ package dev.roster.api.overview;
 
 import dev.roster.api.rollout.ChangeRegression;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,12 +12,16 @@ import org.jspecify.annotations.Nullable;
  * @param since when the first failures were reported
  * @param errorPercent the share of its latest requests that have failed
  * @param errorPercentBefore the share before; null if it had no requests
- * @param lastChange the last change that reached it or a dependency shortly before, which need not be the cause; null if
- *     there is none, or if the caller may not read it
- * @param undone whether that change has been undone since
+ * @param lastChanges the last change that reached it or a dependency shortly before, and those within three seconds of that;
+ *     they need not be the cause. Empty if the caller may not read all of them
+ * @param undone whether all of them have been undone since
  */
 public record RequestFailure(String service, Instant since, double errorPercent, @Nullable Double errorPercentBefore,
-        @Nullable ActivityEntry lastChange, boolean undone) {
+        List<ActivityEntry> lastChanges, boolean undone) {
+
+    public RequestFailure {
+        lastChanges = List.copyOf(lastChanges);
+    }
 
     /** Returns whether a regression is about the same outage. */
     public boolean includes(ChangeRegression regression) {

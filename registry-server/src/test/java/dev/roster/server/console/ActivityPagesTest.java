@@ -61,7 +61,6 @@ class ActivityPagesTest extends ChangesTest {
         callInventory();
         edit("orders", 1, "max-items: 0\ntext: a");
         edit("orders", 2, "max-items: 0\ntext: b");
-        edit("inventory", 1, "stock: 6");
         requireApprovals(1);
         report(2, 500);
         awaitText("", "Errors rose from 0 to 100% after max-items changed from 10 to 0.");
@@ -77,6 +76,22 @@ class ActivityPagesTest extends ChangesTest {
         assertThat(shown(".failure")).contains("That change has been undone.").doesNotContain("Undo");
         assertThat(shown(".band")).contains("1 emergency publication");
         assertThat(browser.page().select("#requests .mark")).isNotEmpty();
+    }
+
+    @Test
+    void changesThatCannotBeToldApartAreUndoneTogether() {
+        signInAsAdmin();
+        callInventory();
+        call("POST", "/config-changes",
+                """
+                {"changes": [{"name": "orders", "expectedVersion": 1, "action": "publish", "format": "yaml", "content": "max-items: 0"},
+                  {"name": "inventory", "expectedVersion": 1, "action": "publish", "format": "yaml", "content": "stock: 6"}]}""");
+        report(2, 500);
+        awaitText("/apps/orders", "after 2 changes that came together.");
+        follow(".failure .button");
+        push("Undo now");
+
+        assertThat(stored("/configs/orders") + stored("/configs/inventory")).contains("max-items: 10", "stock: 5");
     }
 
     @Test
@@ -168,6 +183,18 @@ class ActivityPagesTest extends ChangesTest {
         assertThat(shown(".card-head")).isEqualTo("orders Will be deleted");
         push("Undo now");
         assertThat(send(here("/configs/orders")).statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void theUndoOfARestoreOffersAllOfItsItems() {
+        publish("orders-eu", "a: 1");
+        call("POST", "/config-undos", "{\"at\": \"2020-01-01T00:00:00Z\"}");
+        signInAsAdmin();
+        open("/undo?item=orders&version=2");
+        assertThat(shown("#companions")).contains("only part of a change", "orders-eu");
+        follow("#companions a");
+        push("Undo now");
+        assertThat(stored("/configs/orders") + stored("/configs/orders-eu")).contains("max-items: 10", "a: 1");
     }
 
     @ParameterizedTest

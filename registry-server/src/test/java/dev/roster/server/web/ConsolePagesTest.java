@@ -226,7 +226,7 @@ class ConsolePagesTest extends ServerTest {
             pages.add(pattern);
             return;
         }
-        for (String value : VALUES.getOrDefault(variable.group(1), List.of("x"))) {
+        for (String value : VALUES.getOrDefault(variable.group(1).replaceFirst("^app$", "item"), List.of("x"))) {
             addPages(pattern.substring(0, variable.start()) + value + pattern.substring(variable.end()), pages);
         }
     }

@@ -104,6 +104,9 @@ final class Company implements AutoCloseable {
     }
 
     private void createUsers() {
+        // Clients that may not read secrets would reject the items that have some.
+        admin.client().api().tell(ApiCall.put("/users/clients")
+                .body(Map.of("role", "application", "password", PASSWORD, "secrets", true)));
         ROLES.forEach((user, role) -> admin.client().api()
                 .tell(ApiCall.put("/users/{user}", user).body(Map.of("role", role, "password", PASSWORD))));
         admin.client().grants().putGroup("reviewers",

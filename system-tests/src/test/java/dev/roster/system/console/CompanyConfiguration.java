@@ -172,7 +172,8 @@ final class CompanyConfiguration {
     }
 
     private static void report(Caller caller, String application, int number, List<Map<String, ?>> items) {
-        caller.put("/config-reports/" + application + "-" + number, Map.of("application", application, "items", items));
+        caller.as("clients").put("/config-reports/" + application + "-" + number,
+                Map.of("application", application, "items", items));
     }
 
     private static Map<String, ?> applied(String item, int version) {

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * An editor who is on call ends outages of the demo's real applications on a phone, under required review and on three
- * members. Each cause is one of 31 changes, a quarter of a second apart.
+ * members. Each cause is one of 31 changes, a quarter of a second apart. With a pause around the cause, it alone is named.
  */
 @Tag("long")
 @Isolated
@@ -47,6 +47,7 @@ class IncidentIT {
     private static final ConditionFactory SOON = await().atMost(Duration.ofMinutes(4)).pollInSameThread()
             .pollInterval(Duration.ofSeconds(1));
     private static final List<String> ITEMS = List.of("orders", "application", "inventory");
+    private static final Duration PAUSE = Duration.ofSeconds(4);
     private static final String FLAGS = "roster.flags.inventory";
 
     @TempDir
@@ -73,9 +74,11 @@ class IncidentIT {
         phone = keep(chromium.window(cluster.followers().getFirst().address(), true));
         phone.signIn("on-call", Company.PASSWORD);
 
-        endOutage("orders", "max-items: 10", "max-items: 0", "after orders.max-items changed from 10 to 0.");
-        endOutage("application", "currency: EUR", "currency: EURO", "after shop.currency changed from EUR to EURO.");
-        endOutage(FLAGS, "Variant\": \"off", "Variant\": \"on", "after new-warehouse changed from “Off");
+        endOutage("orders", "max-items: 10", "max-items: 0", "after orders.max-items changed from 10 to 0.", PAUSE);
+        endOutage("application", "currency: EUR", "currency: EURO", "after shop.currency changed from EUR to EURO.",
+                PAUSE);
+        endOutage(FLAGS, "Variant\": \"off", "Variant\": \"on", "after new-warehouse changed from “Off", PAUSE);
+        endOutage("orders", "max-items: 10", "max-items: 0", "orders.max-items changed from 10 to 0", Duration.ZERO);
         look("application", "/console/ns/production/apps/orders");
         look("activity", "/console/ns/production/apps/orders/activity");
 
@@ -95,7 +98,7 @@ class IncidentIT {
         production = new Caller(cluster.client().retryingFor(Duration.ofMinutes(1)).inNamespace("production"));
         for (String item : ITEMS) {
             production.publish(item, 0,
-                    Files.readString(DEMO.resolve("items/" + item + ".yaml")).strip() + "\nbanner: 0\n",
+                    Files.readString(DEMO.resolve("items/" + item + ".yaml")).strip() + "\n" + item + "-banner: 0\n",
                     "First version");
         }
         production.client().configs().create(FLAGS, new PublishRequest(ConfigFormat.JSON,
@@ -131,19 +134,22 @@ class IncidentIT {
                                 + cluster.addresses().stream().map(URI::toString).collect(Collectors.joining(",")))));
     }
 
-    private void endOutage(String item, String good, String bad, String finding) throws InterruptedException {
+    private void endOutage(String item, String good, String bad, String finding, Duration pause)
+            throws InterruptedException {
         awaitRecovery();
         changeHarmlessly(15);
+        Thread.sleep(pause);
         publish(item, good, bad);
+        Thread.sleep(pause);
         changeHarmlessly(15);
-        SOON.until(() -> orders.output().strip().endsWith("20 of the last 20 orders failed")
+        SOON.until(() -> lastOutcome().endsWith("20 of the last 20 orders failed")
                 && production.get("/overview?application=orders", Overview.class).counts().failingServices() == 1);
-        look("home-" + item, "/console");
+        look("home-" + notes, "/console");
         Locator row = phone.page().locator(".failure").first();
         System.out.println(row.innerText().replaceAll("\\s+", " "));
         assertThat(phone.page().locator(".failure").allInnerTexts())
                 .allSatisfy(text -> assertThat(text).contains("Errors rose from", finding));
-        look("undo-" + item, ConsoleBrowser.link(row, "Undo").getAttribute("href"));
+        look("undo-" + notes, ConsoleBrowser.link(row, "Undo").getAttribute("href"));
 
         phone.open("/console");
         tap(ConsoleBrowser.link(row, "Undo"));
@@ -157,6 +163,10 @@ class IncidentIT {
                 .contains("banner: " + (notes - 2));
     }
 
+    private String lastOutcome() {
+        return orders.output().lines().filter(line -> line.endsWith("orders failed")).reduce("", (_, last) -> last);
+    }
+
     private void tap(Locator target) {
         PlaywrightAssertions.assertThat(target).isInViewport();
         phone.click(target);
@@ -165,7 +175,7 @@ class IncidentIT {
     private void awaitRecovery() {
         SOON.until(() -> production.get("/overview?application=orders", Overview.class).application(),
                 status -> Double.valueOf(0).equals(status.errorPercent()) && status.health().equals("up"));
-        SOON.untilAsserted(() -> assertThat(orders.output().strip()).endsWith(" 0 of the last 20 orders failed"));
+        SOON.untilAsserted(() -> assertThat(lastOutcome()).endsWith(" 0 of the last 20 orders failed"));
     }
 
     private void changeHarmlessly(int count) throws InterruptedException {

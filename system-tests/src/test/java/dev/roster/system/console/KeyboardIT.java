@@ -38,6 +38,24 @@ class KeyboardIT {
     }
 
     @Test
+    void goesFromTheHomePageToTheUndoOfAChange() {
+        keys("g", "b");
+        page.waitForURL("**/console");
+        keys("f");
+        page.keyboard().type("catalog\n");
+        page.waitForURL("**q=catalog");
+        page.waitForLoadState();
+        keys("f");
+        tabTo(ConsoleBrowser.link(page.locator("#applications"), "catalog"));
+        keys("Enter");
+        page.waitForURL("**/apps/catalog");
+        tabTo(page.getByLabel("Undo version 2 of catalog"));
+        keys("Enter");
+        page.waitForURL("**/undo?*");
+        tabTo(console.button("Request review"));
+    }
+
+    @Test
     void goesThroughTheTreeOfKeysAndLeavesATypedValueAlone() {
         console.open(PRODUCTION + "/keys?key=/maintenance-banner");
         page.locator("#content").fill("back at noon");

@@ -19,9 +19,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds the change after which the requests of a service began to fail. Thread-safe; calls no other member. */
 public final class LastChanges {
@@ -31,6 +31,10 @@ public final class LastChanges {
     /** A dependency that began to fail at most this much later may only have reported later. */
     private static final Duration REPORT_DELAY = Duration.ofSeconds(10);
 
+    /** Instances report once a second and take a moment to refresh, so closer changes cannot be told apart. */
+    private static final Duration TOGETHER = Duration.ofSeconds(3);
+
+    private static final int MAX_TOGETHER = 20;
     private static final int MAX_CANDIDATES = 50;
     private static final int MAX_DEPTH = 5;
 
@@ -42,7 +46,7 @@ public final class LastChanges {
     private final InstantSource clock;
 
     /** The outage of a shared item has many findings, on pages that refresh. */
-    private final Cache<Question, Optional<TimelineEntry>> known = Caffeine.newBuilder().maximumSize(1000)
+    private final Cache<Question, List<TimelineEntry>> known = Caffeine.newBuilder().maximumSize(1000)
             .executor(Runnable::run).build();
 
     /** @param period lets a result expire, since the replica may not have had the change yet */
@@ -54,8 +58,8 @@ public final class LastChanges {
         this.requests = requests;
     }
 
-    /** Returns the last change that reached a failing service, or the failing dependency behind it. */
-    public Optional<TimelineEntry> before(Caller caller, FailingService failing) {
+    /** Returns the last change that reached a failing service or the failing dependency behind it, and those that came with it. */
+    public List<TimelineEntry> before(Caller caller, FailingService failing) {
         List<FailingService> chain = new ArrayList<>(List.of(failing));
         for (int i = 0; i < Math.min(chain.size(), MAX_DEPTH); i++) {
             Instant began = chain.get(i).onset().at();
@@ -66,20 +70,24 @@ public final class LastChanges {
                     .filter(one -> Duration.between(one.onset().at(), began).abs().compareTo(REPORT_DELAY) <= 0)
                     .min(Comparator.comparing(one -> one.onset().at())).ifPresent(chain::add);
         }
-        return chain.reversed().stream().flatMap(one -> ofOne(one)
-                .map(found -> one.equals(failing) || found.relation() != Relation.OWN
-                        ? found
-                        : new TimelineEntry(found.position(), found.topic(), found.namespace(), found.name(),
-                                Relation.DEPENDENCY, found.change()))
-                .stream()).findFirst().filter(found -> found.isReadableBy(caller));
+        return chain.reversed().stream()
+                .map(one -> ofOne(one).stream().map(found -> one.equals(failing) ? found : ofDependency(found))
+                        .toList())
+                .filter(found -> !found.isEmpty()).findFirst()
+                .filter(found -> found.stream().allMatch(one -> one.isReadableBy(caller))).orElse(List.of());
     }
 
-    private Optional<TimelineEntry> ofOne(FailingService service) {
+    private static TimelineEntry ofDependency(TimelineEntry entry) {
+        return new TimelineEntry(entry.position(), entry.topic(), entry.namespace(), entry.name(),
+                entry.relation() == Relation.OWN ? Relation.DEPENDENCY : entry.relation(), entry.change());
+    }
+
+    private List<TimelineEntry> ofOne(FailingService service) {
         return known.get(new Question(service.key(), service.onset(), clock.millis() / REPORT_DELAY.toMillis()),
                 _ -> find(service.key(), service.onset()));
     }
 
-    private Optional<TimelineEntry> find(ServiceKey service, Onset onset) {
+    private List<TimelineEntry> find(ServiceKey service, Onset onset) {
         List<Set<ItemKey>> used = requests.uses(service).services().stream()
                 .map(called -> requests.uses(called).items()).toList();
         // A dependency without the starter does not tell which of its items it uses.
@@ -94,7 +102,18 @@ public final class LastChanges {
                                 : hadReached(one, onset)))
                 .toList();
         return reached.stream().filter(one -> one.item().filter(onset.untried()::contains).isPresent()).findFirst()
-                .or(() -> reached.stream().findFirst());
+                .or(() -> reached.stream().findFirst())
+                .map(last -> Stream
+                        .concat(Stream.of(last),
+                                reached.stream().filter(one -> !one.equals(last) && cameWith(one, last)))
+                        .limit(MAX_TOGETHER).toList())
+                .orElse(List.of());
+    }
+
+    /** A first version is left out: its undo deletes the item, which is too much for a guess. */
+    private static boolean cameWith(TimelineEntry entry, TimelineEntry last) {
+        return entry.change() instanceof Change.OfItem one && one.version().version() > 1
+                && Math.abs(entry.position().millis() - last.position().millis()) <= TOGETHER.toMillis();
     }
 
     /** The first instance that failed has told which versions it used. */

@@ -12,6 +12,7 @@ import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.undo.ChangedValues;
 import dev.roster.server.store.Store;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,8 +59,10 @@ public final class VersionEffects {
         }
         return Optional.of(known.get(List.of(before.entry(), after.entry()), _ -> {
             List<ChangedValues.Value> values = ChangedValues.between(before, after);
-            return new VersionEffect(previous, values.size(), values.stream().limit(MAX_VALUES)
-                    .map(one -> new ChangedValue(one.name(), one.before(), one.after())).toList(), null, null);
+            return new VersionEffect(previous, values.size(),
+                    values.stream().sorted(Comparator.comparing(one -> one.before() == null)).limit(MAX_VALUES)
+                            .map(one -> new ChangedValue(one.name(), one.before(), one.after())).toList(),
+                    null, null);
         }));
     }
 

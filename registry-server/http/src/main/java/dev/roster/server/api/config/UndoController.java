@@ -20,6 +20,7 @@ import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
@@ -49,8 +50,7 @@ final class UndoController {
         AuditContext.addToTarget("changeSet", request.changeSet());
         AuditContext.addToTarget("application", request.application());
         AuditContext.addToTarget("at", request.at());
-        AuditContext.addToTarget("item", request.item());
-        AuditContext.addToTarget("version", request.version());
+        AuditContext.addToTarget("versions", request.versions());
         UndoResolution conflicts = request.conflicts();
         UndoOptions options = new UndoOptions(Boolean.TRUE.equals(request.preview()), request.revision(),
                 conflicts == null ? null : UndoOptions.Resolution.valueOf(conflicts.name()),
@@ -71,14 +71,13 @@ final class UndoController {
     private Undone undo(Caller caller, String namespace, UndoRequest request, UndoOptions options) {
         Long changeSet = request.changeSet();
         Instant at = request.at();
-        String item = request.item();
-        Long version = request.version();
-        if (item != null || version != null) {
-            if (item == null || version == null || changeSet != null || at != null || request.application() != null) {
-                throw ProblemException.invalidArgument("item", item,
-                        "item and version together, without changeSet, at and application");
+        Map<String, List<Long>> versions = request.versions();
+        if (versions != null) {
+            if (changeSet != null || at != null || request.application() != null) {
+                throw ProblemException.invalidArgument("versions", versions.size() + " items",
+                        "either versions, changeSet or at");
             }
-            return undos.revert(caller, ConfigController.key(namespace, item), version, options);
+            return undos.revert(caller, new NamespaceName(namespace), versions, options);
         }
         if (changeSet != null && at == null && request.application() == null) {
             return undos.revert(caller, ChangeSetController.key(namespace, changeSet), options);

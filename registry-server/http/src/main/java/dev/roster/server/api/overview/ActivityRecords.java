@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
@@ -65,11 +64,11 @@ final class ActivityRecords {
         }
 
         RequestFailure failure(FailingService service) {
-            Optional<TimelineEntry> last = lastChanges.before(caller, service);
+            List<TimelineEntry> last = lastChanges.before(caller, service);
             return new RequestFailure(service.key().name().value(), service.onset().at(), service.rate().percent(),
-                    service.rate().percentBefore(), last.map(this::entry).orElse(null),
-                    last.filter(entry -> entry.change() instanceof Change.OfItem one
-                            && effects.isUndone(one.item(), one.version().version())).isPresent());
+                    service.rate().percentBefore(), last.stream().map(this::entry).toList(),
+                    !last.isEmpty() && last.stream().allMatch(entry -> entry.change() instanceof Change.OfItem one
+                            && effects.isUndone(one.item(), one.version().version())));
         }
 
         ActivityEntry entry(TimelineEntry entry) {

@@ -32,6 +32,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -47,6 +48,7 @@ import org.jspecify.annotations.Nullable;
 public final class Undos {
 
     private static final int MAX_NAMED = 3;
+    private static final int MAX_VERSIONS = 20;
 
     private final Store store;
     private final ConfigReleases releases;
@@ -74,17 +76,32 @@ public final class Undos {
         });
     }
 
-    /** Reverts what one version has changed, and keeps what later ones did to other properties. */
-    public Undone revert(Caller caller, ItemKey item, long version, UndoOptions options) {
-        return undo(caller, item.namespace(), "Undo version " + version + " of " + item.name(), options,
-                (view, plan) -> {
+    /** Reverts what some versions have changed, and keeps what later ones did to other properties. */
+    public Undone revert(Caller caller, NamespaceName namespace, Map<String, List<Long>> versions,
+            UndoOptions options) {
+        if (versions.values().stream().anyMatch(
+                numbers -> numbers == null || numbers.isEmpty() || numbers.stream().anyMatch(Objects::isNull))) {
+            throw new InvalidArgumentException("versions", null, "a list of version numbers for each item");
+        }
+        int count = versions.values().stream().mapToInt(List::size).sum();
+        InvalidArgumentException.checkRange("versions", count, 1, MAX_VERSIONS);
+        Map.Entry<String, List<Long>> first = versions.entrySet().iterator().next();
+        String title = count > 1
+                ? "Undo " + count + " changes"
+                : "Undo version " + first.getValue().getFirst() + " of " + first.getKey();
+        return undo(caller, namespace, title, options,
+                (view, plan) -> new TreeMap<>(versions).forEach((name, numbers) -> {
+                    ItemKey item = new ItemKey(namespace, new ItemName(name));
                     caller.require(Role.READER, item.place());
-                    if (new ConfigView(view).history(item, version + 1, 1).versions().stream()
-                            .noneMatch(one -> one.version() == version)) {
-                        throw new InvalidArgumentException("version", version, "one in the history of item " + item);
+                    for (long version : numbers) {
+                        if (new ConfigView(view).history(item, version + 1, 1).versions().stream()
+                                .noneMatch(one -> one.version() == version)) {
+                            throw new InvalidArgumentException("versions", version,
+                                    "one in the history of item " + item);
+                        }
                     }
-                    plan.revert(item, List.of(version));
-                });
+                    plan.revert(item, numbers.stream().distinct().sorted(Comparator.reverseOrder()).toList());
+                }));
     }
 
     /**
