@@ -154,8 +154,8 @@ class UndoPageController {
                                     .query("until", own.publishedAt().plusSeconds(5)).query("limit", MAX_NEARBY),
                                     Activity.class)
                             .entries().stream().flatMap(entry -> Stream.ofNullable(entry.change()))
-                            .filter(one -> one.version() instanceof ConfigVersion other
-                                    && other.revision() == own.revision() && !one.name().equals(form.item()))
+                            .filter(one -> one.version() != null
+                                    && one.version().revision() == own.revision() && !one.name().equals(form.item()))
                             .toList();
                     if (!others.isEmpty()) {
                         model.addAttribute("companions", others.stream().limit(MAX_DIFFERENCES)
