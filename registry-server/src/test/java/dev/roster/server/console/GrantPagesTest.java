@@ -233,7 +233,7 @@ class GrantPagesTest extends AdministrationTest {
         putGrants("stock", "user:eve", List.of(new Grant(Role.ADMIN)));
         browser.signIn("eve").open("/console/ns/stock");
         assertThat(browser.click("Administration").select("main a").eachText()).contains("Access",
-                "Application identities");
+                "Service accounts");
         assertThat(browser.open(page.replace("shop", "stock")).select(".problem-status").text()).isNotEqualTo("403");
 
         browser.open(page);
