@@ -21,9 +21,9 @@ enum Area {
     KEYS("k", true), COORDINATION("l", true),
     /** The administration of a namespace. */
     ADMINISTRATION("z", true), RULES("w", true), ACCESS("r", true), APPLICATIONS("p", true),
-    /** That of those who call Roster. */
+    /** The administration of users and tokens. */
     TOKENS("t", false), USERS("u", false), GROUPS("e", false), AUDIT("a", false),
-    /** That of Roster as a whole. */
+    /** The administration of the server. */
     NAMESPACES("n", false), CLUSTER("m", false), PROTOCOLS("f", false), AGENTS("i", false), DATACENTERS("d",
             false), API("x", false),
     /** Without a link in the frame. */

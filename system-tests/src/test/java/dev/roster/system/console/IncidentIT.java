@@ -138,6 +138,7 @@ class IncidentIT {
             throws InterruptedException {
         awaitRecovery();
         changeHarmlessly(15);
+        // Both pauses are input: the server tells changes apart by the real time between them.
         Thread.sleep(pause);
         publish(item, good, bad);
         Thread.sleep(pause);
@@ -190,6 +191,7 @@ class IncidentIT {
         ChangeSet set = production.draft("Update " + item,
                 Map.of(item, current.content().replaceFirst(pattern, replacement)));
         production.act(reviewer.act(production.act(set, "request_review"), "approve"), "publish");
+        // Paces the changes like a pipeline; it waits for no result.
         Thread.sleep(250);
     }
 
