@@ -7,6 +7,7 @@ import dev.roster.server.inventory.ProtocolReads.Reader;
 import dev.roster.server.inventory.ProtocolReads.Version;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.security.ApplicationItems;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CorruptStateException;
@@ -91,6 +92,10 @@ public final class ProtocolReaders {
         return askAll(READERS, request, this::encodeReaders, ProtocolReaders::decodeReaders).thenApply(parts -> {
             Map<Client, Reader> all = new TreeMap<>(ORDER);
             parts.values.forEach(some -> some.forEach(one -> all.merge(one.client(), one, ProtocolReaders::merge)));
+            if (resource.kind() == AccessScope.Kind.ITEMS) {
+                all.keySet().removeIf(one -> !ApplicationItems.showsClient(caller, resource,
+                        one.application().isEmpty() ? null : one.application()));
+            }
             return new Listing(List.copyOf(all.values()), parts.complete, parts.unheard);
         });
     }

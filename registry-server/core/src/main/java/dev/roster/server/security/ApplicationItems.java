@@ -3,10 +3,15 @@ package dev.roster.server.security;
 import dev.roster.routing.RoutingRules;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Lease;
 import dev.roster.server.store.ReadView;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Which configuration items belong to an application. */
 public final class ApplicationItems {
@@ -14,7 +19,33 @@ public final class ApplicationItems {
     public static final String SHARED = "application";
     public static final String FLAG_SET = "roster.flags.";
 
+    /** The start of the registry's keys that exist from a service's first instance until it is retired. */
+    public static final String KNOWN_SERVICES = "registry-known/";
+
     private ApplicationItems() {}
+
+    /** Returns whether a namespace has a service or a service account of a name, which may be any text. */
+    public static boolean isApplication(ReadView view, NamespaceName namespace, String name) {
+        String service = namespace + "/" + name + "!";
+        return Application.exists(view, namespace, name) || view.find(Key.of(KNOWN_SERVICES + service)).isPresent()
+                || !view.read(KeyRange.prefix(Lease.INSTANCE_PREFIX.utf8() + service), 1).keys().isEmpty();
+    }
+
+    /**
+     * Returns whether a reader of an item may see one of its clients. Everyone reads the shared items, so these show
+     * an application only to its own readers, and to the item's editors, who need to know the effect of a change.
+     *
+     * @param application that of the client, null if it is unknown
+     */
+    public static boolean showsClient(Caller caller, AccessScope item, @Nullable String application) {
+        NamespaceName namespace = Objects.requireNonNull(item.namespace());
+        if (!belongs(Objects.requireNonNull(item.name()), SHARED, _ -> false) || caller.may(Role.EDITOR, item)) {
+            return true;
+        }
+        return Stream.of(Kind.ITEMS, Kind.SERVICES).anyMatch(kind -> caller.may(Role.READER, application == null
+                ? AccessScope.every(kind, namespace)
+                : AccessScope.of(kind, namespace, application)));
+    }
 
     /**
      * Returns whether an item has an application's properties, flags or routing rules.

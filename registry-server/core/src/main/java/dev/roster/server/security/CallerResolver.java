@@ -2,6 +2,7 @@ package dev.roster.server.security;
 
 import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.Optional;
 public final class CallerResolver {
     private final InstantSource clock;
     private final UsedTokens used;
-    private final RightsResolver resolver = new RightsResolver();
+    private final RightsResolver resolver;
     private final DecodedRecords<StoredToken> tokens = new DecodedRecords<>(StoredToken::of);
     private final DecodedRecords<StoredUser> users = new DecodedRecords<>(StoredUser::of);
     private final DecodedRecords<StoredApplication> applications = new DecodedRecords<>(StoredApplication::of);
@@ -20,7 +21,8 @@ public final class CallerResolver {
      *
      * @param used notified of each token that is presented
      */
-    public CallerResolver(InstantSource clock, UsedTokens used) {
+    public CallerResolver(Store store, InstantSource clock, UsedTokens used) {
+        this.resolver = new RightsResolver(store);
         this.clock = clock;
         this.used = used;
     }

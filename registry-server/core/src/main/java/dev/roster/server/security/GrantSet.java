@@ -12,10 +12,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +28,7 @@ public final class GrantSet {
 
     /** The role on the profile items of each application that is owned, or on call. */
     private final Map<String, Role> profiles = new HashMap<>();
-    private final Set<String> applications;
+    private final Predicate<String> isApplication;
     private final Map<Kind, Names> kinds = new EnumMap<>(Kind.class);
     private final Map<Grant, KeyRange> onKeys = new LinkedHashMap<>();
     /** Built lazily, since most callers never use keys. */
@@ -75,11 +74,11 @@ public final class GrantSet {
     }
 
     GrantSet(Collection<Grant> grants) {
-        this(grants, Set::of);
+        this(grants, _ -> false);
     }
 
-    /** @param applications gives the names of the namespace's applications, whose items are no profiles of an owned one */
-    GrantSet(Collection<Grant> grants, Supplier<Set<String>> applications) {
+    /** @param isApplication recognizes the namespace's applications, whose items are no profiles of an owned one */
+    GrantSet(Collection<Grant> grants, Predicate<String> isApplication) {
         this.grants = grants.stream().distinct().sorted(ORDER).toList();
         Role onWhole = Role.NONE;
         for (Grant grant : this.grants) {
@@ -102,7 +101,7 @@ public final class GrantSet {
                 }
             });
         }
-        this.applications = profiles.isEmpty() ? Set.of() : applications.get();
+        this.isApplication = isApplication;
     }
 
     /** Returns the grants, sorted by their text. */
@@ -118,7 +117,7 @@ public final class GrantSet {
     /** Returns the grant that puts the holder on call for an item. */
     Optional<Grant> onCall(String item) {
         return grants.stream().filter(grant -> grant.onCallFor().filter(application -> application.isEmpty()
-                || ApplicationItems.belongs(item, application, applications::contains)).isPresent()).findFirst();
+                || ApplicationItems.belongs(item, application, isApplication)).isPresent()).findFirst();
     }
 
     /** Returns a grant that gives a role in a scope; empty if none does. */
@@ -153,7 +152,7 @@ public final class GrantSet {
         if (kind == Kind.ITEMS && name != null) {
             for (Map.Entry<String, Role> owned : profiles.entrySet()) {
                 if (name.startsWith(owned.getKey())
-                        && ApplicationItems.belongs(name, owned.getKey(), applications::contains)) {
+                        && ApplicationItems.belongs(name, owned.getKey(), isApplication)) {
                     role = Names.higher(role, owned.getValue());
                 }
             }

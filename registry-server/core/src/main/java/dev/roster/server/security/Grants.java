@@ -238,7 +238,8 @@ public final class Grants {
             if (entry.key().utf8().endsWith("/" + namespace)) {
                 StoredGrants stored = StoredGrants.of(entry);
                 stored.grants().stream()
-                        .filter(grant -> new GrantSet(List.of(grant), () -> Application.names(view, namespace))
+                        .filter(grant -> new GrantSet(List.of(grant),
+                                other -> ApplicationItems.isApplication(view, namespace, other))
                                 .on(place.kind(), name).includes(needed))
                         .findFirst().ifPresent(grant -> found.add(new Allowed(stored.holder(), grant.toString())));
             }

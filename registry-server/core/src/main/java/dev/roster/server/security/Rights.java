@@ -10,10 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,18 +46,19 @@ public record Rights(Role everywhere, SortedMap<NamespaceName, GrantSet> granted
 
     /** Returns the rights of a global role plus grants. */
     public static Rights of(Role everywhere, Map<NamespaceName, ? extends Collection<Grant>> granted) {
-        return of(everywhere, granted, _ -> Set.of());
+        return of(everywhere, granted, (_, _) -> false);
     }
 
-    /** @param applications gives the names of a namespace's applications */
+    /** @param isApplication recognizes a namespace's applications */
     static Rights of(Role everywhere, Map<NamespaceName, ? extends Collection<Grant>> granted,
-            Function<NamespaceName, Set<String>> applications) {
+            BiPredicate<NamespaceName, String> isApplication) {
         if (granted.isEmpty()) {
             return of(everywhere);
         }
         SortedMap<NamespaceName, GrantSet> sets = new TreeMap<>();
         granted.forEach(
-                (namespace, grants) -> sets.put(namespace, new GrantSet(grants, () -> applications.apply(namespace))));
+                (namespace, grants) -> sets.put(namespace,
+                        new GrantSet(grants, name -> isApplication.test(namespace, name))));
         return new Rights(everywhere, sets, null, Map.of());
     }
 

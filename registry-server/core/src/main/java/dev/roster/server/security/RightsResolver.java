@@ -3,6 +3,7 @@ package dev.roster.server.security;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,12 +24,22 @@ final class RightsResolver {
     /** Cache size; an entry takes a few kilobytes. */
     private static final int MAX_KEPT = 10_000;
 
+    private final Store store;
     private final Map<Question, Known> known = new ConcurrentHashMap<>();
 
     /** The cache key: a grantee, or the groups of an external user. */
     private record Question(Object who, Role everywhere) {}
 
     private record Known(Revision changed, Rights rights) {}
+
+    RightsResolver(Store store) {
+        this.store = store;
+    }
+
+    /** Asked at each check, because services come and go while the rights stay cached. */
+    private boolean isApplication(NamespaceName namespace, String name) {
+        return ApplicationItems.isApplication(store.view(), namespace, name);
+    }
 
     /** Returns what a user may do. */
     Rights of(ReadView view, User user) {
@@ -48,7 +59,7 @@ final class RightsResolver {
                         Role.NONE, new TreeMap<>()));
     }
 
-    private static Rights withGroups(ReadView view, List<Group> groups, Role own,
+    private Rights withGroups(ReadView view, List<Group> groups, Role own,
             Map<NamespaceName, List<Grant>> granted) {
         Role everywhere = own;
         Map<String, UserName> givers = new HashMap<>();
@@ -60,7 +71,7 @@ final class RightsResolver {
             add(view, Grantee.ofGroup(group.name()), granted,
                     (namespace, grant) -> givers.put(Rights.reason(grant, namespace), group.name()));
         }
-        return Rights.of(everywhere, granted, namespace -> Application.names(view, namespace)).by(givers);
+        return Rights.of(everywhere, granted, this::isApplication).by(givers);
     }
 
     /** Returns what an application may do. */
@@ -69,7 +80,7 @@ final class RightsResolver {
             Map<NamespaceName, List<Grant>> granted = new TreeMap<>();
             granted.put(application.name().namespace(), application.ownGrants());
             add(view, Grantee.of(application.name()), granted, (_, _) -> {});
-            return Rights.of(Role.NONE, granted, namespace -> Application.names(view, namespace));
+            return Rights.of(Role.NONE, granted, this::isApplication);
         });
     }
 

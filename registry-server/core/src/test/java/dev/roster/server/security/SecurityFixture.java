@@ -25,7 +25,7 @@ public final class SecurityFixture implements InstantSource {
     final MeterRegistry meters = new SimpleMeterRegistry();
     final UsedTokens used = new UsedTokens(store, this, meters);
     final Tokens tokens = new Tokens(store, random, this);
-    final CallerResolver callers = new CallerResolver(this, used);
+    final CallerResolver callers = new CallerResolver(store, this, used);
     final StoreAuthenticator authenticator = new StoreAuthenticator(store, callers, hasher, new AuditLog(), random,
             this,
             this::advance, 1, () -> true);

@@ -5,11 +5,9 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
-import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.rollout.analysis.RequestHistory;
-import dev.roster.server.security.Application;
 import dev.roster.server.security.ApplicationItems;
 import dev.roster.server.store.ReadView;
 import java.util.HashMap;
@@ -52,8 +50,7 @@ public record ApplicationScope(Map<ItemKey, Relation> items, Map<ServiceKey, Rel
         NamespaceName namespace = application.namespace();
         String name = application.name().value();
         Predicate<ItemKey> own = item -> ApplicationItems.belongs(item.name().value(), name,
-                other -> Application.exists(view, namespace, other)
-                        || new RegistryView(view).hasService(namespace, other));
+                other -> ApplicationItems.isApplication(view, namespace, other));
         ConfigView config = new ConfigView(view);
         return Stream.concat(
                 Stream.of(name, ApplicationItems.FLAG_SET + name, RoutingRules.itemName(name)).filter(ItemName::isValid)

@@ -79,7 +79,7 @@ class CallPipelineTest {
     private final TokenUses uses = new TokenUses(local.store, local.clock);
     private final LoginRequirements logins = new LoginRequirements(local.store);
     private final Quotas quotas = new Quotas(local.store);
-    private final CallerResolver resolver = new CallerResolver(local.clock,
+    private final CallerResolver resolver = new CallerResolver(local.store, local.clock,
             new UsedTokens(local.store, local.clock, meters));
     private final OpenStreams lasting = new OpenStreams(3,
             new StoredReauthorization(local.store, resolver, local.clock), meters);

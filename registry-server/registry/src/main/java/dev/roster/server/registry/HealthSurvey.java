@@ -107,11 +107,6 @@ public final class HealthSurvey {
                 : all.values().stream().sorted(Comparator.comparing(Survey.ALL::position)).toList();
     }
 
-    /** Returns whether the lists have a service of this name. Does no access check. */
-    public boolean hasService(NamespaceName namespace, String name) {
-        return new RegistryView(store.view()).hasService(namespace, name);
-    }
-
     /** Returns all services by name. Does no access check. */
     public List<ServiceHealth> byName(NamespaceName namespace) {
         return survey(namespace).byName();

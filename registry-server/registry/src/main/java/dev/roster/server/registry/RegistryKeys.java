@@ -1,6 +1,7 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.security.ApplicationItems;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.LeaseId;
@@ -13,7 +14,7 @@ final class RegistryKeys {
     private static final String UNHEALTHY = "registry-unhealthy/";
     private static final String DETAILS = "registry-details/";
     private static final String DEFERRED = "registry-deferred/";
-    private static final String KNOWN = "registry-known/";
+    private static final String KNOWN = ApplicationItems.KNOWN_SERVICES;
     private static final String LEASES = "registry-leases/";
     private static final char BEFORE_ID = '!';
 

@@ -36,16 +36,6 @@ public final class RegistryView {
         this(view, false);
     }
 
-    /** Returns whether a service of this name, which may be any text, has a definition or has had instances. */
-    public boolean hasService(NamespaceName namespace, String name) {
-        if (!ServiceName.isValid(name)) {
-            return false;
-        }
-        ServiceKey service = new ServiceKey(namespace, new ServiceName(name));
-        return view.find(RegistryKeys.known(service)).isPresent()
-                || !view.read(RegistryChanges.range(service), 1).keys().isEmpty();
-    }
-
     private RegistryView(ReadView view, boolean withUnhealthy) {
         this.view = view;
         this.withUnhealthy = withUnhealthy;

@@ -136,6 +136,34 @@ class StoppingApiTest extends NamespaceTest {
     }
 
     @Test
+    void anOwnerLosesTheItemsOfAServiceThatLooksLikeAProfileOnceItRegisters() {
+        admin().publish("orders-api", "yaml", "a: 1\n");
+        User team = user("team", "none", false, "{'role': 'editor', 'kind': 'owner', 'name': 'orders'}");
+        team.read("/configs/orders-api");
+
+        admin().ok("PUT", "/services/orders-api/instances/1", "{'host': '127.0.0.1', 'port': 1}");
+
+        assertThat(team.status("GET", "/configs/orders-api", "")).isEqualTo(403);
+        assertThat(team.read("/configs").toString()).doesNotContain("orders-api");
+    }
+
+    @Test
+    void aSharedItemNamesOnlyTheClientsOfApplicationsThatTheCallerReads() {
+        admin().publish("application", "yaml", "a: 1\n");
+        for (String application : List.of("billing", "orders")) {
+            admin().ok("PUT", "/config-reports/" + application + "-1", "{'application': '" + application
+                    + "', 'items': [{'name': 'application', 'fetchedVersion': 1, 'errors': [{'message': 'no'}]}]}");
+        }
+        User team = user("team", "none", false, "{'role': 'editor', 'kind': 'owner', 'name': 'orders'}");
+
+        for (String path : List.of("/configs/application/clients", "/configs/application/adoption",
+                "/config-adoption", "/overview")) {
+            assertThat(team.read(path).toString()).as(path).contains("orders-1").doesNotContain("billing");
+            assertThat(admin().read(path).toString()).as(path).contains("billing-1");
+        }
+    }
+
+    @Test
     void existingGrantsDoNotWiden() {
         admin().publish(FLAGS, "json", flags("ENABLED", "ENABLED"));
 

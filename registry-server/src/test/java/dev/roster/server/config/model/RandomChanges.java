@@ -317,7 +317,7 @@ final class RandomChanges {
         Instant time = center.local.clock.instant().minusSeconds(random.nextInt(2_000));
         String application = random.nextBoolean() ? "orders" : null;
         undo(user, item.namespace(),
-                options -> center.undos.restore(user, item.namespace(), application, time, _ -> false, options));
+                options -> center.undos.restore(user, item.namespace(), application, time, options));
     }
 
     private void undo(Caller user, NamespaceName namespace, Function<UndoOptions, Undone> undo) {

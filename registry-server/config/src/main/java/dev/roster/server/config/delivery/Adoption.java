@@ -2,6 +2,8 @@ package dev.roster.server.config.delivery;
 
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
+import dev.roster.server.security.ApplicationItems;
+import dev.roster.server.security.Caller;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +90,10 @@ public record Adoption(long revision, ItemKey item, long version, int clients, i
         /** Creates a client that names no registered instance. */
         public Client(ClientName client, @Nullable String application, ItemReport report, Instant reportedAt) {
             this(client, application, report, reportedAt, null, null);
+        }
+
+        boolean isShownTo(Caller caller, ItemKey item) {
+            return ApplicationItems.showsClient(caller, item.place(), application == null ? service : application);
         }
 
         /** Returns the name that people know it by: its registry id if it reports one. */

@@ -232,7 +232,8 @@ public final class DeliveryReports {
                 .orElse(Count.none(current.entry().version()));
         return new Adoption(current.entry().revision(), item, count.version(), summary.clients(), count.fetched(),
                 count.applied(), count.failed(), summary.versions(), summary.named().stream()
-                        .filter(one -> one.report().isBehind(count.version())).limit(MAX_PENDING).toList());
+                        .filter(one -> one.report().isBehind(count.version()) && one.isShownTo(caller, item))
+                        .limit(MAX_PENDING).toList());
     }
 
     /** Returns the application counts for any version of an item. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param clients how many applications subscribe to it
  * @param well how many of them have applied the current or the gray version
  * @param failed how many report errors
- * @param example one that reports errors, null if none does
+ * @param example one that reports errors, null if the caller sees none
  * @param states the states of those that use the current or the gray version without errors
  * @param stateExample the most urgent of them that reports a property that is not in effect, null if none is known
  */

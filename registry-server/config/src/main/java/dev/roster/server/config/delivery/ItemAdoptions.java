@@ -32,6 +32,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +64,7 @@ public final class ItemAdoptions {
         ReadView stored = store.view();
         ConfigView view = new ConfigView(stored);
         ItemPage items = view.items(namespace, "", null, item -> caller.may(Role.READER, item.place()), MAX_ITEMS);
-        List<ItemAdoption> found = adoptions(stored, namespace, items).filter(query::matches).toList();
+        List<ItemAdoption> found = adoptions(caller, stored, namespace, items).filter(query::matches).toList();
         Map<Status, Integer> counts = new EnumMap<>(Status.class);
         found.forEach(one -> counts.merge(one.status(), 1, Integer::sum));
         List<ItemAdoption> page = found.stream()
@@ -75,7 +76,7 @@ public final class ItemAdoptions {
     /** Returns the items that the caller may read, by name and at most {@value #MAX_ITEMS}. */
     public List<ItemAdoption> all(Caller caller, NamespaceName namespace) {
         ReadView stored = store.view();
-        return adoptions(stored, namespace,
+        return adoptions(caller, stored, namespace,
                 new ConfigView(stored).items(namespace, "", null, item -> caller.may(Role.READER, item.place()),
                         MAX_ITEMS))
                 .toList();
@@ -100,7 +101,7 @@ public final class ItemAdoptions {
                     .flatMap(item -> view.findLast(item).filter(last -> last.action() != ReleaseEntry.Action.DELETED)
                             .map(current -> new ItemPage.Entry(item, current)).stream())
                     .toList();
-            reported.put(namespace, adoptions(stored, namespace, items, followers).toList());
+            reported.put(namespace, adoptions(caller, stored, namespace, items, followers).toList());
         }
         return reported;
     }
@@ -113,14 +114,15 @@ public final class ItemAdoptions {
                 : view.itemKeys(namespace, null, item -> caller.may(Role.READER, item.place()), MAX_ITEMS).size();
     }
 
-    private Stream<ItemAdoption> adoptions(ReadView stored, NamespaceName namespace, ItemPage items) {
-        return adoptions(stored, namespace, items.items(), reports.followers(namespace));
+    private Stream<ItemAdoption> adoptions(Caller caller, ReadView stored, NamespaceName namespace, ItemPage items) {
+        return adoptions(caller, stored, namespace, items.items(), reports.followers(namespace));
     }
 
-    private Stream<ItemAdoption> adoptions(ReadView stored, NamespaceName namespace, List<ItemPage.Entry> items,
+    private Stream<ItemAdoption> adoptions(Caller caller, ReadView stored, NamespaceName namespace,
+            List<ItemPage.Entry> items,
             List<ConfigSubscriber> followers) {
         ConfigView view = new ConfigView(stored);
-        Map<ItemName, Tally> tallies = tallies(stored, namespace, items, followers);
+        Map<ItemName, Tally> tallies = tallies(caller, stored, namespace, items, followers);
         return items.stream().map(one -> {
             Tally tally = Objects.requireNonNull(tallies.get(one.item().name()));
             return new ItemAdoption(one.item(), one.current(), ItemNotes.read(stored, one.item()),
@@ -141,11 +143,13 @@ public final class ItemAdoptions {
                 .limit(MAX_LABELS).toList();
     }
 
-    private Map<ItemName, Tally> tallies(ReadView view, NamespaceName namespace, List<ItemPage.Entry> items,
+    private Map<ItemName, Tally> tallies(Caller caller, ReadView view, NamespaceName namespace,
+            List<ItemPage.Entry> items,
             List<ConfigSubscriber> followers) {
         Map<ItemName, Tally> tallies = new HashMap<>();
         items.forEach(one -> tallies.put(one.item().name(),
-                new Tally(one.current().version(), new ConfigView(view).grayVersion(one.item()))));
+                new Tally(one.current().version(), new ConfigView(view).grayVersion(one.item()),
+                        client -> client.isShownTo(caller, one.item()))));
         followers.forEach(follower -> {
             Tally tally = tallies.get(follower.report().item());
             if (tally != null) {
@@ -175,6 +179,7 @@ public final class ItemAdoptions {
     private static final class Tally {
         private final long current;
         private final long gray;
+        private final Predicate<Client> shown;
         private int clients;
         private int well;
         private int failed;
@@ -182,7 +187,8 @@ public final class ItemAdoptions {
         private StateCounts states = StateCounts.NONE;
         private @Nullable Client stateExample;
 
-        Tally(long current, OptionalLong gray) {
+        Tally(long current, OptionalLong gray, Predicate<Client> shown) {
+            this.shown = shown;
             this.current = current;
             this.gray = gray.orElse(current);
         }
@@ -217,6 +223,9 @@ public final class ItemAdoptions {
 
         private void consider(Client client) {
             ItemReport report = client.report();
+            if (!shown.test(client)) {
+                return;
+            }
             if (!report.errors().isEmpty()) {
                 example = first(example, client);
             } else if (isLive(report.applied()) && StateCounts.of(report).notInEffect() > 0) {

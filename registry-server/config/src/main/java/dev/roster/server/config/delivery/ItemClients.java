@@ -63,7 +63,7 @@ public final class ItemClients {
         String text = contains.strip().toLowerCase(Locale.ROOT);
         List<Client> found = all.values().stream()
                 .filter(one -> version == null || one.report().applied() == version)
-                .filter(one -> has(one, text))
+                .filter(one -> has(one, text) && one.isShownTo(caller, item))
                 .sorted(DeliverySummary.ORDER).toList();
         int clients = own.size() + others.stream().mapToInt(DeliverySummary::clients).sum();
         List<Client> named = found.stream().limit(limit).toList();

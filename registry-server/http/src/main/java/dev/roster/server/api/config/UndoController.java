@@ -10,7 +10,6 @@ import dev.roster.server.config.undo.UndoOptions;
 import dev.roster.server.config.undo.Undone;
 import dev.roster.server.config.undo.Undos;
 import dev.roster.server.problem.ProblemException;
-import dev.roster.server.registry.HealthSurvey;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -34,10 +33,8 @@ final class UndoController {
 
     private final Undos undos;
     private final Previews previews;
-    private final HealthSurvey survey;
 
-    UndoController(Undos undos, Previews previews, HealthSurvey survey) {
-        this.survey = survey;
+    UndoController(Undos undos, Previews previews) {
         this.undos = undos;
         this.previews = previews;
     }
@@ -87,7 +84,7 @@ final class UndoController {
                     "either changeSet, or a time such as 2026-01-31T14:05:00Z in at, with or without application");
         }
         NamespaceName where = new NamespaceName(namespace);
-        return undos.restore(caller, where, request.application(), at, name -> survey.hasService(where, name), options);
+        return undos.restore(caller, where, request.application(), at, options);
     }
 
     private static List<UndoNote> notes(List<Undone.Note> notes) {

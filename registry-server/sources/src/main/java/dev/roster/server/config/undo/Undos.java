@@ -20,7 +20,6 @@ import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
-import dev.roster.server.security.Application;
 import dev.roster.server.security.ApplicationItems;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -138,10 +137,9 @@ public final class Undos {
      * Restores items to a time. Those that were created since are deleted.
      *
      * @param application the one whose items, flags and routing rules are restored; null for the whole namespace
-     * @param isService tells the items of {@code orders-api} from a profile of {@code orders}
      */
     public Undone restore(Caller caller, NamespaceName namespace, @Nullable String application, Instant time,
-            Predicate<String> isService, UndoOptions options) {
+            UndoOptions options) {
         if (time.isAfter(clock.instant())) {
             throw new InvalidArgumentException("at", time, "a time in the past; it is now " + clock.instant());
         }
@@ -154,7 +152,7 @@ public final class Undos {
         return undo(caller, namespace, title, options, (view, plan) -> {
             Predicate<ItemKey> wanted = item -> application == null
                     || ApplicationItems.belongs(item.name().value(), application,
-                            isService.or(name -> Application.exists(view, namespace, name)));
+                            name -> ApplicationItems.isApplication(view, namespace, name));
             ConfigView items = new ConfigView(view);
             List<ItemKey> all = Stream.concat(items.itemKeys(namespace, null, wanted, Integer.MAX_VALUE).stream(),
                     items.deletedItems(namespace, "", null, wanted, Integer.MAX_VALUE - 1).items().stream()
