@@ -39,6 +39,7 @@
         <module>roster-bom</module>
         <module>registry-api</module>
         <module>registry-client</module>
+        <module>registry-cli</module>
         <module>admin-ui</module>
         <module>registry-server/parent</module>
         <module>registry-server/store</module>
@@ -127,6 +128,7 @@
         <openfeature.version>1.22.0</openfeature.version>
         <pcollections.version>5.0.0</pcollections.version>
         <opentelemetry-proto.version>1.11.0-alpha</opentelemetry-proto.version>
+        <java-diff-utils.version>4.18</java-diff-utils.version>
         <picocli.version>4.7.7</picocli.version>
         <playwright.version>1.62.0</playwright.version>
         <!-- Not newer than the protobuf-java that Boot manages. -->
@@ -273,6 +275,11 @@
             <dependency>
                 <groupId>dev.roster</groupId>
                 <artifactId>registry-test</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-cli</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -459,6 +466,11 @@
             </dependency>
 
             <!-- The commands of the server's jar -->
+            <dependency>
+                <groupId>io.github.java-diff-utils</groupId>
+                <artifactId>java-diff-utils</artifactId>
+                <version>${java-diff-utils.version}</version>
+            </dependency>
             <dependency>
                 <groupId>info.picocli</groupId>
                 <artifactId>picocli</artifactId>

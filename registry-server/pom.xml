@@ -95,6 +95,10 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>registry-cli</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>admin-ui</artifactId>
         </dependency>
         <dependency>

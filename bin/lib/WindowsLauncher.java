@@ -21,7 +21,7 @@ record WindowsLauncher(Path root) {
             'bin\\roster COMMAND --help' lists the options of the others. The data is in the clone's folder 'data', or in ROSTER_DATA.
             The remaining commands of bin/roster need a Unix shell, such as that of WSL.
             """;
-    private static final List<String> SOURCES = List.of("pom.xml", "registry-api", "registry-client", "admin-ui", "registry-server");
+    private static final List<String> SOURCES = List.of("pom.xml", "registry-api", "registry-client", "registry-cli", "admin-ui", "registry-server");
 
     /** The same defaults as in commands.sh. */
     private static final Set<String> WITH_DATA = Set.of("start", "restore", "force-new-cluster", "admin-password", "doctor");

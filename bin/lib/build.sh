@@ -1,7 +1,7 @@
 # shellcheck shell=sh
 # Builds what is to be run, when it has to be. Read by bin/roster.
 
-server_sources='pom.xml registry-api registry-client admin-ui registry-server'
+server_sources='pom.xml registry-api registry-client registry-cli admin-ui registry-server'
 sample_sources="$server_sources registry-client-starter registry-test config-samples"
 
 # lock_build: waits until no other launcher builds in this clone. The kernel holds the lock on descriptor 9, so it ends with

@@ -1,7 +1,5 @@
 package dev.roster.server;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
-
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -17,7 +15,7 @@ final class ServerClasses {
             .withImportOption(location -> !location.contains("-tests.jar")).importPackages(ROOT);
 
     /** What any package may use. */
-    private static final List<String> PLATFORM = List.of("java..", "javax.crypto..", "org.jspecify..", "org.slf4j..",
+    private static final List<String> PLATFORM = List.of("java..", "javax.crypto..", "org.jspecify..", "org.slf4j..", "dev.roster.internal",
             in("platform"), in("file"));
 
     private ServerClasses() {}

@@ -11,6 +11,7 @@ import dev.roster.console.editor.FormTarget;
 import dev.roster.console.editor.Steps;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.session.Rights;
+import dev.roster.internal.routing.RoutingDocument;
 import dev.roster.routing.RoutingRule;
 import dev.roster.routing.RoutingRules;
 import java.util.List;

@@ -10,6 +10,7 @@ import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Flash;
 import dev.roster.console.services.Services;
 import dev.roster.console.session.Rights;
+import dev.roster.internal.routing.RoutingDocument;
 import dev.roster.routing.InstanceLabels;
 import dev.roster.routing.InvalidRulesException;
 import dev.roster.routing.KnownVersions;

@@ -3,6 +3,7 @@ package dev.roster.console.routing;
 import dev.roster.console.editor.FormTarget;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.session.Rights;
+import dev.roster.internal.routing.RoutingDocument;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;

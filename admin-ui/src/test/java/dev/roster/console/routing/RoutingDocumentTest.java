@@ -3,6 +3,7 @@ package dev.roster.console.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.config.ConfigFormat;
+import dev.roster.internal.routing.RoutingDocument;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,5 +1,6 @@
 package dev.roster.server.boot;
 
+import dev.roster.cli.command.Terminal;
 import dev.roster.server.cli.OperatorCommand;
 import dev.roster.server.lifecycle.AsyncLog;
 import dev.roster.server.lifecycle.CarrierWatchdog;
@@ -38,7 +39,7 @@ public class RosterServer {
         if (OperatorCommand.isNamedBy(args)) {
             // Commands print their own output, so the Raft engine's log is suppressed.
             LoggingSystem.get(RosterServer.class.getClassLoader()).beforeInitialize();
-            System.exit(new OperatorCommand(System.out, System.err, ProtectedMode::check).run(args));
+            System.exit(new OperatorCommand(Terminal.system(), ProtectedMode::check).run(args));
         }
         CarrierWatchdog.start();
         if (AgentProgram.isNamedBy(args)) {

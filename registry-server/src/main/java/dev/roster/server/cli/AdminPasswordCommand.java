@@ -1,6 +1,6 @@
 package dev.roster.server.cli;
 
-import dev.roster.server.cli.OperatorCommand.Refused;
+import dev.roster.cli.command.Refused;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,8 @@
 package dev.roster.server.cli;
 
 import dev.roster.api.security.AuditVerification;
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.connection.ServerConnection;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.security.audit.AuditBackup;
 import dev.roster.server.security.audit.AuditTrail.AuditVerdict;
@@ -26,11 +28,11 @@ final class AuditCommand {
     @Command(name = "verify", description = "Checks whether the audit log of a running server, or of a backup, is intact.", footer = EXAMPLE)
     String verify(
             @Parameters(arity = "0..1", paramLabel = "FILE", description = "A backup, to be read without a server.") @Nullable Path file)
-            throws IOException, OperatorCommand.Refused {
+            throws IOException, Refused {
         return file == null ? online() : offline(file);
     }
 
-    private String online() throws IOException, OperatorCommand.Refused {
+    private String online() throws IOException, Refused {
         try (InputStream answer = server.get("/api/v1/audit/verification")) {
             AuditVerification found = JSON.readValue(answer.readAllBytes(), AuditVerification.class);
             return say(found.first(), found.last(), found.verified(), found.head(), found.pending(), found.badEntry(),
@@ -38,9 +40,9 @@ final class AuditCommand {
         }
     }
 
-    private static String offline(Path file) throws IOException, OperatorCommand.Refused {
+    private static String offline(Path file) throws IOException, Refused {
         if (!Files.isRegularFile(file)) {
-            throw new OperatorCommand.Refused("There is no file " + file + ".");
+            throw new Refused("There is no file " + file + ".");
         }
         // Verify the file first: a corrupt backup proves nothing.
         BackupFile.check(file);
@@ -51,9 +53,9 @@ final class AuditCommand {
     }
 
     private static String say(long first, long last, long verified, String head, long pending, @Nullable Long bad,
-            @Nullable String problem) throws OperatorCommand.Refused {
+            @Nullable String problem) throws Refused {
         if (bad != null) {
-            throw new OperatorCommand.Refused(
+            throw new Refused(
                     "The audit log fails verification at entry %d: %s. %d entries are valid, from %d.".formatted(bad,
                             problem, verified, first));
         }

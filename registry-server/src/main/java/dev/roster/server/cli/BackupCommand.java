@@ -1,10 +1,11 @@
 package dev.roster.server.cli;
 
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.connection.ServerConnection;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.file.AtomicFile;
 import dev.roster.server.settings.DataDirectory;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,13 +33,13 @@ final class BackupCommand implements Callable<String> {
     private boolean overwrite;
 
     @Override
-    public String call() throws IOException, OperatorCommand.Refused {
+    public String call() throws IOException, Refused {
         if (Files.exists(file) && !overwrite) {
-            throw new OperatorCommand.Refused(
+            throw new Refused(
                     file + " already exists. Give another name, or --overwrite=true to replace it.");
         }
         if (directory != null && server.hasAddress()) {
-            throw new OperatorCommand.Refused(
+            throw new Refused(
                     "--url is for a server that runs, --roster.data-dir for one that does not. Give one of them.");
         }
         Path target = file.toAbsolutePath().normalize();
@@ -62,10 +63,9 @@ final class BackupCommand implements Callable<String> {
         }
     }
 
-    private void fetch(Path file) throws IOException, OperatorCommand.Refused {
-        try (InputStream body = server.get("/api/v1/cluster/backup");
-                OutputStream output = Files.newOutputStream(file)) {
-            body.transferTo(output);
+    private void fetch(Path file) throws IOException, Refused {
+        try (OutputStream output = Files.newOutputStream(file)) {
+            server.download("/api/v1/cluster/backup", output);
         }
     }
 }

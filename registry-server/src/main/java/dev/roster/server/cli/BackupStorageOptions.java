@@ -1,5 +1,6 @@
 package dev.roster.server.cli;
 
+import dev.roster.cli.command.Refused;
 import dev.roster.server.backup.schedule.Archive;
 import dev.roster.server.backup.schedule.Disk;
 import dev.roster.server.backup.schedule.StagingDirectory;
@@ -36,9 +37,9 @@ final class BackupStorageOptions {
      *
      * @param option the option that names the location
      */
-    Archive open(String option, @Nullable String place, StagingDirectory bench) throws OperatorCommand.Refused {
+    Archive open(String option, @Nullable String place, StagingDirectory bench) throws Refused {
         if (place == null || place.isBlank()) {
-            throw new OperatorCommand.Refused(
+            throw new Refused(
                     "Specify the backup location: " + option + "=FOLDER or " + option + "=s3://bucket/prefix.");
         }
         try {
@@ -48,7 +49,7 @@ final class BackupStorageOptions {
             return new Archive(new BackupPlace(s3, System.getenv(), name -> name.equals("to") ? option : "--s3-" + name)
                     .open(place, Disk.UNGUARDED, InstantSource.system()), bench);
         } catch (IllegalArgumentException e) {
-            throw new OperatorCommand.Refused(Archive.explain(e));
+            throw new Refused(Archive.explain(e));
         }
     }
 }

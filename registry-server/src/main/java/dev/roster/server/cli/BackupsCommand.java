@@ -1,5 +1,7 @@
 package dev.roster.server.cli;
 
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.connection.ServerConnection;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.backup.BackupFile.UnusableBackupException;
 import dev.roster.server.backup.schedule.Archive;
@@ -11,7 +13,6 @@ import dev.roster.server.backup.schedule.Retention;
 import dev.roster.server.backup.schedule.StagingDirectory;
 import dev.roster.server.backup.schedule.StagingDirectory.Draft;
 import dev.roster.server.backup.schedule.TakenBackup;
-import dev.roster.server.cli.OperatorCommand.Refused;
 import dev.roster.server.file.AtomicFile;
 import dev.roster.server.store.state.ScratchStore;
 import java.io.IOException;
@@ -59,9 +60,8 @@ final class BackupsCommand {
         Archive archive = storage.open("--to", to, bench);
         try (Draft draft = bench.draft(0)) {
             UUID cluster = clusterOf(server);
-            try (InputStream body = server.get("/api/v1/cluster/backup");
-                    OutputStream output = Files.newOutputStream(draft.path())) {
-                body.transferTo(output);
+            try (OutputStream output = Files.newOutputStream(draft.path())) {
+                server.download("/api/v1/cluster/backup", output);
             }
             Archive.Added added = archive
                     .add(TakenBackup.of(BackupFile.check(draft.path(), "What the server has sent"), cluster),

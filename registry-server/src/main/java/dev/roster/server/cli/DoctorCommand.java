@@ -1,5 +1,7 @@
 package dev.roster.server.cli;
 
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.connection.TrustedCertificates;
 import dev.roster.server.doctor.Doctor;
 import dev.roster.server.doctor.Machine;
 import dev.roster.server.doctor.MemberAccess;
@@ -94,7 +96,7 @@ final class DoctorCommand implements Callable<String>, IExitCodeGenerator {
     }
 
     @Override
-    public String call() throws IOException, OperatorCommand.Refused {
+    public String call() throws IOException, Refused {
         MemberAccess access = access();
         Report report = new Doctor(Machine.present(), InstantSource.system(), System::nanoTime, random, startCheck)
                 .examine(new StandardEnvironment(), settings, access);
@@ -112,12 +114,12 @@ final class DoctorCommand implements Callable<String>, IExitCodeGenerator {
     }
 
     /** Never tries a default password: an outdated one would count as a failed login. */
-    private @Nullable MemberAccess access() throws IOException, OperatorCommand.Refused {
+    private @Nullable MemberAccess access() throws IOException, Refused {
         List<URI> members = new ArrayList<>();
         for (String url : urls) {
             if (!url.matches("https?://([A-Za-z0-9.-]+|\\[[0-9a-fA-F:]+])(:[0-9]{1,5})?(/[\\w.~-]+)*/?")
                     || URI.create(url).getHost() == null) {
-                throw new OperatorCommand.Refused("--url has '" + url.replaceFirst("//.*@", "//…@")
+                throw new Refused("--url has '" + url.replaceFirst("//.*@", "//…@")
                         + "', expected scheme, host and port, such as https://roster-a.example.org:7400.");
             }
             members.add(URI.create(url.replaceFirst("/$", "")));
@@ -125,24 +127,24 @@ final class DoctorCommand implements Callable<String>, IExitCodeGenerator {
         if (tokenFile != null) {
             String token = secret(tokenFile);
             if (!token.matches("[!-~]+")) {
-                throw new OperatorCommand.Refused("The first line of " + tokenFile + " is not a token.");
+                throw new Refused("The first line of " + tokenFile + " is not a token.");
             }
-            return new MemberAccess(ServerConnection.client(caFile), members, "Bearer " + token);
+            return new MemberAccess(TrustedCertificates.httpClient(caFile), members, "Bearer " + token);
         }
         if (passwordFile != null) {
-            return new MemberAccess(ServerConnection.client(caFile), members, "Basic " + Base64.getEncoder()
+            return new MemberAccess(TrustedCertificates.httpClient(caFile), members, "Basic " + Base64.getEncoder()
                     .encodeToString((user + ":" + secret(passwordFile)).getBytes(StandardCharsets.UTF_8)));
         }
         if (!members.isEmpty()) {
-            throw new OperatorCommand.Refused(
+            throw new Refused(
                     "--url needs credentials of a reader: --user=… with --password-file=…, or --token-file=….");
         }
         return null;
     }
 
-    private static String secret(Path file) throws IOException, OperatorCommand.Refused {
+    private static String secret(Path file) throws IOException, Refused {
         if (!Files.isRegularFile(file)) {
-            throw new OperatorCommand.Refused("There is no file " + file + ". Name one with a password or a token.");
+            throw new Refused("There is no file " + file + ". Name one with a password or a token.");
         }
         return Files.readString(file).strip().lines().findFirst().orElse("");
     }

@@ -1,5 +1,6 @@
 package dev.roster.server.cli;
 
+import dev.roster.cli.command.Refused;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.backup.Restoration;
@@ -67,7 +68,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
     }
 
     @Override
-    public String call() throws IOException, OperatorCommand.Refused {
+    public String call() throws IOException, Refused {
         try (DataDirectory data = StoppedMember.open(configured.path)) {
             Path built = data.path().resolve(BUILT);
             if (isUnfinished(data.path())) {
@@ -75,7 +76,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
                 return "The interrupted run is complete. " + next("this member");
             }
             if (Files.exists(data.path().resolve(KEPT))) {
-                throw new OperatorCommand.Refused("There is " + data.path().resolve(KEPT)
+                throw new Refused("There is " + data.path().resolve(KEPT)
                         + " from an earlier time already. Nothing was changed. Move it away first.");
             }
             Path file = data.scratch("survivor").resolve("all.backup");
@@ -83,7 +84,7 @@ public final class ForceNewClusterCommand implements Callable<String> {
             BackupFile backup = BackupFile.check(file);
             String found = describe(data.path(), origin, backup);
             if (!CONFIRMATION.equals(confirmation)) {
-                throw new OperatorCommand.Refused(found + "\nNothing was changed. If " + origin.member()
+                throw new Refused(found + "\nNothing was changed. If " + origin.member()
                         + " has the newest surviving data, run again with --confirm=" + CONFIRMATION);
             }
             FileSystemUtils.deleteRecursively(built);
@@ -120,14 +121,14 @@ public final class ForceNewClusterCommand implements Callable<String> {
     }
 
     private static void build(Path built, LoneMember.Origin origin, BackupFile backup, Path scratch)
-            throws IOException, OperatorCommand.Refused {
+            throws IOException, Refused {
         try (LoneMember founder = LoneMember.begin(built, origin)) {
             new Restoration(new ReplicatedStore(founder.replicator(), Runnable::run), scratch,
                     () -> AtomixReplicator.MAX_STATE_BYTES, InstantSource.system()).restore(backup, true);
             founder.takeSnapshot();
         } catch (MemberStartException | StoreException | UncheckedIOException e) {
             FileSystemUtils.deleteRecursively(built);
-            throw new OperatorCommand.Refused("The new cluster could not be created: " + e.getMessage()
+            throw new Refused("The new cluster could not be created: " + e.getMessage()
                     + ". The old state is in its place. Check that the disk has room for three times the state.");
         }
     }

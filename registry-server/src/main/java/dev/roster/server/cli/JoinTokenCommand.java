@@ -1,5 +1,6 @@
 package dev.roster.server.cli;
 
+import dev.roster.cli.command.Refused;
 import dev.roster.server.trust.ClusterAuthority;
 import dev.roster.server.trust.JoinToken;
 import dev.roster.server.trust.JoinTokenFile;
@@ -26,12 +27,12 @@ final class JoinTokenCommand implements Callable<String> {
 
     /** Never prints the token. */
     @Override
-    public String call() throws IOException, OperatorCommand.Refused {
+    public String call() throws IOException, Refused {
         JoinToken token = JoinToken.random(random);
         try {
             JoinTokenFile.write(file, token);
         } catch (FileAlreadyExistsException e) {
-            throw new OperatorCommand.Refused(
+            throw new Refused(
                     file + " already exists, and was not changed: members that use it would reject a member that"
                             + " has another token. Give another name, or remove it first.");
         }

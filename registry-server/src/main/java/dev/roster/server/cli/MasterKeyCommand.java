@@ -1,5 +1,6 @@
 package dev.roster.server.cli;
 
+import dev.roster.cli.command.Refused;
 import dev.roster.server.file.OwnerOnly;
 import dev.roster.server.trust.MasterKeys;
 import java.io.IOException;
@@ -29,12 +30,12 @@ final class MasterKeyCommand implements Callable<String> {
 
     /** Never prints the key. */
     @Override
-    public String call() throws IOException, OperatorCommand.Refused {
+    public String call() throws IOException, Refused {
         String key = MasterKeys.random(random);
         try {
             Files.createFile(file, OwnerOnly.file());
         } catch (FileAlreadyExistsException e) {
-            throw new OperatorCommand.Refused(
+            throw new Refused(
                     file + " already exists, and was not changed: without the key in it nobody"
                             + " can read the secrets that it protects. Give another name.");
         }

@@ -1,12 +1,13 @@
 package dev.roster.server.cli;
 
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.connection.TrustedCertificates;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
 import dev.roster.client.RosterClientBuilder;
 import dev.roster.client.RosterException;
 import dev.roster.client.TokenFile;
 import dev.roster.client.WatchStatus;
-import dev.roster.server.cli.OperatorCommand.Refused;
 import dev.roster.server.render.FileReport;
 import dev.roster.server.render.InvalidDefinitionException;
 import dev.roster.server.render.Renderer;
@@ -158,7 +159,7 @@ final class RenderCommand implements Callable<String> {
             RosterClientBuilder builder = RosterClient.builder().namespace(namespace).subscriber(subscriber())
                     .addresses(urls == null ? List.of(URI.create("http://127.0.0.1:7400")) : urls);
             if (caFile != null) {
-                builder.httpClient(ServerConnection.client(caFile));
+                builder.httpClient(TrustedCertificates.httpClient(caFile));
             }
             return (tokenFile == null
                     ? builder.credentials(

@@ -1,5 +1,6 @@
 package dev.roster.server.cli;
 
+import dev.roster.cli.command.Refused;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.BackupFile;
 import dev.roster.server.backup.RestoreSeed;
@@ -35,9 +36,9 @@ final class RestoreCommand implements Callable<String> {
     private final DataDirectoryOption configured = new DataDirectoryOption();
 
     @Override
-    public String call() throws IOException, OperatorCommand.Refused {
+    public String call() throws IOException, Refused {
         if (!Files.isRegularFile(file)) {
-            throw new OperatorCommand.Refused("There is no file " + file + ".");
+            throw new Refused("There is no file " + file + ".");
         }
         BackupFile backup = BackupFile.check(file);
         try (DataDirectory data = DataDirectory.open(configured.path)) {
@@ -55,16 +56,16 @@ final class RestoreCommand implements Callable<String> {
                             backup.contents().header().revision().value(), backup.contents().header().time(),
                             backup.contents().keys());
         } catch (StartRefusedException e) {
-            throw new OperatorCommand.Refused(e.getMessage() + " " + e.action());
+            throw new Refused(e.getMessage() + " " + e.action());
         }
     }
 
-    private static void refuseContents(Path directory) throws IOException, OperatorCommand.Refused {
+    private static void refuseContents(Path directory) throws IOException, Refused {
         try (Stream<Path> entries = Files.list(directory)) {
             List<String> found = entries.map(entry -> String.valueOf(entry.getFileName()))
                     .filter(name -> !IGNORED.contains(name)).sorted().toList();
             if (!found.isEmpty()) {
-                throw new OperatorCommand.Refused("The data directory " + directory + " is not empty: it has " + found
+                throw new Refused("The data directory " + directory + " is not empty: it has " + found
                         + ". Nothing was changed. To start over from the backup, stop the server, move the directory away"
                         + " and try again; to replace the state of a running server, see docs/operating/backup.md.");
             }

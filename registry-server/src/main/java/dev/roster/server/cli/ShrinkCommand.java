@@ -1,7 +1,7 @@
 package dev.roster.server.cli;
 
+import dev.roster.cli.command.Refused;
 import dev.roster.server.argument.StartRefusedException;
-import dev.roster.server.cli.OperatorCommand.Refused;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.raft.MemberAddress;
 import dev.roster.server.store.raft.MemberTls;

@@ -1,5 +1,6 @@
 package dev.roster.server.cli;
 
+import dev.roster.cli.command.Refused;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.backup.Backups;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
@@ -30,17 +31,17 @@ public final class StoppedMember {
     /**
      * Opens a data directory.
      *
-     * @throws OperatorCommand.Refused if there is none, or a process uses it
+     * @throws Refused if there is none, or a process uses it
      */
-    static DataDirectory open(Path directory) throws OperatorCommand.Refused {
+    static DataDirectory open(Path directory) throws Refused {
         if (!Files.isDirectory(directory)) {
-            throw new OperatorCommand.Refused(
+            throw new Refused(
                     "There is no directory " + directory + ". Give that of the member with --roster.data-dir.");
         }
         try {
             return DataDirectory.open(directory);
         } catch (StartRefusedException e) {
-            throw new OperatorCommand.Refused(e.getMessage() + " " + e.action());
+            throw new Refused(e.getMessage() + " " + e.action());
         }
     }
 
@@ -50,7 +51,7 @@ public final class StoppedMember {
             Path written = data.scratch("backup").resolve("all.backup");
             new StoppedMember(data).backUp(written, 0);
             AtomicFile.move(written, file);
-        } catch (OperatorCommand.Refused e) {
+        } catch (Refused e) {
             throw new IOException(e.getMessage(), e);
         }
     }
@@ -60,9 +61,9 @@ public final class StoppedMember {
      *
      * @param ahead added to the revision that the backup records
      * @return the source of the data
-     * @throws OperatorCommand.Refused if it can't be read; nothing was changed
+     * @throws Refused if it can't be read; nothing was changed
      */
-    LoneMember.Origin backUp(Path file, long ahead) throws IOException, OperatorCommand.Refused {
+    LoneMember.Origin backUp(Path file, long ahead) throws IOException, Refused {
         Path copy = data.scratch("stopped").resolve("copy");
         try (LoneMember member = LoneMember.ofCopy(data.path(), copy);
                 OutputStream output = Files.newOutputStream(file)) {
@@ -74,10 +75,10 @@ public final class StoppedMember {
                     .ahead(ahead).writeTo(output);
             return member.origin();
         } catch (MemberStartException e) {
-            throw new OperatorCommand.Refused("The data of this member can't be used: " + e.reason()
+            throw new Refused("The data of this member can't be used: " + e.reason()
                     + " Nothing was changed. Try another member, or restore a backup.");
         } catch (StoreException | UncheckedIOException e) {
-            throw new OperatorCommand.Refused("The data of this member could not be read: " + e.getMessage()
+            throw new Refused("The data of this member could not be read: " + e.getMessage()
                     + ". Nothing was changed. Check that the disk has room for a copy.");
         } finally {
             FileSystemUtils.deleteRecursively(copy);

@@ -1,5 +1,6 @@
 package dev.roster.server.doctor;
 
+import dev.roster.internal.Sizes;
 import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.store.DataVersion;
@@ -77,7 +78,7 @@ final class DataCheck {
             long room = disk.getUsableSpace();
             findings.add(kind(disk.type()));
             findings.add(room("disk-room",
-                    ReportText.size(room) + " of " + ReportText.size(disk.getTotalSpace()) + " are free",
+                    Sizes.text(room) + " of " + Sizes.text(disk.getTotalSpace()) + " are free",
                     room, room < DiskWatch.LOW_BYTES));
             snapshotRoom(largestSnapshot(), room).ifPresent(findings::add);
             if (!writable || room < DiskWatch.LOW_BYTES) {
@@ -111,9 +112,9 @@ final class DataCheck {
         return snapshot == 0 || room >= needed
                 ? Optional.empty()
                 : Optional.of(Finding.warning("snapshot-room",
-                        "the snapshot takes %s, and %s are free".formatted(ReportText.size(snapshot),
-                                ReportText.size(room)),
-                        ReportText.size(needed) + " or more",
+                        "the snapshot takes %s, and %s are free".formatted(Sizes.text(snapshot),
+                                Sizes.text(room)),
+                        Sizes.text(needed) + " or more",
                         "Without room for the next snapshot, the log grows until the disk is full: enlarge the disk."));
     }
 
@@ -165,11 +166,11 @@ final class DataCheck {
      */
     static Finding room(String check, String found, long bytes, boolean full) {
         return new Finding(full ? Level.BAD : bytes < AMPLE_BYTES ? Level.WARNING : Level.GOOD, check, found,
-                ReportText.size(AMPLE_BYTES) + " or more",
+                Sizes.text(AMPLE_BYTES) + " or more",
                 (full
                         ? "Data that keeps growing is rejected until there are "
-                                + ReportText.size(DiskWatch.ENOUGH_BYTES)
-                        : "Data that keeps growing will be rejected below " + ReportText.size(DiskWatch.LOW_BYTES))
+                                + Sizes.text(DiskWatch.ENOUGH_BYTES)
+                        : "Data that keeps growing will be rejected below " + Sizes.text(DiskWatch.LOW_BYTES))
                         + ": enlarge the disk, or remove what else is on it. Delete nothing in the data directory.");
     }
 }

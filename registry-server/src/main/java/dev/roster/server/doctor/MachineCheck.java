@@ -1,5 +1,6 @@
 package dev.roster.server.doctor;
 
+import dev.roster.internal.Sizes;
 import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.settings.ProcessMemory;
@@ -50,17 +51,17 @@ final class MachineCheck {
         long state = settings.roster().store().maxBytes(machine.heap());
         long fitting = AtomixReplicator.fittingStateBytes(machine.heap());
         String found = "a heap of %s in %s of memory, in which the store may hold %s"
-                .formatted(ReportText.size(machine.heap()), ReportText.size(machine.memory()), ReportText.size(state));
+                .formatted(Sizes.text(machine.heap()), Sizes.text(machine.memory()), Sizes.text(state));
         if (!ProcessMemory.fits(machine.heap(), machine.memory())) {
-            return Finding.bad("memory", found, ReportText.size(ProcessMemory.BESIDE_HEAP_BYTES) + " beside the heap",
+            return Finding.bad("memory", found, Sizes.text(ProcessMemory.BESIDE_HEAP_BYTES) + " beside the heap",
                     "The system would kill the member under load: give it more memory, or its JVM a lower -Xmx.");
         }
         if (state > fitting) {
-            return Finding.warning("memory", found, "a store of at most " + ReportText.size(fitting),
+            return Finding.warning("memory", found, "a store of at most " + Sizes.text(fitting),
                     "Lower roster.store.max-size, or give the JVM a higher -Xmx.");
         }
         return new Finding(machine.heap() < LEAST_HEAP_BYTES ? Level.WARNING : Level.GOOD, "memory", found,
-                "a heap of " + ReportText.size(LEAST_HEAP_BYTES) + " or more",
+                "a heap of " + Sizes.text(LEAST_HEAP_BYTES) + " or more",
                 "Give the member more memory, or its JVM a higher -Xmx.");
     }
 

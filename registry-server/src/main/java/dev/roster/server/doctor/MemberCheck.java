@@ -5,6 +5,7 @@ import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.MemberUsage;
 import dev.roster.api.cluster.SpaceUse;
+import dev.roster.internal.Sizes;
 import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.store.DataVersion;
 import java.io.IOException;
@@ -274,7 +275,7 @@ final class MemberCheck {
     private static String describe(SpaceUse use) {
         return (use.kind().equals("other") ? "" : use.kind() + " ")
                 + Stream.of(use.namespace(), use.name()).filter(Objects::nonNull).collect(Collectors.joining("/"))
-                + " with " + ReportText.size(use.bytes());
+                + " with " + Sizes.text(use.bytes());
     }
 
     private static boolean isNearlyFull(MemberUsage member) {
@@ -294,11 +295,11 @@ final class MemberCheck {
         boolean full = (rejects && nearly) || member.stateBytes() >= member.maxStateBytes();
         return List.of(
                 DataCheck.room("disk-room",
-                        member.member() + " has " + ReportText.size(member.diskFreeBytes()) + " free",
+                        member.member() + " has " + Sizes.text(member.diskFreeBytes()) + " free",
                         member.diskFreeBytes(), member.diskFull()),
                 new Finding(full ? Level.BAD : nearly ? Level.WARNING : Level.GOOD, "store-room",
-                        "%s holds %s of %s".formatted(member.member(), ReportText.size(member.stateBytes()),
-                                ReportText.size(member.maxStateBytes())),
+                        "%s holds %s of %s".formatted(member.member(), Sizes.text(member.stateBytes()),
+                                Sizes.text(member.maxStateBytes())),
                         "less than " + FULL_PERCENT + " %",
                         "A full store rejects data that keeps growing: free space, or give all members a larger heap"
                                 + " (docs/operating/recovery.md)."));

@@ -10,15 +10,6 @@ public final class ReportText {
 
     private ReportText() {}
 
-    public static String size(long bytes) {
-        if (bytes < 1L << 20) {
-            return Math.ceilDiv(bytes, 1024) + " KiB";
-        }
-        return bytes < 1L << 30
-                ? (bytes >> 20) + " MiB"
-                : String.format(Locale.ROOT, "%.1f GiB", bytes / (double) (1L << 30)).replace(".0 ", " ");
-    }
-
     static String time(Duration time) {
         if (time.toHours() >= 48) {
             return time.toDays() + " days";

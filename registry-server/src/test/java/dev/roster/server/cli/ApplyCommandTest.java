@@ -3,6 +3,8 @@ package dev.roster.server.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.cli.admin.ManifestFolder;
+import dev.roster.cli.command.Json;
 import dev.roster.server.ServerTest;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -112,7 +114,7 @@ class ApplyCommandTest extends ServerTest {
     }
 
     private String namespaceAdminToken() {
-        return AccessCommand.JSON.readTree(byHand("POST", "/tokens", """
+        return Json.MAPPER.readTree(byHand("POST", "/tokens", """
                 {"description": "team", "grants": [{"namespace": "NS", "grants": [{"role": "admin"}]}]}"""))
                 .required("secret").asString();
     }

@@ -89,7 +89,7 @@ class ConfigCommandTest extends ServerTest {
         Files.writeString(tree.resolve("good.yml"), "a: 1\n");
         Files.writeString(tree.resolve("bad.yml"), "a: 1\n b: 2\n");
 
-        assertThat(run("command-3", "import", tree.toString(), "--preview=true")).isZero();
+        assertThat(run("command-3", "import", tree.toString(), "--preview=true")).isEqualTo(1);
         assertThat(said()).contains("created    good.yml", "malformed  bad.yml:2",
                 "preview from files into command-3: 1 created, 0 changed, 0 unchanged, 0 skipped, 0 conflicting, 1 malformed");
         assertThat(run("command-3", "import", tree.toString())).isEqualTo(1);

@@ -5,17 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.server.trust.ClusterAuthority;
 import dev.roster.server.trust.JoinToken;
 import dev.roster.server.trust.JoinTokenFile;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -199,25 +194,5 @@ class OperatorCommandTest {
         assertThat(run("config", "import", folder.resolve("none").toString())).isEqualTo(1);
 
         assertThat(said()).contains("tree/team/orders.yml is a symbolic link", "There is no file or folder");
-    }
-
-    @Test
-    void packsFoldersWithoutWhatIsHidden() throws Exception {
-        Path tree = Files.createDirectories(folder.resolve("tree/.git/objects")).getParent().getParent();
-        Files.writeString(tree.resolve(".git/objects/x"), "x");
-        Files.createSymbolicLink(tree.resolve(".git/link"), Path.of("/etc/hostname"));
-        Files.writeString(tree.resolve(".gitignore"), "x");
-        Files.writeString(tree.resolve(".metadata.yml"), "metadata: []");
-        Files.createDirectories(tree.resolve("b"));
-        Files.writeString(tree.resolve("b/c.yml"), "a: 1");
-        Files.writeString(tree.resolve("a.yml"), "a: 1");
-
-        try (ZipInputStream zip = new ZipInputStream(new ByteArrayInputStream(FolderArchive.pack(tree)))) {
-            List<String> names = new ArrayList<>();
-            for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-                names.add(entry.getName());
-            }
-            assertThat(names).containsExactly(".metadata.yml", "a.yml", "b/c.yml");
-        }
     }
 }

@@ -37,7 +37,7 @@ final class LauncherProject implements AutoCloseable {
                 "distribution", "commands", "help")) {
             copy("bin/lib/" + part + ".sh");
         }
-        for (var module : List.of("registry-api", "registry-client", "admin-ui", "registry-server",
+        for (var module : List.of("registry-api", "registry-client", "registry-cli", "admin-ui", "registry-server",
                 "registry-server/store")) {
             write(module + "/src/main/java/Some.java", "class Some {}");
         }

@@ -46,7 +46,7 @@ record GuideShell(Path launcherHome, Path folder, RosterProcess server) {
     /** Creates a clone with the launcher and the jar under test, which the launcher takes for freshly built. */
     static void installLauncher(Path home) throws IOException {
         for (String directory : List.of("bin/lib", ".mvn", ".roster", "docs/reference", "registry-api",
-                "registry-client", "admin-ui", "registry-server/target")) {
+                "registry-client", "registry-cli", "admin-ui", "registry-server/target")) {
             Files.createDirectories(home.resolve(directory));
         }
         for (String file : List.of("bin/roster", "pom.xml", ".mvn/maven.config", "docs/reference/commands.md")) {

@@ -71,7 +71,7 @@ class QuickstartIT {
     private static void assertPackages(Path repository) throws IOException {
         Path group = repository.resolve("dev/roster");
         List<String> expected = Stream
-                .of(LIBRARIES, List.of("roster-bom", "registry-server", "admin-ui"), serverModules())
+                .of(LIBRARIES, List.of("roster-bom", "registry-server", "registry-cli", "admin-ui"), serverModules())
                 .flatMap(List::stream).toList();
         assertThat(Workspace.list(group)).map(path -> path.getFileName().toString())
                 .containsExactlyInAnyOrderElementsOf(expected);

@@ -1,7 +1,7 @@
 package dev.roster.server.render;
 
-import dev.roster.server.platform.DecodedText;
-import dev.roster.server.platform.MalformedTextException;
+import dev.roster.internal.DecodedText;
+import dev.roster.internal.MalformedTextException;
 import dev.roster.server.platform.TypingHints;
 import java.io.IOException;
 import java.io.StringReader;

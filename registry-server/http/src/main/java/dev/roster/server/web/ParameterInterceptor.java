@@ -1,6 +1,6 @@
 package dev.roster.server.web;
 
-import dev.roster.server.argument.NearestName;
+import dev.roster.internal.NearestName;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;

@@ -1,7 +1,7 @@
 package dev.roster.server.manifest;
 
 import dev.roster.api.Problem.Violation;
-import dev.roster.server.argument.NearestName;
+import dev.roster.internal.NearestName;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;

@@ -1,9 +1,9 @@
 package dev.roster.server.agent.services;
 
+import dev.roster.internal.DecodedText;
+import dev.roster.internal.MalformedTextException;
 import dev.roster.server.agent.FailureSource;
 import dev.roster.server.agent.services.DefinitionReader.Found;
-import dev.roster.server.platform.DecodedText;
-import dev.roster.server.platform.MalformedTextException;
 import dev.roster.server.platform.TypingHints;
 import dev.roster.server.registry.InstanceKey;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.roster.server.config.check;
 
+import dev.roster.internal.NearestName;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.argument.NearestName;
 import dev.roster.server.config.check.ApplicationMetadata.CheckedProperty;
 import dev.roster.server.config.check.ApplicationMetadata.PropertyName;
 import dev.roster.server.config.check.CheckFinding.Kind;

@@ -1,5 +1,7 @@
 package dev.roster.server.config.git;
 
+import dev.roster.internal.DecodedText;
+import dev.roster.internal.MalformedTextException;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ChangePlan;
@@ -15,8 +17,6 @@ import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretVault;
-import dev.roster.server.platform.DecodedText;
-import dev.roster.server.platform.MalformedTextException;
 import dev.roster.server.store.ReadView;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package dev.roster.server.config.git;
 
+import dev.roster.internal.MalformedTextException;
 import dev.roster.server.config.format.DocumentError;
-import dev.roster.server.platform.MalformedTextException;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.ArrayList;

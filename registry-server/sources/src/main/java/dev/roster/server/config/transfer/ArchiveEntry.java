@@ -1,8 +1,8 @@
 package dev.roster.server.config.transfer;
 
+import dev.roster.internal.DecodedText;
+import dev.roster.internal.MalformedTextException;
 import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
-import dev.roster.server.platform.DecodedText;
-import dev.roster.server.platform.MalformedTextException;
 import java.nio.charset.Charset;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.roster.server.config.transfer;
 
+import dev.roster.internal.DecodedText;
 import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
 import dev.roster.server.config.transfer.SourceOptions.ImportSource;
-import dev.roster.server.platform.DecodedText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

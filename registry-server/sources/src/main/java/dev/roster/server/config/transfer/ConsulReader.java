@@ -1,11 +1,11 @@
 package dev.roster.server.config.transfer;
 
+import dev.roster.internal.DecodedText;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.JsonRows;
 import dev.roster.server.config.transfer.DocumentFile.Found;
 import dev.roster.server.config.transfer.ImportException.UnusableArchiveException;
-import dev.roster.server.platform.DecodedText;
 import java.util.Base64;
 import java.util.SortedMap;
 import java.util.TreeMap;

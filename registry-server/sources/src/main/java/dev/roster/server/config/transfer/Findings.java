@@ -1,5 +1,6 @@
 package dev.roster.server.config.transfer;
 
+import dev.roster.internal.DecodedText;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ItemName;
@@ -14,7 +15,6 @@ import dev.roster.server.config.transfer.ImportException.UnusableArchiveExceptio
 import dev.roster.server.config.transfer.ImportPlan.Candidate;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem.Outcome;
-import dev.roster.server.platform.DecodedText;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,5 +1,6 @@
 package dev.roster.server.config.transfer;
 
+import dev.roster.internal.ArchiveLimits;
 import dev.roster.server.config.ChangePlan;
 import dev.roster.server.config.Publication;
 
@@ -11,10 +12,10 @@ public final class ImportLimits {
      *
      * <p>Far more than the importable documents take when compressed.
      */
-    public static final int MAX_ARCHIVE_BYTES = 32 * 1024 * 1024;
+    public static final int MAX_ARCHIVE_BYTES = ArchiveLimits.MAX_ARCHIVE_BYTES;
 
     /** Limit (Configuration): Entries of an imported archive. */
-    public static final int MAX_ENTRIES = 20_000;
+    public static final int MAX_ENTRIES = ArchiveLimits.MAX_ENTRIES;
 
     /** Largest entry that is read as a document. */
     public static final int MAX_DOCUMENT_BYTES = Publication.MAX_CONTENT_BYTES;

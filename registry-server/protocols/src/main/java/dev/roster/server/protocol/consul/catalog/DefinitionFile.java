@@ -1,7 +1,7 @@
 package dev.roster.server.protocol.consul.catalog;
 
-import dev.roster.server.platform.DecodedText;
-import dev.roster.server.platform.MalformedTextException;
+import dev.roster.internal.DecodedText;
+import dev.roster.internal.MalformedTextException;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Fields;
 import dev.roster.server.registry.ForeignNames;

@@ -1,6 +1,6 @@
 package dev.roster.server.protocol.consul.catalog;
 
-import dev.roster.server.argument.NearestName;
+import dev.roster.internal.NearestName;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Fields;
 import java.util.ArrayList;

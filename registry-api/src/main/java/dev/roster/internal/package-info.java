@@ -1,0 +1,5 @@
+/** Rules that the server and the command line share. Not for applications: any release may change them. */
+@NullMarked
+package dev.roster.internal;
+
+import org.jspecify.annotations.NullMarked;

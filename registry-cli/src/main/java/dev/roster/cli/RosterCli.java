@@ -1,0 +1,66 @@
+package dev.roster.cli;
+
+import dev.roster.cli.admin.AccessCommand;
+import dev.roster.cli.admin.AppCommand;
+import dev.roster.cli.admin.ApplyCommand;
+import dev.roster.cli.admin.ClusterCommand;
+import dev.roster.cli.admin.ExportCommand;
+import dev.roster.cli.admin.MembersCommand;
+import dev.roster.cli.admin.ReadyCommand;
+import dev.roster.cli.admin.SecretsCommand;
+import dev.roster.cli.change.ActivityCommand;
+import dev.roster.cli.change.ChangeCommand;
+import dev.roster.cli.command.CommandRunner;
+import dev.roster.cli.command.Terminal;
+import dev.roster.cli.config.ConfigCommand;
+import dev.roster.cli.connection.ContextCommand;
+import dev.roster.cli.connection.LoginCommand;
+import dev.roster.cli.connection.LogoutCommand;
+import dev.roster.cli.flag.FlagCommand;
+import dev.roster.cli.key.KeyCommand;
+import dev.roster.cli.rollout.RolloutCommand;
+import dev.roster.cli.service.ServiceCommand;
+import dev.roster.cli.takeover.TakeOverCommand;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The command line as it ships alone. The server's jar adds the commands that need its classes. */
+public final class RosterCli {
+    private RosterCli() {}
+
+    public static void main(String[] args) {
+        System.exit(runner(Terminal.system()).run(args));
+    }
+
+    public static CommandRunner runner(Terminal terminal) {
+        return new CommandRunner("roster", terminal, commands(terminal), e -> Optional.empty());
+    }
+
+    /** Returns a new map of the commands, in the order of the help. */
+    public static Map<String, Supplier<Object>> commands(Terminal terminal) {
+        Map<String, Supplier<Object>> all = new LinkedHashMap<>();
+        all.put("config", ConfigCommand::new);
+        all.put("service", ServiceCommand::new);
+        all.put("flag", FlagCommand::new);
+        all.put("key", KeyCommand::new);
+        all.put("change", ChangeCommand::new);
+        all.put("rollout", RolloutCommand::new);
+        all.put("activity", ActivityCommand::new);
+        all.put("login", LoginCommand::new);
+        all.put("logout", LogoutCommand::new);
+        all.put("context", () -> new ContextCommand(terminal));
+        all.put("completion", CompletionCommand::new);
+        all.put("app", AppCommand::new);
+        all.put("access", AccessCommand::new);
+        all.put("secrets", SecretsCommand::new);
+        all.put("apply", () -> new ApplyCommand(terminal.err()));
+        all.put("export", () -> new ExportCommand(terminal.out()));
+        all.put("members", MembersCommand::new);
+        all.put("cluster", () -> new ClusterCommand(terminal.out()));
+        all.put("ready", ReadyCommand::new);
+        all.put("take-over", () -> new TakeOverCommand(terminal.out()));
+        return all;
+    }
+}

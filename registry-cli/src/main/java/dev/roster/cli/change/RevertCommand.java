@@ -1,0 +1,109 @@
+package dev.roster.cli.change;
+
+import dev.roster.api.config.UndoNote;
+import dev.roster.api.config.UndoRequest;
+import dev.roster.api.config.UndoResolution;
+import dev.roster.api.config.UndoResult;
+import dev.roster.cli.command.ExitCode;
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.command.Result;
+import dev.roster.cli.command.Table;
+import dev.roster.cli.config.Diagnostic;
+import dev.roster.cli.connection.ApiCommand;
+import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.cli.publish.PublishOptions;
+import dev.roster.cli.publish.Published;
+import dev.roster.cli.publish.TextDiff;
+import dev.roster.cli.publish.WaitOptions;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Undoes a change set, or one version of an item. */
+@Command(name = "revert", description = "Undoes a change. Later edits, secrets and disabled flags stay.", footer = "%nExample: bin/roster change revert 12 --preview")
+final class RevertCommand extends ApiCommand {
+    private static final Pattern CHANGE = Pattern.compile("(?:(.+)@)?(\\d{1,18})");
+
+    @Parameters(index = "0", paramLabel = "ID|ITEM@VERSION", description = "A change set, or a version as 'activity' names it.")
+    private String change = "";
+
+    @Option(names = "--preview", description = "Show the differences, and change nothing.")
+    private boolean preview;
+
+    @Option(names = "--conflicts", paramLabel = "keep|overwrite", description = "What to do with properties that were changed again. Default: fail.")
+    private @Nullable UndoResolution conflicts;
+
+    @Option(names = "--restore-secrets", description = "Bring back the old values of secrets too.")
+    private boolean restoreSecrets;
+
+    @Option(names = "--enable-flags", description = "Enable the flags that the change has disabled.")
+    private boolean enableFlags;
+
+    @Mixin
+    private final PublishOptions publishing = new PublishOptions();
+
+    @Mixin
+    private final WaitOptions waiting = new WaitOptions();
+
+    @Override
+    protected Result run(NamespaceApi api) throws InterruptedException, Refused {
+        UndoResult planned = undo(api, null);
+        PrintStream err = api.terminal().err();
+        planned.conflicts().forEach(one -> err.println("conflict: " + describe(one)));
+        planned.kept().forEach(one -> err.println("kept: " + describe(one)));
+        planned.rejections().forEach(one -> err.println("warning: " + Diagnostic.describe(one)));
+        if (preview) {
+            return Result
+                    .ofDiff(planned, "Preview only: " + planned.changes().size() + " item(s) would change.",
+                            planned.changes().stream()
+                                    .flatMap(one -> TextDiff
+                                            .unified(one.name(), one.before(),
+                                                    one.name() + (one.deleted() ? " (deleted)" : ""), one.after())
+                                            .stream())
+                                    .toList());
+        }
+        if (!planned.conflicts().isEmpty() && conflicts == null) {
+            throw new Refused(ExitCode.CONFLICT,
+                    "Nothing was undone. Choose --conflicts=keep or --conflicts=overwrite.");
+        }
+        if (planned.changes().isEmpty()) {
+            throw new Refused("There is nothing to undo." + (planned.kept().isEmpty()
+                    ? ""
+                    : " To undo what is kept, add --restore-secrets or --enable-flags."));
+        }
+        UndoResult done = undo(api, planned.revision());
+        List<Published.Version> versions = done.changes().stream().flatMap(one -> Optional.ofNullable(one.version()).stream()
+                .map(version -> Published.Version.find(api, one.name(), version))).toList();
+        return waiting.report(api,
+                done.review() ? new Published(List.of(), done.changeSet()) : new Published(versions, null));
+    }
+
+    /** @param revision that of the preview; null for the preview itself */
+    private UndoResult undo(NamespaceApi api, @Nullable Long revision) throws Refused {
+        Matcher named = CHANGE.matcher(change);
+        if (!named.matches()) {
+            throw new Refused(ExitCode.USAGE,
+                    "'" + change + "' is neither a change set such as 12, nor a version such as orders@7.");
+        }
+        Long number = Long.valueOf(named.group(2));
+        String item = named.group(1);
+        return api.ask(api.post("/config-undos")
+                .body(new UndoRequest(item == null ? number : null, null, null, revision == null, revision, conflicts,
+                        restoreSecrets, enableFlags, publishing.comment(), publishing.emergency(),
+                        item == null ? null : Map.of(item, List.of(number)))),
+                UndoResult.class);
+    }
+
+    private static String describe(UndoNote note) {
+        return note.item() + (note.name() == null ? "" : " " + Table.cell(note.name())) + ": "
+                + Table.cell(note.reason()).replace('_', ' ');
+    }
+}

@@ -1,0 +1,97 @@
+package dev.roster.cli.config;
+
+import dev.roster.api.config.ConfigItem;
+import dev.roster.cli.command.Json;
+import dev.roster.cli.command.PrivateFile;
+import dev.roster.cli.command.Refused;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+
+/**
+ * The hidden file beside a document that says which version of an item it is based on.
+ *
+ * @param format {@value #FORMAT}
+ * @param bases by {@code namespace/item}
+ */
+record BaseRecord(int format, Map<String, Base> bases) {
+    private static final int FORMAT = 1;
+
+    /**
+     * @param version 0 if there was no item
+     * @param publishedAt tells versions of the same number in different clusters apart
+     * @param proposed the SHA-256 of a text from this file that is staged or in review, and has no final number yet
+     */
+    record Base(long version, @Nullable Instant publishedAt, @Nullable String proposed) {
+        static Base of(@Nullable ConfigItem item, @Nullable String proposedText) {
+            return new Base(item == null ? 0 : item.version(), item == null ? null : item.publishedAt(),
+                    proposedText == null ? null : hash(proposedText));
+        }
+
+        boolean is(@Nullable ConfigItem current) {
+            return current == null
+                    ? version == 0
+                    : (current.version() == version && current.publishedAt().equals(publishedAt))
+                            || hash(current.content()).equals(proposed);
+        }
+    }
+
+    BaseRecord {
+        bases = new TreeMap<>(Map.copyOf(bases));
+    }
+
+    private static Path beside(Path document) {
+        return document.resolveSibling("." + document.getFileName() + ".roster");
+    }
+
+    static BaseRecord empty() {
+        return new BaseRecord(FORMAT, Map.of());
+    }
+
+    /** A record that is missing or damaged knows no base, which never allows a publication. */
+    static BaseRecord read(Path document) {
+        try {
+            BaseRecord found = Json.MAPPER.readValue(Files.readAllBytes(beside(document)), BaseRecord.class);
+            return found != null && found.format == FORMAT ? found : empty();
+        } catch (IOException | JacksonException e) {
+            return empty();
+        }
+    }
+
+    Optional<Base> find(String namespace, String item) {
+        return Optional.ofNullable(bases.get(namespace + "/" + item));
+    }
+
+    /** Returns the name of the item, if the file has stood for only one. */
+    Optional<String> item() {
+        List<String> names = bases.keySet().stream().map(key -> key.substring(key.indexOf('/') + 1)).distinct()
+                .toList();
+        return names.stream().findFirst().filter(name -> names.size() == 1);
+    }
+
+    void writeWith(Path document, String namespace, String item, Base base) throws IOException, Refused {
+        BaseRecord next = new BaseRecord(FORMAT, bases);
+        next.bases.put(namespace + "/" + item, base);
+        PrivateFile.write(beside(document), out -> out.write(Json.MAPPER.writeValueAsBytes(next)));
+    }
+
+    private static String hash(String text) {
+        try {
+            return HexFormat.of()
+                    .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+}

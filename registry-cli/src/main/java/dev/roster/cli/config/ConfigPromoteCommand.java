@@ -1,0 +1,172 @@
+package dev.roster.cli.config;
+
+import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.PromotableItem;
+import dev.roster.api.config.PromotableProperty;
+import dev.roster.api.config.PromotedProperty;
+import dev.roster.api.config.PromotionComparison;
+import dev.roster.api.config.PromotionDraft;
+import dev.roster.api.config.PromotionObstacle;
+import dev.roster.api.config.PromotionRequest;
+import dev.roster.api.config.PromotionResult;
+import dev.roster.cli.command.Json;
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.command.Result;
+import dev.roster.cli.connection.ApiCommand;
+import dev.roster.cli.connection.NamespaceApi;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
+
+/** Lists what differs in another environment, and promotes selected differences as one change set. */
+@Command(name = "promote", description = "Creates a change set from properties or items of another namespace. Without --property and --item, lists the differences.", footer = "%nExample: bin/roster config promote orders --from=staging --namespace=production --property=pool.size --preview")
+final class ConfigPromoteCommand extends ApiCommand {
+
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init")
+    private ConfigCommand config;
+
+    @Parameters(paramLabel = "APPLICATION", arity = "0..1", description = "Whose properties to compare. Without it, only whole items are compared.")
+    private @Nullable String application;
+
+    @Option(names = "--from", required = true, paramLabel = "NAME", description = "The source namespace. The target is --namespace.")
+    private String from = "";
+
+    @Option(names = "--from-profiles", paramLabel = "A,B", description = "The application's profiles in the source.")
+    private @Nullable String fromProfiles;
+
+    @Option(names = "--to-profiles", paramLabel = "A,B", description = "Its profiles in the target; by default the same.")
+    private @Nullable String toProfiles;
+
+    @Option(names = "--property", paramLabel = "NAME", description = "A property or list to promote. Can be repeated.")
+    private List<String> properties = new ArrayList<>();
+
+    @Option(names = "--item", paramLabel = "NAME", description = "A whole item to promote. Can be repeated.")
+    private List<String> items = new ArrayList<>();
+
+    @Option(names = "--preview", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Show what would change, and create nothing.")
+    private boolean preview;
+
+    @Option(names = "--revision", paramLabel = "NUMBER", description = "Fail if either side changed after the list or preview that printed this revision.")
+    private @Nullable Long revision;
+
+    @Option(names = "--title", paramLabel = "TEXT", description = "Title of the change set.")
+    private @Nullable String title;
+
+    @Override
+    protected Result run(NamespaceApi api) throws IOException, Refused {
+        if (properties.isEmpty() && items.isEmpty()) {
+            PromotionComparison comparison = compare();
+            return Result.of(comparison, describe(comparison));
+        }
+        Long seen = preview || revision != null ? revision : Long.valueOf(promote(null, true).revision());
+        PromotionResult result = promote(seen, preview);
+        return Result.of(result, describe(result));
+    }
+
+    private PromotionComparison compare() throws IOException, Refused {
+        try (InputStream body = config.server.get(config.path() + "/config-promotions/comparison?from=" + encoded(from)
+                + parameter("application", application) + parameter("fromProfiles", fromProfiles)
+                + parameter("toProfiles", toProfiles))) {
+            return Json.MAPPER.readValue(body, PromotionComparison.class);
+        }
+    }
+
+    private PromotionResult promote(@Nullable Long seen, boolean isPreview)
+            throws IOException, Refused {
+        PromotionRequest request = new PromotionRequest(from, application, list(fromProfiles), list(toProfiles), seen,
+                properties, items, title, null, isPreview);
+        try (InputStream body = config.server.call("POST", config.path() + "/config-promotions",
+                Json.MAPPER.writeValueAsString(request))) {
+            return Json.MAPPER.readValue(body, PromotionResult.class);
+        }
+    }
+
+    private String describe(PromotionComparison comparison) {
+        List<String> lines = new ArrayList<>();
+        for (PromotableProperty one : comparison.properties()) {
+            lines.add("property " + one.name() + ": " + value(one.to() == null ? null : one.to().value()) + " -> "
+                    + value(one.from() == null ? null : one.from().value())
+                    + (one.obstacle() == null ? " in " + String.join(", ", one.items()) : reason(one.obstacle())));
+        }
+        for (PromotableItem one : comparison.items()) {
+            lines.add("item " + one.name() + ": "
+                    + (one.fromVersion() == null
+                            ? "only in the target; promoting deletes it"
+                            : one.toVersion() == null ? "only in the source" : "differs")
+                    + reason(one.obstacle()) + (one.problem() == null ? "" : " " + one.problem()));
+        }
+        if (!comparison.complete()) {
+            lines.add("There is too much to compare: more may differ, and some listed items may be equal.");
+        }
+        lines.add(lines.isEmpty()
+                ? "Nothing differs."
+                : "Select with --property=NAME or --item=NAME, and add --revision=" + comparison.revision() + ".");
+        return String.join("\n", lines);
+    }
+
+    private String describe(PromotionResult result) {
+        List<String> lines = new ArrayList<>();
+        for (PromotionDraft draft : result.drafts()) {
+            lines.add(draft.item() + ": " + (draft.after() == null
+                    ? "deleted"
+                    : draft.baseVersion() == null ? "created" : "changes version " + draft.baseVersion()));
+            for (PromotedProperty one : draft.properties()) {
+                lines.add("  " + one.name() + ": " + (one.kept() == null
+                        ? value(one.before()) + " -> " + value(one.after())
+                        : "stays " + value(one.before()) + reason(one.kept())));
+            }
+            if (!draft.complete()) {
+                lines.add("  and more properties");
+            }
+            if (draft.after() != null && draft.properties().stream().allMatch(one -> one.kept() != null)) {
+                lines.add("  no property changes; the new text is:");
+                draft.after().lines().forEach(line -> lines.add("    " + line.replaceAll("[\\p{Cc}&&[^\\t]]", "?")));
+            }
+        }
+        ChangeSet set = result.changeSet();
+        lines.add(set == null
+                ? "Preview only. To promote exactly this, replace --preview with --revision=" + result.revision() + "."
+                : "Created change set " + set.id() + " in " + set.namespace() + ". "
+                        + (set.status() == ChangeSet.Status.IN_REVIEW
+                                ? "It is waiting for review."
+                                : "It is not published yet."));
+        return String.join("\n", lines);
+    }
+
+    private String reason(@Nullable PromotionObstacle obstacle) {
+        return obstacle == null ? "" : switch (obstacle) {
+            case ENVIRONMENT_SPECIFIC -> " (environment-specific)";
+            case SECRET -> " (secret: you may not read the secrets of " + from + ")";
+            case READ_ONLY -> " (you may not edit the target's item)";
+            case UNSUPPORTED -> " (cannot be promoted this way)";
+        };
+    }
+
+    private static String value(@Nullable String value) {
+        return value == null ? "not set" : Json.MAPPER.writeValueAsString(value);
+    }
+
+    private static @Nullable List<String> list(@Nullable String names) {
+        return names == null
+                ? null
+                : Stream.of(names.split(",", -1)).map(String::strip).filter(name -> !name.isEmpty()).toList();
+    }
+
+    private static String parameter(String name, @Nullable String value) {
+        return value == null ? "" : "&" + name + "=" + encoded(value);
+    }
+
+    private static String encoded(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,86 @@
+package dev.roster.cli.config;
+
+import dev.roster.api.Problem;
+import dev.roster.api.config.ClientRejection;
+import dev.roster.api.config.ConfigCheck;
+import dev.roster.api.config.ConfigFinding;
+import dev.roster.api.config.PropertyState;
+import dev.roster.api.config.PublishRequest;
+import dev.roster.cli.command.Table;
+import dev.roster.cli.connection.Failures;
+import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.client.RosterRejectedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** A remark on a document, which is printed as compilers do. Line and column are null if it is about the whole. */
+public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer column, Severity severity,
+        String message) {
+    public enum Severity {
+        ERROR, WARNING, NOTE
+    }
+
+    static Diagnostic of(String file, Severity severity, String message) {
+        return new Diagnostic(file, null, null, severity, message);
+    }
+
+    /** Returns all that the server's check says of a document. */
+    public static List<Diagnostic> check(NamespaceApi api, Document document) {
+        String file = document.file();
+        ConfigCheck check;
+        try {
+            check = request(api, document);
+        } catch (RosterRejectedException e) {
+            if (e.is("unauthenticated")) {
+                throw e;
+            }
+            Optional<Problem.Violation> place = e.problem().violations().stream().filter(one -> one.line() != null)
+                    .findFirst();
+            return List.of(new Diagnostic(file, place.map(Problem.Violation::line).orElse(null),
+                    place.map(Problem.Violation::column).orElse(null), Severity.ERROR, Failures.describe(e.problem())));
+        }
+        List<ClientRejection> rejections = Objects.requireNonNullElse(check.rejections(), List.of());
+        List<Diagnostic> all = new ArrayList<>();
+        for (ConfigFinding one : check.findings()) {
+            boolean error = Objects.requireNonNullElse(one.rejects(), !check.publishable())
+                    || one.kind() == ConfigFinding.Kind.WRONG_TYPE;
+            all.add(new Diagnostic(file, one.line(), one.column(), error ? Severity.ERROR : Severity.WARNING,
+                    (one.problem().contains(one.path()) ? "" : one.path() + ": ") + one.problem() + "; expected "
+                            + one.expected()));
+        }
+        check.hints().forEach(one -> all.add(new Diagnostic(file, one.line(), one.column(), Severity.WARNING,
+                one.problem() + "; expected " + one.expected())));
+        check.overrides()
+                .forEach(one -> all.add(new Diagnostic(file, one.line(), 1, Severity.WARNING,
+                        one.name() + " does not reach " + one.application()
+                                + (one.byItem() == null ? "" : ", because " + one.byItem() + " overrides it"))));
+        check.forecasts().stream()
+                .filter(one -> one.state() != PropertyState.IN_EFFECT && one.state() != PropertyState.UNKNOWN)
+                .forEach(one -> all
+                        .add(of(file, one.state() == PropertyState.REJECTED ? Severity.ERROR : Severity.WARNING,
+                                one.name() + " in " + one.application() + ": "
+                                        + Table.cell(one.state()).replace('_', ' ')
+                                        + (one.detail() == null ? "" : " (" + one.detail() + ")"))));
+        rejections.forEach(one -> all.add(of(file, Severity.ERROR, describe(one))));
+        return all;
+    }
+
+    public static String describe(ClientRejection one) {
+        return one.clients() + " running client(s)" + (one.application() == null ? "" : " of " + one.application())
+                + " will reject " + one.item() + ". " + one.reason();
+    }
+
+    static ConfigCheck request(NamespaceApi api, Document document) {
+        return api.ask(api.post("/configs/{item}/check", document.item())
+                .body(new PublishRequest(document.format(), document.text(), null, null)), ConfigCheck.class);
+    }
+
+    @Override
+    public String toString() {
+        return file + (line == null ? "" : ":" + line + ":" + Objects.requireNonNullElse(column, 1)) + ": "
+                + Table.cell(severity) + ": " + Table.cell(message);
+    }
+}

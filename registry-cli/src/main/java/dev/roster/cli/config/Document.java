@@ -1,0 +1,80 @@
+package dev.roster.cli.config;
+
+import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.command.Table;
+import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.cli.publish.ChangeSets;
+import dev.roster.cli.publish.Published;
+import dev.roster.client.RosterException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A file, with the item that it is for.
+ *
+ * @param file as it was given; {@code -} for standard input
+ * @param current with its secrets encrypted; null if there is no such item
+ */
+public record Document(String file, String item, ConfigFormat format, String text, @Nullable ConfigItem current) {
+
+    public boolean isUnchanged() {
+        return current != null && current.format() == format && current.content().equals(text);
+    }
+
+    /** Returns the item's version, 0 if it does not exist. */
+    public long version() {
+        return current == null ? 0 : current.version();
+    }
+
+    Optional<BaseRecord.Base> base(NamespaceApi api) {
+        return file.equals("-") ? Optional.empty() : BaseRecord.read(Path.of(file)).find(api.namespace(), item);
+    }
+
+    /** Returns the text of the item's running gray release if it is this one, as when a pipeline is run again. */
+    Optional<ConfigItem> staged(NamespaceApi api) {
+        return current == null
+                ? Optional.empty()
+                : api.runningRelease(item).stream()
+                        .map(one -> api.version(item, one.version())).filter(one -> one.content().equals(text))
+                        .findFirst();
+    }
+
+    /** Describes the item, for a file that is not based on its current version. */
+    String newer() {
+        return current == null
+                ? item + " does not exist any more"
+                : item + " is at version " + current.version() + ", published by " + current.publishedBy() + " at "
+                        + Table.cell(current.publishedAt());
+    }
+
+    /** Notes beside the file what has become of it, so that it can be edited and published again. */
+    public void remember(NamespaceApi api, Published published) {
+        if (file.equals("-") || !Files.isRegularFile(Path.of(file))) {
+            return;
+        }
+        try {
+            Published.Version made = published.versions().stream().filter(one -> one.item().equals(item)).findFirst()
+                    .orElse(null);
+            Long changeSet = published.changeSet();
+            BaseRecord.Base base;
+            if (made == null) {
+                base = BaseRecord.Base.of(current,
+                        changeSet == null ? null : ChangeSets.draft(api, changeSet, item).content());
+            } else {
+                ConfigItem stored = api.version(item, made.version());
+                base = made.status() == Published.Status.STAGED
+                        ? BaseRecord.Base.of(current, stored.content())
+                        : BaseRecord.Base.of(stored, null);
+            }
+            BaseRecord.read(Path.of(file)).writeWith(Path.of(file), api.namespace(), item, base);
+        } catch (IOException | Refused | RosterException e) {
+            api.terminal().err().println("roster: warning: The version could not be noted beside " + file
+                    + ", so its next publication needs --base-version.");
+        }
+    }
+}

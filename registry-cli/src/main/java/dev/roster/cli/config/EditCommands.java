@@ -1,0 +1,240 @@
+package dev.roster.cli.config;
+
+import dev.roster.api.config.ConfigChangeRequest;
+import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.ConfigVersion;
+import dev.roster.api.config.ItemProperties;
+import dev.roster.api.config.PropertyEditRequest;
+import dev.roster.api.config.PropertyEditsRequest;
+import dev.roster.api.config.RollbackRequest;
+import dev.roster.cli.command.ExitCode;
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.command.Result;
+import dev.roster.cli.command.Terminal;
+import dev.roster.cli.connection.ApiCommand;
+import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.cli.publish.PublishOptions;
+import dev.roster.cli.publish.Published;
+import dev.roster.cli.publish.WaitOptions;
+import dev.roster.client.RosterException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.Yaml;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The actions of {@code config} that change the current version of an item. */
+final class EditCommands {
+    private EditCommands() {}
+
+    @Command(name = "set", description = "Sets or removes properties of an item, and leaves its other lines as they are.", footer = "%nExample: bin/roster config set orders timeout=5s --wait")
+    static final class SetProperties extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "ITEM", description = "The name of the item.")
+        private String item = "";
+
+        @Parameters(index = "1..*", paramLabel = "NAME=VALUE", arity = "0..*", description = "The properties. The value - is read from standard input.")
+        private List<String> properties = new ArrayList<>();
+
+        @Option(names = "--remove", paramLabel = "NAME", description = "A property to remove. Can be repeated.")
+        private List<String> removed = new ArrayList<>();
+
+        @Option(names = "--secret", description = "Store the values as secrets.")
+        private boolean secret;
+
+        @Option(names = "--document", paramLabel = "NUMBER", description = "Which document of an item with several, from 1. Default: 1.")
+        private int document = 1;
+
+        @Option(names = "--create", description = "Create the item as YAML if it does not exist.")
+        private boolean create;
+
+        @Mixin
+        private final CheckOption check = new CheckOption();
+
+        @Mixin
+        private final PublishOptions publishing = new PublishOptions();
+
+        @Mixin
+        private final WaitOptions waiting = new WaitOptions();
+
+        @Override
+        protected Result run(NamespaceApi api) throws IOException, InterruptedException, Refused {
+            List<PropertyEditRequest> edits = edits(api.terminal());
+            ConfigItem current = api.find(api.item(item), ConfigItem.class).orElse(null);
+            if (current == null && !create) {
+                throw new Refused("There is no item " + item + " in namespace " + api.namespace()
+                        + ". To create it, add --create.");
+            }
+            ConfigFormat format = current == null ? ConfigFormat.YAML : current.format();
+            String text = current == null
+                    ? newYaml(edits)
+                    : api.ask(api.post("/configs/{item}/property-edits", item)
+                            .body(new PropertyEditsRequest(format, current.content(), edits)), ItemProperties.class)
+                            .content();
+            Document next = new Document(item, item, format, Objects.requireNonNull(text), current);
+            if (current != null && next.isUnchanged()) {
+                return waiting.report(api, Published.unchanged(current));
+            }
+            check.requireNoError(api, List.of(next));
+            return waiting.report(api,
+                    publishing.publish(api, List.of(publishing.change(item, next.version(), format, next.text()))));
+        }
+
+        private static String newYaml(List<PropertyEditRequest> edits) {
+            Yaml yaml = new Yaml();
+            return edits.stream().filter(one -> one.value() != null)
+                    .map(one -> yaml.dumpAsMap(Collections.singletonMap(one.name(), one.value())))
+                    .collect(Collectors.joining());
+        }
+
+        private List<PropertyEditRequest> edits(Terminal terminal) throws IOException, Refused {
+            if ((properties.isEmpty() && removed.isEmpty())
+                    || properties.stream().anyMatch(one -> one.indexOf('=') < 1)) {
+                throw new Refused(ExitCode.USAGE,
+                        "Give each property as NAME=VALUE, such as timeout=5s, or --remove=NAME.");
+            }
+            List<PropertyEditRequest> edits = new ArrayList<>();
+            for (String property : properties) {
+                String[] parts = property.split("=", 2);
+                String value = parts[1];
+                if (value.equals("-")) {
+                    value = DocumentOptions.decode("-", DocumentOptions.bytes(terminal, "-"), null)
+                            .replaceFirst("\\r?\\n\\z", "");
+                    if (value.isEmpty()) {
+                        throw new Refused("Standard input is empty. For an empty value, write " + parts[0] + "=.");
+                    }
+                }
+                edits.add(new PropertyEditRequest(PropertyEditRequest.Action.SET, document - 1, parts[0],
+                        (secret ? "{secret}" : "") + value));
+            }
+            removed.forEach(name -> edits
+                    .add(new PropertyEditRequest(PropertyEditRequest.Action.DELETE, document - 1, name, null)));
+            return edits;
+        }
+    }
+
+    @Command(name = "edit", description = "Opens an item in the editor that VISUAL or EDITOR names, and publishes the result.", footer = "%nExample: bin/roster config edit orders")
+    static final class Edit extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "ITEM", description = "The name of the item.")
+        private String item = "";
+
+        @Mixin
+        private final CheckOption check = new CheckOption();
+
+        @Mixin
+        private final PublishOptions publishing = new PublishOptions();
+
+        @Mixin
+        private final WaitOptions waiting = new WaitOptions();
+
+        @Override
+        protected Result run(NamespaceApi api) throws IOException, InterruptedException, Refused {
+            ConfigItem current = api.ask(api.item(item), ConfigItem.class);
+            Path file = Files.createTempFile("roster-" + item + "-", DocumentOptions.extension(current.format()));
+            Files.writeString(file, current.content());
+            Published published;
+            try {
+                edit(api.terminal(), file);
+                String text = DocumentOptions.decode(file.toString(), Files.readAllBytes(file), null);
+                if (!text.equals(current.content())) {
+                    if (text.isBlank()) {
+                        throw new Refused("The text is empty, so nothing was published.");
+                    }
+                    check.requireNoError(api,
+                            List.of(new Document(file.toString(), item, current.format(), text, current)));
+                }
+                published = publishing.replace(api, current, text);
+            } catch (Refused | RosterException e) {
+                BaseRecord.empty().writeWith(file, api.namespace(), item, BaseRecord.Base.of(current, null));
+                api.terminal().err().println("roster: Your text is kept in " + file + ", for 'config publish'.");
+                throw e;
+            }
+            Files.delete(file);
+            return waiting.report(api, published);
+        }
+
+        /** Like Git, lets a shell read the variable, which may have arguments. */
+        private static void edit(Terminal terminal, Path file) throws IOException, InterruptedException, Refused {
+            boolean windows = File.separatorChar == '\\';
+            String editor = terminal.variable("VISUAL").or(() -> terminal.variable("EDITOR"))
+                    .orElse(windows ? "notepad" : "vi");
+            int code = new ProcessBuilder(windows
+                    ? List.of("cmd", "/c", editor + " \"" + file + "\"")
+                    : List.of("sh", "-c", editor + " \"$1\"", "sh", file.toString())).inheritIO().start().waitFor();
+            if (code != 0) {
+                throw new Refused("The editor '" + editor + "' ended with " + code + ", so nothing was published.");
+            }
+        }
+    }
+
+    @Command(name = "rollback", description = "Publishes an earlier version of an item again, with the secrets that it had.", footer = "%nExample: bin/roster config rollback orders --to=3 --wait")
+    static final class Rollback extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "ITEM", description = "The name of the item.")
+        private String item = "";
+
+        @Option(names = "--to", paramLabel = "VERSION", description = "Default: the one that was in effect before the current one.")
+        private @Nullable Long to;
+
+        @Mixin
+        private final PublishOptions publishing = new PublishOptions();
+
+        @Mixin
+        private final WaitOptions waiting = new WaitOptions();
+
+        @Override
+        protected Result run(NamespaceApi api) throws InterruptedException, Refused {
+            List<ConfigVersion> versions = api
+                    .list(api.get("/configs/{item}/versions", item), ConfigVersion.class, NamespaceApi.PAGE).stream()
+                    .filter(one -> one.action() != ConfigVersion.Action.STAGED).toList();
+            ConfigVersion current = versions.get(0);
+            if (current.action() == ConfigVersion.Action.DELETED && to == null) {
+                return waiting.report(api,
+                        publishing.publish(api,
+                                List.of(new ConfigChangeRequest(item, ConfigChangeRequest.Action.UNDELETE,
+                                        current.version(), null, null, null, publishing.comment()))));
+            }
+            long target = to == null ? previous(api, versions) : to;
+            Published published = publishing
+                    .publish(api,
+                            () -> Published
+                                    .of(Published.Version
+                                            .find(api, item, api
+                                                    .ask(api.post("/configs/{item}/rollback", item)
+                                                            .replacing(current.version())
+                                                            .body(new RollbackRequest(target, publishing.comment(),
+                                                                    publishing.emergency())),
+                                                            ConfigItem.class)
+                                                    .version())),
+                            () -> List.of(new ConfigChangeRequest(item, ConfigChangeRequest.Action.ROLL_BACK,
+                                    current.version(), null, null, target, publishing.comment())));
+            return waiting.report(api, published);
+        }
+
+        /** Refuses to guess if the last change has been taken back already: the version before it may be the bad one. */
+        private long previous(NamespaceApi api, List<ConfigVersion> versions) throws Refused {
+            ConfigVersion last = api.list(api.get("/configs/{item}/versions", item), ConfigVersion.class, 1).get(0);
+            String choose = " Choose a version from 'config history " + item + "' with --to=….";
+            if (last.action() == ConfigVersion.Action.STAGED) {
+                throw new Refused("The last change, version " + last.version()
+                        + ", has not reached all clients. If its gray release still runs, 'rollout abort " + item
+                        + "' stops it." + choose);
+            }
+            if (last.action() == ConfigVersion.Action.ROLLED_BACK
+                    || (versions.size() > 2 && versions.get(2).contentHash().equals(last.contentHash()))) {
+                throw new Refused("Version " + last.version() + " already restores an earlier text." + choose);
+            }
+            return versions.stream().skip(1).filter(one -> one.action() != ConfigVersion.Action.DELETED).findFirst()
+                    .orElseThrow(() -> new Refused(item + " has no earlier version.")).version();
+        }
+    }
+}

@@ -1,0 +1,200 @@
+package dev.roster.cli.config;
+
+import dev.roster.api.config.ConfigChangeRequest;
+import dev.roster.api.config.ConfigChangesRequest;
+import dev.roster.api.config.ConfigComparison;
+import dev.roster.cli.command.ExitCode;
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.command.Result;
+import dev.roster.cli.command.Table;
+import dev.roster.cli.config.Diagnostic.Severity;
+import dev.roster.cli.connection.ApiCommand;
+import dev.roster.cli.connection.Failures;
+import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.cli.publish.PublishOptions;
+import dev.roster.cli.publish.Published;
+import dev.roster.cli.publish.TextDiff;
+import dev.roster.cli.publish.WaitOptions;
+import dev.roster.client.RosterRejectedException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The actions of {@code config} that take files. */
+final class FileCommands {
+    private FileCommands() {}
+
+    @Command(name = "check", description = "Checks files as a publication would, and against the running applications. Changes nothing.", footer = "%nExample: bin/roster config check orders.yaml --namespace=shop")
+    static final class Check extends ApiCommand {
+        @Parameters(index = "0..*", paramLabel = "FILE", arity = "1..*", description = "Documents; - is standard input.")
+        private List<String> files = new ArrayList<>();
+
+        @Mixin
+        private final DocumentOptions documents = new DocumentOptions();
+
+        @Option(names = "--strict", description = "Fail on warnings too.")
+        private boolean strict;
+
+        @Override
+        protected Result run(NamespaceApi api) throws IOException, Refused {
+            List<Diagnostic> all = new ArrayList<>();
+            List<Document> changed = new ArrayList<>();
+            for (String file : files) {
+                try {
+                    Document document = documents.read(api, file);
+                    all.addAll(Diagnostic.check(api, document));
+                    if (!document.isUnchanged() && document.staged(api).isEmpty()) {
+                        changed.add(document);
+                        document.base(api).filter(base -> !base.is(document.current())).ifPresent(
+                                base -> all.add(Diagnostic.of(file, Severity.WARNING, "It is based on version "
+                                        + base.version() + ", but " + document.newer() + ".")));
+                    }
+                } catch (UnreadableFile e) {
+                    all.add(e.diagnostic());
+                }
+            }
+            if (count(all, Severity.ERROR) == 0 && !changed.isEmpty()) {
+                preview(api, changed).ifPresent(all::add);
+            }
+            long errors = count(all, Severity.ERROR);
+            long warnings = count(all, Severity.WARNING);
+            return Result
+                    .of(all, all.stream().map(one -> one + "\n").collect(Collectors.joining())
+                            + "%d checked, %d changed, %d errors, %d warnings".formatted(files.size(), changed.size(),
+                                    errors, warnings))
+                    .with(errors > 0 || (strict && warnings > 0) ? ExitCode.FAILED : ExitCode.DONE);
+        }
+
+        private static long count(List<Diagnostic> all, Severity severity) {
+            return all.stream().filter(one -> one.severity() == severity).count();
+        }
+
+        /** Asks for the decision on the change as a whole: rights, review, Git, quotas and running releases. */
+        private static Optional<Diagnostic> preview(NamespaceApi api, List<Document> changed) {
+            String names = changed.stream().map(Document::file).collect(Collectors.joining(", "));
+            try {
+                api.client().api().tell(api.post("/config-changes/preview")
+                        .body(new ConfigChangesRequest(changes(new PublishOptions(), changed))));
+                return Optional.empty();
+            } catch (RosterRejectedException e) {
+                // The check of a pull request has a reader's token, and may be one of the repository that Roster follows.
+                return Optional.of(switch (e.problem().code()) {
+                    case "review-required" ->
+                        Diagnostic.of(names, Severity.NOTE, "Publishing will open a change set for review.");
+                    case "forbidden", "follows-git" -> Diagnostic.of(names, Severity.NOTE,
+                            "You cannot publish this yourself: " + Failures.describe(e.problem()));
+                    default -> Diagnostic.of(names, Severity.ERROR, Failures.describe(e.problem()));
+                });
+            }
+        }
+    }
+
+    @Command(name = "diff", description = "Compares files with their items: by lines, or by masked properties if there are secrets.", footer = "%nExample: bin/roster config diff orders.yaml")
+    static final class Diff extends ApiCommand {
+        @Parameters(index = "0..*", paramLabel = "FILE", arity = "1..*", description = "Documents; - is standard input.")
+        private List<String> files = new ArrayList<>();
+
+        @Mixin
+        private final DocumentOptions documents = new DocumentOptions();
+
+        @Option(names = "--exit-code", description = "Exit with 3 if anything differs.")
+        private boolean exitCode;
+
+        record Difference(String file, String item, long version, List<String> lines) {}
+
+        @Override
+        protected Result run(NamespaceApi api) throws IOException, Refused {
+            List<Difference> all = documents.read(api, files).stream().filter(one -> !one.isUnchanged())
+                    .map(one -> new Difference(one.file(), one.item(), one.version(), lines(api, one))).toList();
+            return Result.ofDiff(all, "", all.stream().flatMap(one -> one.lines().stream()).toList())
+                    .with(exitCode && !all.isEmpty() ? ExitCode.CONFLICT : ExitCode.DONE);
+        }
+
+        private static List<String> lines(NamespaceApi api, Document document) {
+            String before = document.current() == null ? "" : document.current().content();
+            String name = document.item()
+                    + (document.current() == null ? " (new)" : " (version " + document.version() + ")");
+            if (!TextDiff.hasSecrets(before) && !TextDiff.hasSecrets(document.text())) {
+                return TextDiff.unified(name, before, document.file(), document.text());
+            }
+            // Only the server can tell where a secret ends, and which plain value is one.
+            ConfigComparison comparison = Diagnostic.request(api, document).comparison();
+            List<String> lines = new ArrayList<>(List.of("--- " + name, "+++ " + document.file()));
+            Optional.ofNullable(comparison).stream().flatMap(found -> found.differences().stream()).forEach(one -> {
+                Optional.ofNullable(one.from())
+                        .ifPresent(old -> lines.add("-" + Table.cell(one.name() + "=" + old.value())));
+                Optional.ofNullable(one.to())
+                        .ifPresent(next -> lines.add("+" + Table.cell(one.name() + "=" + next.value())));
+            });
+            lines.add(comparison != null && comparison.complete()
+                    ? "There are secrets, so comments and layout are not compared."
+                    : "The texts differ. There are secrets, so not all differences are shown.");
+            return lines;
+        }
+    }
+
+    @Command(name = "publish", description = "Checks files and publishes them atomically. Opens a change set where review is required.", footer = "%nExample: bin/roster config publish orders.yaml --namespace=staging --wait")
+    static final class Publish extends ApiCommand {
+        @Parameters(index = "0..*", paramLabel = "FILE", arity = "1..*", description = "Documents; - is standard input.")
+        private List<String> files = new ArrayList<>();
+
+        @Mixin
+        private final DocumentOptions documents = new DocumentOptions();
+
+        @Mixin
+        private final BaseOptions base = new BaseOptions();
+
+        @Mixin
+        private final CheckOption check = new CheckOption();
+
+        @Mixin
+        private final PublishOptions publishing = new PublishOptions();
+
+        @Mixin
+        private final WaitOptions waiting = new WaitOptions();
+
+        @Option(names = "--allow-empty", description = "Publish a file that is empty.")
+        private boolean allowEmpty;
+
+        @Override
+        protected Result run(NamespaceApi api) throws IOException, InterruptedException, Refused {
+            List<Document> all = documents.read(api, files);
+            List<Published.Version> versions = new ArrayList<>();
+            List<Document> changed = new ArrayList<>();
+            for (Document one : all) {
+                Optional<Published.Version> present = one.isUnchanged()
+                        ? Optional.of(new Published.Version(one.item(), one.version(), Published.Status.UNCHANGED))
+                        : one.staged(api).map(
+                                staged -> new Published.Version(one.item(), staged.version(), Published.Status.STAGED));
+                if (present.isPresent()) {
+                    versions.add(present.get());
+                } else if (one.text().isBlank() && !allowEmpty) {
+                    throw new Refused(one.file()
+                            + " is empty, as after a failed command. If that is intended, add --allow-empty.");
+                } else {
+                    base.check(api, one);
+                    changed.add(one);
+                }
+            }
+            check.requireNoError(api, changed);
+            Published made = changed.isEmpty()
+                    ? new Published(List.of(), null)
+                    : publishing.publish(api, changes(publishing, changed));
+            versions.addAll(made.versions());
+            Published published = new Published(versions, made.changeSet());
+            all.forEach(one -> one.remember(api, published));
+            return waiting.report(api, published);
+        }
+    }
+
+    private static List<ConfigChangeRequest> changes(PublishOptions publishing, List<Document> documents) {
+        return documents.stream().map(one -> publishing.change(one.item(), one.version(), one.format(), one.text()))
+                .toList();
+    }
+}

@@ -1,0 +1,146 @@
+package dev.roster.cli.config;
+
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.ConfigSummary;
+import dev.roster.api.config.ConfigVersion;
+import dev.roster.api.config.EffectiveConfig;
+import dev.roster.api.config.EffectiveItem;
+import dev.roster.api.config.PropertyOrigin;
+import dev.roster.cli.command.PrivateFile;
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.command.Result;
+import dev.roster.cli.command.Table;
+import dev.roster.cli.connection.ApiCommand;
+import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.client.ApiCall;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The actions of {@code config} that read items. */
+final class ReadCommands {
+    private ReadCommands() {}
+
+    @Command(name = "list", description = "Lists the items of a namespace.", footer = "%nExample: bin/roster config list --namespace=shop")
+    static final class ListItems extends ApiCommand {
+        @Option(names = "--prefix", paramLabel = "TEXT", description = "Only items whose names begin with this.")
+        private @Nullable String prefix;
+
+        @Override
+        protected Result run(NamespaceApi api) {
+            List<ConfigSummary> items = api.list(api.get("/configs").query("prefix", prefix), ConfigSummary.class,
+                    Integer.MAX_VALUE);
+            Table table = new Table("ITEM", "FORMAT", "VERSION", "PUBLISHED", "BY");
+            items.forEach(
+                    one -> table.add(one.name(), one.format(), one.version(), one.publishedAt(), one.publishedBy()));
+            return Result.of(items, table.toString());
+        }
+    }
+
+    @Command(name = "get", description = "Prints an item as it is stored, or saves it for editing.", footer = "%nExample: bin/roster config get orders --file=orders.yaml")
+    static final class Get extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "ITEM", description = "The name of the item.")
+        private String item = "";
+
+        @Option(names = "--version", paramLabel = "NUMBER", description = "An earlier version.")
+        private @Nullable Long version;
+
+        @Option(names = "--secrets", paramLabel = "cipher|masked|plain", description = "How secrets are shown. Default: cipher, which can be published again.")
+        private String secrets = "cipher";
+
+        @Option(names = "--file", paramLabel = "FILE", description = "Writes this file, and notes its version beside it for 'config publish'.")
+        private @Nullable Path file;
+
+        @Override
+        protected Result run(NamespaceApi api) throws IOException, Refused {
+            ApiCall call = version == null
+                    ? api.get("/configs/{item}", item)
+                    : api.get("/configs/{item}/versions/{version}", item, version);
+            ConfigItem found = api.ask(call.query("secrets", secrets), ConfigItem.class);
+            byte[] content = found.content().getBytes(StandardCharsets.UTF_8);
+            if (file == null || file.toString().equals("-")) {
+                return Result.ofContent(found, content);
+            }
+            if (Files.exists(file) && !Files.isRegularFile(file)) {
+                throw new Refused("--file=" + file + " is not a regular file. Give a name such as " + item
+                        + DocumentOptions.extension(found.format()) + ".");
+            }
+            if (secrets.equals("plain")) {
+                PrivateFile.write(file, out -> out.write(content));
+            } else {
+                Files.write(file, content);
+            }
+            BaseRecord.empty().writeWith(file, api.namespace(), item, BaseRecord.Base.of(found, null));
+            return Result.of(Map.of("name", item, "version", found.version()),
+                    file + ": version " + found.version() + " of " + item);
+        }
+    }
+
+    @Command(name = "history", description = "Lists the versions of an item, the newest first.", footer = "%nExample: bin/roster config history orders")
+    static final class History extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "ITEM", description = "The name of the item.")
+        private String item = "";
+
+        @Option(names = "--limit", paramLabel = "NUMBER", description = "How many. Default: 100.")
+        private int limit = 100;
+
+        @Override
+        protected Result run(NamespaceApi api) {
+            List<ConfigVersion> versions = api.list(api.get("/configs/{item}/versions", item), ConfigVersion.class,
+                    limit);
+            Table table = new Table("VERSION", "ACTION", "AT", "BY", "COMMENT");
+            versions.forEach(one -> table.add(one.version(),
+                    Table.cell(one.action())
+                            + (one.restoredVersion() == null ? "" : " (" + one.restoredVersion() + ")"),
+                    one.publishedAt(), one.publishedBy(), one.comment()));
+            return Result.of(versions, table.toString());
+        }
+    }
+
+    @Command(name = "explain", description = "Shows the properties of an application, where each comes from, and what it overrides.", footer = "%nExample: bin/roster config explain orders spring.datasource --profiles=production")
+    static final class Explain extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "APPLICATION", description = "Its name.")
+        private String application = "";
+
+        @Parameters(index = "1", paramLabel = "PROPERTY", arity = "0..1", description = "Optional: only this property, or those below it.")
+        private @Nullable String property;
+
+        @Option(names = "--profiles", paramLabel = "A,B", description = "Its Spring profiles.")
+        private @Nullable String profiles;
+
+        @Override
+        protected Result run(NamespaceApi api) throws Refused {
+            EffectiveConfig config = api.ask(api.get("/effective-config").query("application", application)
+                    .query("profiles", profiles).query("prefix", property).query("secrets", "masked"),
+                    EffectiveConfig.class);
+            if (config.properties().isEmpty()) {
+                throw new Refused("None of the items " + config.items().stream().map(EffectiveItem::name).toList()
+                        + " in namespace " + api.namespace() + " sets "
+                        + Objects.requireNonNullElse(property, "a property") + ".");
+            }
+            Table table = new Table("PROPERTY", "VALUE", "FROM", "OVERRIDES");
+            config.properties()
+                    .forEach(one -> table.add(one.name(),
+                            one.chosen().value().isEmpty() ? "\"\"" : one.chosen().value(), place(one.chosen()),
+                            one.overridden().stream().map(other -> other.value() + " from " + place(other))
+                                    .collect(Collectors.joining("; "))));
+            if (!config.complete()) {
+                api.terminal().err().println("roster: There are more properties. Name a prefix to see them.");
+            }
+            return Result.of(config, table.toString());
+        }
+
+        private static String place(PropertyOrigin origin) {
+            return origin.item() + ":" + origin.line() + " (version " + origin.version() + ")";
+        }
+    }
+}

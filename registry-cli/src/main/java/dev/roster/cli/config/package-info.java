@@ -1,0 +1,5 @@
+/** Commands for configuration items. */
+@NullMarked
+package dev.roster.cli.config;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,74 @@
+package dev.roster.cli.connection;
+
+import dev.roster.api.Problem;
+import dev.roster.cli.command.ExitCode;
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.command.Table;
+import dev.roster.client.RosterException;
+import dev.roster.client.RosterOutcomeUnknownException;
+import dev.roster.client.RosterRejectedException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.http.HttpConnectTimeoutException;
+import java.net.http.HttpTimeoutException;
+import javax.net.ssl.SSLHandshakeException;
+
+/** Turns failed requests into sentences. */
+public final class Failures {
+    private Failures() {}
+
+    /** Describes a failure of a request to some servers. */
+    static Refused of(RosterException e, String servers) {
+        if (e instanceof RosterRejectedException rejected) {
+            boolean conflict = rejected.problem().status() == 412 || rejected.problem().status() == 428;
+            return new Refused(conflict ? ExitCode.CONFLICT : ExitCode.FAILED, describe(rejected.problem()),
+                    rejected.problem());
+        }
+        Throwable cause = e.getCause();
+        if (cause instanceof SSLHandshakeException) {
+            return new Refused(
+                    servers + " has no certificate that is trusted for this name: " + rootCause(e).getMessage()
+                            + ". Call it by a name in its certificate with --url=…, and name the file with its"
+                            + " CA certificate, or its own if it is self-signed: --ca-file=….");
+        }
+        String unknown = e instanceof RosterOutcomeUnknownException
+                ? " The change may have been made: check before you repeat it."
+                : "";
+        if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
+            return new Refused("No server responds at " + servers
+                    + ". Start it, or give the address of another with --url=…." + unknown);
+        }
+        if (cause instanceof IOException && !(cause instanceof HttpTimeoutException)) {
+            return new Refused(servers + " did not respond like a Roster server: " + cause.getMessage()
+                    + ". With TLS the address in --url=… begins with https, without with http." + unknown);
+        }
+        return new Refused(sentence("The request failed: " + e.getMessage()) + unknown);
+    }
+
+    /** Describes a server's problem, with the violations that its detail does not name. */
+    public static String describe(Problem problem) {
+        StringBuilder text = new StringBuilder(sentence(problem.detail()));
+        problem.violations().stream().filter(one -> problem.detail().contains(one.expected()) && one.value() != null && !problem.detail().contains(one.value()))
+.forEach(one -> text.append(" Found: ").append(Table.cell(one.value())));
+problem.violations().stream().filter(one -> !problem.detail().contains(one.expected()))
+                .forEach(one -> text.append("\n  ").append(one.field())
+                        .append(one.line() == null ? "" : ":" + one.line())
+                        .append(one.value() == null ? "" : ": " + one.value()).append(": expected ")
+                        .append(one.expected()));
+        return text + switch (String.valueOf(problem.code())) {
+            case "unauthenticated" -> " Check the credentials, or sign in again with 'roster login'.";
+            case "unexpected-answer" ->
+                " This answer is not from Roster's API: check --url, and whether it begins with https.";
+            default -> "";
+        };
+    }
+
+    private static String sentence(String text) {
+        return text.endsWith(".") || text.endsWith("?") ? text : text + ".";
+    }
+
+    public static Throwable rootCause(Throwable failure) {
+        Throwable cause = failure.getCause();
+        return cause == null ? failure : rootCause(cause);
+    }
+}

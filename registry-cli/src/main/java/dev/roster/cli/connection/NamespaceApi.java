@@ -1,0 +1,104 @@
+package dev.roster.cli.connection;
+
+import dev.roster.api.Page;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.GrayRelease;
+import dev.roster.cli.command.Terminal;
+import dev.roster.client.ApiCall;
+import dev.roster.client.RosterClient;
+import dev.roster.client.RosterRejectedException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Requests below the path of one namespace.
+ *
+ * @param address a server, for links to the console
+ */
+public record NamespaceApi(RosterClient client, String address, Terminal terminal) {
+    /** The most entries that a page of any list has. */
+    public static final int PAGE = 100;
+    /** Beyond the timeout of a request: a publication may have to push to Git. */
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final String ROOT = "/namespaces/{namespace}";
+
+    public String namespace() {
+        return client.namespace();
+    }
+
+    public ApiCall get(String path, Object... values) {
+        return ApiCall.get(ROOT + path, withNamespace(values));
+    }
+
+    public ApiCall put(String path, Object... values) {
+        return ApiCall.put(ROOT + path, withNamespace(values)).once().patient(PATIENCE);
+    }
+
+    public ApiCall post(String path, Object... values) {
+        return ApiCall.post(ROOT + path, withNamespace(values)).patient(PATIENCE);
+    }
+
+    public ApiCall delete(String path, Object... values) {
+        return ApiCall.delete(ROOT + path, withNamespace(values));
+    }
+
+    private Object[] withNamespace(Object... values) {
+        return Stream.concat(Stream.of(namespace()), Arrays.stream(values)).toArray();
+    }
+
+    public <T> T ask(ApiCall call, Class<T> type) {
+        return client.api().ask(call, type);
+    }
+
+    /** Returns the answer; empty if the server says that the thing does not exist. */
+    public <T> Optional<T> find(ApiCall call, Class<T> type) {
+        try {
+            return Optional.of(ask(call, type));
+        } catch (RosterRejectedException e) {
+            if (e.problem().code().endsWith("not-found")) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Returns the entries of a list, over as many pages as the limit takes. */
+    public <T> List<T> list(ApiCall call, Class<T> type, int limit) {
+        List<T> all = new ArrayList<>();
+        String cursor = null;
+        do {
+            Page<T> page = client.api()
+                    .list(call.query("limit", Math.min(PAGE, limit - all.size())).query("cursor", cursor), type);
+            all.addAll(page.items());
+            cursor = page.nextCursor();
+        } while (cursor != null && all.size() < limit);
+        return all;
+    }
+
+    /** Returns the request for an item with its secrets encrypted, as it can be published again. */
+    public ApiCall item(String name) {
+        return get("/configs/{item}", name).query("secrets", "cipher");
+    }
+
+    /** Returns the address of a change set in the console. */
+    public String link(long changeSet) {
+        return address + "/console/ns/" + namespace() + "/changes/" + changeSet;
+    }
+
+    /** Returns a version of an item with its secrets encrypted. */
+    public ConfigItem version(String item, long version) {
+        return ask(get("/configs/{item}/versions/{version}", item, version).query("secrets", "cipher"),
+                ConfigItem.class);
+    }
+
+    /** Returns the item's gray release that has not ended. */
+    public Optional<GrayRelease> runningRelease(String item) {
+        return client.api().list(get("/configs/{item}/gray-releases", item), GrayRelease.class).items().stream()
+                .filter(one -> one.status() == GrayRelease.Status.RUNNING || one.status() == GrayRelease.Status.PAUSED)
+                .findFirst();
+    }
+}

@@ -1,0 +1,5 @@
+/** Commands for feature flags. */
+@NullMarked
+package dev.roster.cli.flag;
+
+import org.jspecify.annotations.NullMarked;

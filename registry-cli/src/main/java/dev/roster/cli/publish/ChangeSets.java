@@ -1,0 +1,66 @@
+package dev.roster.cli.publish;
+
+import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.ChangeSetActionRequest;
+import dev.roster.api.config.ChangeSetDraft;
+import dev.roster.api.config.ChangeSetRequest;
+import dev.roster.api.config.ConfigChangeRequest;
+import dev.roster.api.config.DraftRequest;
+import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.client.RosterRejectedException;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The requests that create and advance change sets. */
+public final class ChangeSets {
+    private static final int MAX_TITLE = 100;
+
+    private ChangeSets() {}
+
+    /**
+     * Creates a change set. If a draft is rejected, it is abandoned.
+     *
+     * @param title null for the names of the items
+     * @param review whether to request its review
+     */
+    public static ChangeSet propose(NamespaceApi api, @Nullable String title, List<ConfigChangeRequest> changes,
+            boolean review) {
+        String line = Objects.toString(title, "").lines().filter(text -> !text.isBlank()).findFirst()
+                .orElse("Change " + changes.stream().map(ConfigChangeRequest::name).collect(Collectors.joining(", ")));
+        ChangeSet set = api.ask(api.post("/change-sets").body(new ChangeSetRequest(
+                line.codePoints().limit(MAX_TITLE).mapToObj(Character::toString).collect(Collectors.joining()), null)),
+                ChangeSet.class);
+        try {
+            for (ConfigChangeRequest one : changes) {
+                set = api.ask(api.put("/change-sets/{id}/drafts/{item}", set.id(), Objects.requireNonNull(one.name()))
+                        .replacing(set.number())
+                        .body(new DraftRequest(one.action(), one.expectedVersion(), one.format(), one.content(),
+                                one.toVersion(), one.comment())),
+                        ChangeSet.class);
+            }
+        } catch (RosterRejectedException e) {
+            act(api, set.id(), set.number(), ChangeSetActionRequest.Action.ABANDON, null);
+            throw e;
+        }
+        return review ? act(api, set.id(), set.number(), ChangeSetActionRequest.Action.REQUEST_REVIEW, null) : set;
+    }
+
+    /**
+     * Applies an action.
+     *
+     * @param number that of the change set as the caller has seen it
+     */
+    public static ChangeSet act(NamespaceApi api, long id, long number, ChangeSetActionRequest.Action action,
+            @Nullable String comment) {
+        return api.ask(api.post("/change-sets/{id}/actions", id).replacing(number)
+                .body(new ChangeSetActionRequest(action, comment, null, null, null)), ChangeSet.class);
+    }
+
+    /** Returns a draft with its secrets encrypted. */
+    public static ChangeSetDraft draft(NamespaceApi api, long id, String item) {
+        return api.ask(api.get("/change-sets/{id}/drafts/{item}", id, item).query("secrets", "cipher"),
+                ChangeSetDraft.class);
+    }
+}

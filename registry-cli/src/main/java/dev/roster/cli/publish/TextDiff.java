@@ -1,0 +1,36 @@
+package dev.roster.cli.publish;
+
+import com.github.difflib.DiffUtils;
+import com.github.difflib.UnifiedDiffUtils;
+import com.github.difflib.patch.Patch;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Compares two texts of an item by lines. */
+public final class TextDiff {
+    private static final Pattern CIPHER = Pattern.compile("\\{cipher}rs1\\.[\\w-]*");
+    private static final int CONTEXT = 3;
+
+    private TextDiff() {}
+
+    /** Returns whether a text has a secret, encrypted or marked. */
+    public static boolean hasSecrets(String text) {
+        return text.contains("{secret}") || CIPHER.matcher(text).find();
+    }
+
+    /** Returns a unified diff, with encrypted secrets masked. A text that is null counts as empty. */
+    public static List<String> unified(String oldName, @Nullable String before, String newName,
+            @Nullable String after) {
+        if (Objects.equals(before, after)) {
+            return List.of();
+        }
+        List<String> old = Objects.toString(before, "").lines().toList();
+        Patch<String> patch = DiffUtils.diff(old, Objects.toString(after, "").lines().toList());
+        return patch.getDeltas().isEmpty()
+                ? List.of("--- " + oldName, "+++ " + newName, "No line differs, apart from line endings.")
+                : UnifiedDiffUtils.generateUnifiedDiff(oldName, newName, old, patch, CONTEXT).stream()
+                        .map(line -> CIPHER.matcher(line).replaceAll("{cipher}***")).toList();
+    }
+}

@@ -1,0 +1,197 @@
+package dev.roster.cli.service;
+
+import dev.roster.api.overview.Overview;
+import dev.roster.api.registry.CheckStatus;
+import dev.roster.api.registry.DrainResult;
+import dev.roster.api.registry.Instance;
+import dev.roster.api.registry.InstanceOverride;
+import dev.roster.api.registry.OverrideRequest;
+import dev.roster.api.registry.ServiceHealth;
+import dev.roster.api.registry.ServiceInstances;
+import dev.roster.api.registry.ServiceReport;
+import dev.roster.api.registry.ValueCount;
+import dev.roster.cli.command.CommandGroup;
+import dev.roster.cli.command.ExitCode;
+import dev.roster.cli.command.Refused;
+import dev.roster.cli.command.Result;
+import dev.roster.cli.command.Table;
+import dev.roster.cli.connection.ApiCommand;
+import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.cli.connection.NamespaceOptions;
+import dev.roster.cli.connection.WatchCommand;
+import dev.roster.client.WatchStatus;
+import dev.roster.routing.InstanceLabels;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The actions on services and their instances. */
+@Command(name = "service", description = "Lists, shows and watches services, and drains instances.", footer = "%nExample: bin/roster service list")
+public final class ServiceCommand extends NamespaceOptions implements CommandGroup {
+    @Override
+    public List<Class<?>> actions() {
+        return List.of(ListServices.class, Show.class, Watch.class, Drain.class);
+    }
+
+    @Command(name = "list", description = "Lists services with their health; those that need attention come first.", footer = "%nExample: bin/roster service list --namespace=shop")
+    static final class ListServices extends ApiCommand {
+        @Override
+        protected Result run(NamespaceApi api) {
+            List<ServiceHealth> all = new ArrayList<>();
+            String cursor = null;
+            do {
+                ServiceReport page = api.ask(
+                        api.get("/service-report").query("limit", NamespaceApi.PAGE).query("cursor", cursor),
+                        ServiceReport.class);
+                all.addAll(page.services());
+                cursor = page.nextCursor();
+            } while (cursor != null);
+            Table table = new Table("SERVICE", "HEALTHY", "VERSIONS", "PROBLEM");
+            all.forEach(one -> table.add(one.name(), one.healthy() + "/" + one.instances(),
+                    one.versions().most().stream().map(ValueCount::value).collect(Collectors.joining(",")),
+                    one.concern() == null ? null : one.concern().text()));
+            warnOfFailures(api, null);
+            return Result.of(all, table.toString());
+        }
+    }
+
+    @Command(name = "show", description = "Shows the instances of a service, and why one is not up.", footer = "%nExample: bin/roster service show orders")
+    static final class Show extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "SERVICE", description = "Its name.")
+        private String service = "";
+
+        @Override
+        protected Result run(NamespaceApi api) {
+            ServiceInstances found = api.ask(api.get("/services/{service}/report", service), ServiceInstances.class);
+            warnOfFailures(api, service);
+            return Result.of(found, table(found));
+        }
+    }
+
+    @Command(name = "watch", description = "Prints the instances that callers are offered, now and after each change.", footer = "%nExample: bin/roster service watch orders")
+    static final class Watch extends WatchCommand {
+        @Parameters(index = "0", paramLabel = "SERVICE", description = "Its name.")
+        private String service = "";
+
+        @Override
+        protected void read(NamespaceApi api) {
+            if (api.find(api.get("/services/{service}", service), ServiceInstances.class).isEmpty()) {
+                api.terminal().err().println("roster: " + service + " has no instance yet.");
+            }
+        }
+
+        @Override
+        protected Supplier<WatchStatus> open(NamespaceApi api) {
+            api.client().watch().service(service,
+                    state -> emit(Result.of(state, Table.cell(api.terminal().time().now()) + "\n" + table(state))));
+            return api.client().watch()::status;
+        }
+    }
+
+    @Command(name = "drain", description = "Takes an instance out of traffic, and waits until its callers have confirmed that.", footer = "%nExample: bin/roster service drain orders orders-1 --reason=maintenance")
+    static final class Drain extends ApiCommand {
+        @Parameters(index = "0", paramLabel = "SERVICE", description = "Its name.")
+        private String service = "";
+
+        @Parameters(index = "1", paramLabel = "INSTANCE", description = "Its id.")
+        private String id = "";
+
+        @Option(names = "--reason", paramLabel = "TEXT", description = "Why.")
+        private String reason = "Drained from the command line";
+
+        @Option(names = "--timeout", paramLabel = "DURATION", description = "How long to wait, up to 25s. Default: 20s.")
+        private Duration timeout = Duration.ofSeconds(20);
+
+        @Option(names = "--undo", description = "Put the instance back into traffic.")
+        private boolean undo;
+
+        @Option(names = "--force", description = "Drain even the last instance that is up.")
+        private boolean force;
+
+        @Override
+        protected Result run(NamespaceApi api) throws Refused {
+            String path = "/services/{service}/instances/{id}";
+            if (undo) {
+                InstanceOverride old = api.ask(api.get(path, service, id), Instance.class).override();
+                // A weight or metadata that an operator has set is no part of the drain.
+                api.client().api()
+                        .tell(old == null || (old.weight() == null && old.metadata().isEmpty())
+                                ? api.delete(path + "/override", service, id)
+                                : api.put(path + "/override", service, id)
+                                        .body(new OverrideRequest(null, old.weight(), old.metadata(), old.reason())));
+                Instance now = api.ask(api.get(path, service, id), Instance.class);
+                return Result.of(now, id + " is " + Table.cell(now.status()) + ".");
+            }
+            if (!force && api
+                    .list(api.get("/services/{service}/instances", service).query("healthy", true), Instance.class, 2)
+                    .stream().map(Instance::id).toList().equals(List.of(id))) {
+                throw new Refused(
+                        id + " is the last healthy instance of " + service + ". To drain it anyway, add --force.");
+            }
+            DrainResult result = api.ask(api.post(path + "/drain", service, id).query("override", true)
+                    .query("reason", reason).query("wait", timeout).patient(timeout), DrainResult.class);
+            String silent = result.silent() == 0
+                    ? ""
+                    : " " + result.silent() + " other callers never confirm, and may still send requests.";
+            return result
+                    .outcome() == DrainResult.Outcome.ACKNOWLEDGED
+                            ? Result.of(result,
+                                    id + " is draining; " + result.subscribers() + " callers have confirmed it."
+                                            + silent)
+                            : Result.of(result,
+                                    id + " is draining, but these have not confirmed it: "
+                                            + Stream.concat(
+                                                    result.pending().stream()
+                                                            .map(one -> Objects.requireNonNullElse(one.name(),
+                                                                    one.address())),
+                                                    result.unheardMembers().stream()
+                                                            .map(member -> "the callers at member " + member))
+                                                    .collect(Collectors.joining(", "))
+                                            + "." + silent)
+                                    .with(ExitCode.UNCONFIRMED);
+        }
+    }
+
+    /** Instances can be up while all their requests fail. */
+    private static void warnOfFailures(NamespaceApi api, @Nullable String service) {
+        Stream.ofNullable(api.ask(api.get("/overview"), Overview.class).failures()).flatMap(List::stream)
+                .filter(one -> service == null || one.service().equals(service))
+                .forEach(one -> api.terminal().err().printf(Locale.ROOT,
+                        "roster: warning: %.0f%% of the requests of %s fail, since %s. See 'activity --application=%2$s'.%n",
+                        one.errorPercent(), one.service(), Table.cell(one.since())));
+    }
+
+    private static String table(ServiceInstances service) {
+        Table table = new Table("INSTANCE", "ADDRESS", "STATUS", "SINCE", "VERSION", "ZONE", "REASON");
+        service.instances()
+                .forEach(one -> table.add(one.id(), one.host() + ":" + one.port(), one.status(), one.statusSince(),
+                        InstanceLabels.of(one).versionOrEmpty(), one.zone(), String.join("; ", reasons(one))));
+        return table.toString();
+    }
+
+    private static List<String> reasons(Instance instance) {
+        List<String> reasons = new ArrayList<>();
+        Optional.ofNullable(instance.failing()).stream().flatMap(List::stream)
+                .forEach(one -> reasons.add(one.name() + (one.message() == null ? " is down" : ": " + one.message())));
+        instance.checks().stream().filter(one -> one.status() != CheckStatus.PASSING)
+                .forEach(one -> reasons.add("check " + one.id() + ": " + one.output()));
+        Optional.ofNullable(instance.override())
+                .ifPresent(one -> reasons.add("set by " + one.by() + ": " + one.reason()));
+        Optional.ofNullable(instance.maintenance())
+                .ifPresent(one -> reasons.add("maintenance by " + one.by() + ": " + one.reason()));
+        if (instance.flapping()) {
+            reasons.add("flapping");
+        }
+        return reasons;
+    }
+}

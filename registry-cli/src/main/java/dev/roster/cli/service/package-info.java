@@ -1,0 +1,5 @@
+/** Commands for services. */
+@NullMarked
+package dev.roster.cli.service;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,149 @@
+package dev.roster.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Items on their way to files and back. */
+class DocumentCommandsTest extends CommandTest {
+
+    @Test
+    void getFollowedByPublishChangesNoByteAndNoSecret() throws Exception {
+        admin().publish("orders", "yaml", "# Grüße\r\na:   1\r\npassword: '{secret}hunter22'");
+        var reader = user("eve", "editor", true);
+        become(reader);
+
+        assertThat(roster(0, "config get orders")).doesNotContain("hunter22");
+        input = out.toByteArray();
+        assertThat(roster(0, "config publish - --item=orders")).contains("version 1: unchanged");
+
+        roster(0, "config get orders --file=./copy.yaml");
+        String edited = Files.readString(folder.resolve("copy.yaml")).replace("a:   1", "a:   2");
+        write("copy.yaml", edited);
+        assertThat(roster(0, "config publish ./copy.yaml")).contains("orders version 2: published");
+        assertThat(roster(0, "config get orders")).isEqualTo(edited);
+        assertThat(reader.content("orders")).contains("hunter22");
+    }
+
+    @Test
+    void aFileNeverSilentlyReplacesANewerVersion() throws Exception {
+        write("orders.yaml", "a: 1");
+        roster(0, "config publish ./orders.yaml");
+        write("orders.yaml", "a: 2");
+        roster(0, "config publish ./orders.yaml");
+        roster(0, "config rollback orders");
+
+        assertThat(roster(3, "config publish ./orders.yaml")).contains("at version 3", "based on version 2");
+        write("orders.yml", "a: 4");
+        assertThat(roster(3, "config publish ./orders.yml")).contains("unknown version", "--base-version=3");
+        roster(3, "config publish ./orders.yml --base-version=2");
+        assertThat(admin().content("orders")).isEqualTo("a: 1");
+
+        roster(0, "config publish ./orders.yml --base-version=3");
+        assertThat(roster(0, "config publish ./orders.yaml --force")).contains("version 4", "--force replaces");
+        admin().ok("DELETE", "/configs/orders", "");
+        assertThat(roster(3, "config publish ./orders.yaml")).contains("does not exist any more");
+        roster(0, "config rollback orders");
+        assertThat(admin().content("orders")).isEqualTo("a: 2");
+    }
+
+    @Test
+    void readsTheFirstFormatOfABaseRecord() throws Exception {
+        admin().publish("orders", "yaml", "a: 1");
+        write("x.yaml", "a: 2");
+        write(".x.yaml.roster", "{\"format\":1,\"bases\":{\"%s/orders\":{\"version\":1,\"publishedAt\":%s}}}"
+                .formatted(namespace, admin().read("/configs/orders").get("publishedAt")));
+
+        assertThat(roster(0, "config publish ./x.yaml")).contains("orders version 2");
+    }
+
+    @Test
+    void checkNamesThePlaceInEachFile() throws Exception {
+        admin().publish("orders", "yaml", "a: 1");
+        admin().ok("PUT", "/configs/orders/schema",
+                "{'schema': '{\\'properties\\': {\\'a\\': {\\'type\\': \\'integer\\'}}}'}");
+        write("orders.yaml", "b: 1\na: many\n");
+        write("bad.yaml", "a: 1\n  b: 2\n");
+        Files.write(folder.resolve("old.properties"), "a=1\nb=ü".getBytes(StandardCharsets.ISO_8859_1));
+
+        assertThat(roster(1, "config check ./old.properties ./bad.yaml ./orders.yaml"))
+                .contains("old.properties:2:3: error", "bad.yaml:2:4: error", "orders.yaml:2:1: error", "3 errors");
+        roster(0, "config check ./old.properties --encoding=windows-1252");
+        assertThat(roster(1, "config import ./bad.yaml --preview")).contains("1 malformed");
+        become(user("rita", "reader", false));
+        write("orders.yaml", "a: 2");
+        assertThat(roster(0, "config check ./orders.yaml")).contains("cannot publish");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void readsFilesWithAByteOrderMark(String charset) throws IOException {
+        Files.write(folder.resolve("orders.YML"), "\uFEFFa: Grüße\r\n".getBytes(charset));
+
+        roster(0, "config publish ./orders.YML");
+
+        assertThat(admin().content("orders")).isEqualTo("a: Grüße\r\n");
+    }
+
+    @Test
+    void refusesAnEmptyFile() throws Exception {
+        admin().publish("orders", "yaml", "a: 1");
+
+        assertThat(roster(1, "config publish - --item=orders --force")).contains("--allow-empty");
+    }
+
+    @Test
+    void diffShowsLinesButNoSecret() throws Exception {
+        admin().publish("orders", "yaml", "a: 1\n");
+        write("orders.yaml", "a: 2\n");
+        assertThat(roster(3, "config diff ./orders.yaml --exit-code")).contains("-a: 1\n+a: 2");
+
+        write("orders.yaml", "a: 2\npassword: '{secret}hunter22'\n");
+        assertThat(roster(0, "config diff ./orders.yaml")).contains("+a=2", "+password").doesNotContain("hunter22");
+        roster(0, "config publish ./orders.yaml --force");
+        write("orders.yaml", "a: 3\npassword: hunter33\n");
+        assertThat(roster(0, "config diff ./orders.yaml")).contains("+a=3").doesNotContain("hunter");
+    }
+
+    @Test
+    void setsEditsExplainsAndRollsBack() throws Exception {
+        assertThat(roster(1, "config set application timeout=1s")).contains("--create");
+        roster(0, "config set application timeout=1s --create");
+        admin().publish("orders", "yaml", "# why\ntimeout: 2s\nold: 1\n");
+        roster(0, "config set orders timeout=5s --remove=old -m slower");
+        assertThat(admin().content("orders")).isEqualTo("# why\ntimeout: 5s\n");
+        assertThat(roster(0, "config explain orders timeout")).contains("orders:2 (version 2)",
+                "1s from application:1");
+
+        variables.put("EDITOR", "sed -i s/5s/6s/");
+        roster(0, "config edit orders");
+        assertThat(admin().content("orders")).contains("6s");
+        roster(0, "config rollback orders");
+        assertThat(roster(1, "config rollback orders")).contains("--to=");
+        assertThat(roster(0, "config history orders")).contains("rolled_back (2)", "slower");
+
+        input = "hunter22\n".getBytes(StandardCharsets.UTF_8);
+        roster(0, "config set orders password=- --secret");
+        assertThat(admin().masked("orders")).contains("{cipher}***");
+        assertThat(json(0, "config list").findValuesAsString("name")).containsExactly("application", "orders");
+    }
+
+    @Test
+    void controlCharactersReachAFileButNoScreen() throws Exception {
+        admin().publish("banner", "text", "a\033[2Jb\u009b");
+        assertThat(roster(0, "config get banner")).isEqualTo("a\033[2Jb\u009b");
+
+        screen = true;
+        write("banner.txt", "c");
+        assertThat(roster(0, "config get banner")).isEqualTo("a\\u001b[2Jb\\u009b\n");
+        assertThat(json(0, "config get banner").get("content").asString()).isEqualTo("a\033[2Jb\u009b");
+        assertThat(roster(0, "config diff ./banner.txt")).contains("\033[32m+c").doesNotContain("\033[2J");
+        variables.put("NO_COLOR", "1");
+        assertThat(roster(0, "config diff ./banner.txt")).doesNotContain("\033");
+    }
+}

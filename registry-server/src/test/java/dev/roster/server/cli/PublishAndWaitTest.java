@@ -1,0 +1,127 @@
+package dev.roster.server.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Waiting and review. The test sends the reports that a starter would; {@code PipelineIT} has real applications. */
+class PublishAndWaitTest extends CommandTest {
+
+    @BeforeEach
+    void runTwoInstances() throws IOException {
+        write("orders.yaml", "a: 1");
+        roster(0, "config publish ./orders.yaml");
+        write("orders.yaml", "a: 2");
+        for (String id : List.of("one", "two")) {
+            register(id);
+            report(id, 1, 1, "");
+        }
+    }
+
+    private void report(String id, int fetched, int applied, String more) {
+        admin().ok("PUT", "/config-reports/" + id,
+                "{'application': 'orders', 'service': 'orders', 'instance': '%s', 'items': [{'name': 'orders', 'fetchedVersion': %d, 'appliedVersion': %d%s}]}"
+                        .formatted(id, fetched, applied, more));
+    }
+
+    @Test
+    void waitsForEveryRunningInstance() throws Exception {
+        meanwhile.add(() -> report("one", 2, 2, ""));
+        assertThat(roster(6, "config publish ./orders.yaml --wait")).endsWith("waiting for orders two\n");
+
+        meanwhile.add(() -> admin().ok("DELETE", "/services/orders/instances/two", ""));
+        assertThat(roster(0, "config publish ./orders.yaml --wait")).contains("applied by 1 client");
+
+        register("three");
+        admin().ok("PUT", "/services/orders/instances/three/report",
+                "{'imports': {'client': 'three', 'items': ['" + namespace + "/orders']}}");
+        assertThat(roster(6, "config publish ./orders.yaml --wait")).contains("waiting for orders three");
+    }
+
+    @Test
+    void namesWhoRejectedItAlsoOnASecondRun() throws Exception {
+        meanwhile.add(() -> report("two", 2, 1, ", 'errors': [{'property': 'a', 'message': 'must be odd'}]"));
+
+        assertThat(roster(5, "config publish ./orders.yaml --wait")).contains("orders two rejected it: a: must be odd");
+        assertThat(json(5, "config publish ./orders.yaml --wait").at("/deliveries/0/state").asString())
+                .isEqualTo("failed");
+    }
+
+    @Test
+    void aValueThatNeedsARestartIsNotApplied() throws Exception {
+        meanwhile.add(() -> report("one", 2, 2,
+                ", 'properties': [{'name': 'a', 'state': 'needs_restart', 'detail': 'pool', 'version': 2}]"));
+
+        assertThat(roster(5, "config set orders a=2 --wait")).contains("orders one: a: needs restart (pool)");
+    }
+
+    @Test
+    void aVersionThatIsReplacedOrHasNoClientIsNoSuccess() throws Exception {
+        meanwhile.add(() -> admin().publish("orders", "yaml", "a: 3"));
+        assertThat(roster(5, "config publish ./orders.yaml --wait")).contains("replaced by version 3");
+
+        assertThat(roster(6, "config set odrers a=1 --create --wait")).contains("applied by 0 clients");
+    }
+
+    @Test
+    void followsADefaultPlanToItsEnd() throws Exception {
+        admin().ok("PUT", "/rollout-policy", "{'defaultSteps': [{'percentage': 50, 'bake': 'PT1H'}]}");
+        assertThat(roster(6, "config publish ./orders.yaml --wait")).contains("staged", "step 1 of 1");
+        assertThat(roster(1, "config rollback orders")).contains("rollout abort");
+
+        meanwhile.add(() -> admin().ok("POST", "/configs/orders/gray-releases/2/actions", "{'action': 'promote'}"));
+        meanwhile.add(() -> List.of("one", "two").forEach(id -> report(id, 3, 3, "")));
+        assertThat(roster(0, "config publish ./orders.yaml --wait")).contains("version 3: applied by 2 clients");
+
+        write("orders.yaml", "a: 3");
+        roster(0, "config publish ./orders.yaml");
+        assertThat(roster(0, "rollout abort orders")).contains("aborted");
+        assertThat(roster(5, "rollout status orders --wait")).contains("aborted by admin");
+    }
+
+    @Test
+    void goesThroughReviewAndBack() throws Exception {
+        requireReview();
+        assertThat(roster(0, "config check ./orders.yaml")).contains("will open a change set");
+        assertThat(roster(4, "config publish ./orders.yaml --wait"))
+                .contains("/console/ns/" + namespace + "/changes/1");
+        roster(4, "change publish 1");
+        roster(1, "change approve 1");
+
+        become(user("rita", "editor", false));
+        assertThat(roster(0, "change list --pending")).contains("in_review");
+        assertThat(roster(0, "change show 1")).contains("-a: 1\n+a: 2", "--number=3");
+        roster(3, "change approve 1 --number=2");
+        roster(0, "change approve 1 --number=3");
+        roster(0, "change publish 1");
+        assertThat(roster(0, "change show 1")).contains("-a: 1\n+a: 2");
+        assertThat(roster(0, "activity --since=1h --application=orders")).contains("orders@2", "by change set 1",
+                "a: 1 -> 2", "registered");
+
+        write("orders.yaml", "a: 3");
+        roster(4, "config publish ./orders.yaml");
+        roster(0, "change abandon 2");
+        roster(4, "config rollback orders");
+        assertThat(roster(0, "change revert 1 --preview")).contains("-a: 2\n+a: 1");
+        roster(4, "change revert 1");
+        become(admin());
+        roster(0, "change revert orders@2 --emergency=outage");
+        assertThat(admin().content("orders")).isEqualTo("a: 1");
+    }
+
+    @Test
+    void startsAGrayReleaseOfAReviewedFile() throws Exception {
+        requireReview();
+        assertThat(roster(4, "rollout start ./orders.yaml")).contains("--change=1");
+        become(user("rita", "editor", false));
+        roster(0, "change approve 1");
+
+        roster(0, "rollout start orders --change=1 --steps=10,50 --interval=1h");
+        assertThat(roster(0, "rollout status")).contains("running", "1/2");
+        roster(0, "rollout promote orders");
+        assertThat(admin().content("orders")).isEqualTo("a: 2");
+    }
+}
