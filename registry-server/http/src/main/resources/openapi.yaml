@@ -1540,6 +1540,10 @@ paths:
         it is new. A document that its format does not allow, or with which no Spring Boot application starts, is rejected with line
         and column; `hints` list text that applications may interpret unexpectedly. After a deletion the version numbers go on. The last 100
         versions of an item are kept, or as many as the history policy says. Role editor.
+
+        With `application/json` and no `format` parameter, the body is a `PublishRequest` and there is no query. With any other media
+        type except multipart, or none, the body is the raw document. It must not be empty. If it looks like a `PublishRequest`, the
+        response is 415 unless `format` is `json` or `text`.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/item'
@@ -1549,12 +1553,27 @@ paths:
           description: '`*`: only if the item does not exist; entity tags: only if none of them is that of the current version'
           schema: {type: string}
           example: '*'
+        - name: format
+          in: query
+          description: Format of a raw document. Defaults to that of the media type, the current version or the name's extension, then to yaml
+          schema: {type: string, enum: [yaml, properties, json, toml, xml, text]}
+        - name: encoding
+          in: query
+          description: Encoding of a raw document that has no byte-order mark and is not UTF-8. Defaults to the media type's charset
+          schema: {type: string}
+        - {name: comment, in: query, description: Comment on a raw document, schema: {type: string, maxLength: 500}}
+        - name: emergency
+          in: query
+          description: Why a raw document cannot wait for review; for admins of the namespace
+          schema: {type: string, maxLength: 200}
       requestBody:
         required: true
         content:
           application/json:
             schema: {$ref: '#/components/schemas/PublishRequest'}
             example: {format: yaml, content: "greeting: Hello\n", comment: friendlier}
+          text/plain:
+            schema: {type: string}
       responses:
         '200':
           description: The next version of an item that existed
@@ -1628,6 +1647,7 @@ paths:
           in: query
           description: Read what all clients had at this time. Fails with 404 if the history no longer reaches back so far
           schema: {type: string, format: date-time}
+        - {name: raw, in: query, description: Whether the response is only the document as plain text, schema: {type: boolean, default: false}}
         - $ref: '#/components/parameters/secrets'
         - $ref: '#/components/parameters/consistency'
         - $ref: '#/components/parameters/minRevision'
@@ -1651,6 +1671,8 @@ paths:
                 publishedAt: '2026-01-31T12:00:00Z'
                 publishedBy: ann
                 revision: 42
+            text/plain:
+              schema: {type: string}
         '304': {$ref: '#/components/responses/NotModified'}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}

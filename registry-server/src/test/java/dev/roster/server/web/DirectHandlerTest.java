@@ -14,6 +14,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.http.MediaType;
 import org.springframework.web.bind.annotation.RequestMethod;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.method.HandlerMethod;
@@ -30,7 +31,11 @@ class DirectHandlerTest extends ServerTest {
     @Autowired
     private DirectCalls calls;
 
-    private record Change(String method, String path, long length) implements QuickChange {
+    private record Change(String method, String path, long length, String type) implements QuickChange {
+        Change(String method, String path, long length) {
+            this(method, path, length, "application/json");
+        }
+
 
         @Override
         public String words() {
@@ -39,7 +44,7 @@ class DirectHandlerTest extends ServerTest {
 
         @Override
         public List<String> headers(String name) {
-            return name.equals("Content-Type") ? List.of("application/json") : List.of();
+            return name.equals("Content-Type") ? List.of(type) : List.of();
         }
 
         @Override
@@ -61,8 +66,12 @@ class DirectHandlerTest extends ServerTest {
             for (RequestMethod method : mapping.getMethodsCondition().getMethods()) {
                 for (String pattern : mapping.getPatternValues()) {
                     String path = pattern.replaceAll("\\{[^}]*}", "x");
-                    DirectCalls.Route without = calls.find(new Change(method.name(), path, 0));
-                    DirectCalls.Route call = without == null ? calls.find(new Change(method.name(), path, 2)) : without;
+                    String type = mapping.getConsumesCondition().getConsumableMediaTypes()
+                            .contains(MediaType.TEXT_PLAIN) ? "text/plain" : "application/json";
+                    DirectCalls.Route without = calls.find(new Change(method.name(), path, 0, type));
+                    DirectCalls.Route call = without == null
+                            ? calls.find(new Change(method.name(), path, 2, type))
+                            : without;
 
                     assertThat(call == null ? null : call.handler().method()).as(method + " " + path)
                             .isEqualTo(handler.hasMethodAnnotation(Direct.class) ? handler.getMethod() : null);

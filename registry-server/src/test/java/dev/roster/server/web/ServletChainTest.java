@@ -32,7 +32,7 @@ class ServletChainTest extends ServerTest {
                 .map(registration -> ((AbstractFilterRegistrationBean<?>) registration).getFilter());
 
         assertThat(ownNames(filters)).as(ADVICE).containsExactlyInAnyOrder("RequestIdFilter", "RevisionHeader",
-                "QueryFilter", "LeavingFilter", "ValueBodyFilter", "BodyLimitFilter");
+                "QueryFilter", "LeavingFilter", "RawBodyFilter", "BodyLimitFilter");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.roster.server.web;
 
 import dev.roster.api.Problem.Violation;
+import dev.roster.api.config.PublishRequest;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
 import java.util.Collection;
@@ -28,7 +29,10 @@ final class JsonProblems {
     static ProblemReport of(@Nullable Throwable cause) {
         return switch (cause) {
             case UnrecognizedPropertyException e -> ProblemReport
-                    .of(ProblemKind.INVALID_ARGUMENT, path(e) + ": there is no such field")
+                    .of(ProblemKind.INVALID_ARGUMENT, path(e) + ": there is no such field"
+                            + (e.getReferringClass() == PublishRequest.class
+                                    ? ". To publish the body itself as a document, pass format=json"
+                                    : ""))
                     .withViolation(path(e), null, "one of the fields " + names(e.getKnownPropertyIds()));
             case InvalidFormatException e ->
                 ProblemReport.invalidArgument(path(e), e.getValue(), expectation(e.getTargetType()));

@@ -396,7 +396,7 @@ class ConfigApiTest extends ServerTest {
         HttpResponse<String> post = send(json(asAdmin(CONFIGS + "/x"), "POST", "{}"));
         assertProblem(post, 405, "method-not-allowed");
         assertThat(post.headers().firstValue("Allow").orElse("")).contains("DELETE").contains("GET").contains("PUT");
-        assertProblem(send(asAdmin(CONFIGS + "/x").header("Content-Type", "application/yaml")
+        assertProblem(send(asAdmin(CONFIGS + "/x").header("Content-Type", "multipart/form-data; boundary=x")
                 .PUT(BodyPublishers.ofString("a: 1"))), 415, "unsupported-media-type");
     }
 

@@ -28,12 +28,16 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.core.io.Resource;
 import org.springframework.http.ResponseEntity;
+import org.springframework.util.MultiValueMap;
+import org.springframework.util.MultiValueMapAdapter;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestHeader;
@@ -85,15 +89,17 @@ class DescriptionTest extends ServerTest {
 
     @Test
     void describesTheParametersOfEveryHandler() {
-        handlers().forEach((name, handler) -> {
+        handlers().forEach((name, all) -> {
             Map<String, Map<String, Object>> described = description.parameters(description.operations().get(name));
-            Set<String> expected = parametersOf(handler);
+            Set<String> expected = new TreeSet<>();
+            all.forEach(handler -> expected.addAll(parametersOf(handler)));
             if (described.containsKey("header If-None-Match") && name.startsWith("GET ")) {
                 // Spring answers these by itself, for whatever has an entity tag.
                 expected.add("header If-None-Match");
             }
             assertThat(described.keySet()).as(name).containsExactlyElementsOf(expected);
-            Set<String> needed = neededOf(handler);
+            Set<String> needed = new TreeSet<>();
+            all.forEach(handler -> needed.addAll(neededOf(handler)));
             described.forEach((place, parameter) -> assertThat(parameter.get("required")).as(name + " " + place)
                     .isEqualTo(place.startsWith("path ") || needed.contains(place) ? true : null));
         });
@@ -101,13 +107,15 @@ class DescriptionTest extends ServerTest {
 
     @Test
     void describesTheBodyOfEveryRequest() {
-        handlers().forEach((name, handler) -> {
+        forEachHandler((name, handler) -> {
             Map<String, Object> body = map(
                     description.operations().get(name).getOrDefault("requestBody", Map.of()));
             Class<?> type = bodyOf(handler);
             if (takesBytes(handler)) {
                 assertThat(body.get("required")).as(name).isEqualTo(true);
-                assertThat(description.content(body, BYTES)).as(name).isNotEmpty();
+                Set<String> consumed = Set.of(handler.getMethodAnnotation(RequestMapping.class).consumes());
+                assertThat(description.content(body, consumed.contains(BYTES) ? BYTES : "text/plain")).as(name)
+                        .isNotEmpty();
             } else if (type == null) {
                 assertThat(body).as(name).isEmpty();
             } else {
@@ -120,7 +128,7 @@ class DescriptionTest extends ServerTest {
 
     @Test
     void describesTheAnswerOfEveryHandler() {
-        handlers().forEach((name, handler) -> {
+        forEachHandler((name, handler) -> {
             Map<Integer, Map<String, Object>> responses = description
                     .responses(description.operations().get(name));
             Type type = answerOf(handler);
@@ -161,7 +169,7 @@ class DescriptionTest extends ServerTest {
 
     @Test
     void describesTheProblemsOfEveryHandler() {
-        handlers().forEach((name, handler) -> {
+        forEachHandler((name, handler) -> {
             Map<Integer, Map<String, Object>> responses = description
                     .responses(description.operations().get(name));
             Set<Integer> expected = problemsOf(handler);
@@ -182,7 +190,7 @@ class DescriptionTest extends ServerTest {
 
     @Test
     void saysWhichRoleIsNeeded() {
-        handlers().forEach((name, handler) -> {
+        forEachHandler((name, handler) -> {
             Map<String, Object> operation = description.operations().get(name);
             String text = (String) operation.get("description");
             RequiresRole rule = handler.getMethodAnnotation(RequiresRole.class);
@@ -199,13 +207,18 @@ class DescriptionTest extends ServerTest {
         });
     }
 
-    private Map<String, HandlerMethod> handlers() {
-        Map<String, HandlerMethod> handlers = new TreeMap<>();
+    private void forEachHandler(BiConsumer<String, HandlerMethod> check) {
+        handlers().forEach((name, all) -> all.forEach(handler -> check.accept(name, handler)));
+    }
+
+    /** An operation can have a handler for each media type. */
+    private Map<String, List<HandlerMethod>> handlers() {
+        MultiValueMap<String, HandlerMethod> handlers = new MultiValueMapAdapter<>(new TreeMap<>());
         requestMappingHandlerMapping.getHandlerMethods()
                 .forEach((info, handler) -> info.getPatternValues().forEach(path -> {
                     if (path.startsWith("/api/v1")) {
                         info.getMethodsCondition().getMethods()
-                                .forEach(method -> handlers.put(method + " " + path.replace("{*", "{"), handler));
+                                .forEach(method -> handlers.add(method + " " + path.replace("{*", "{"), handler));
                     }
                 }));
         return handlers;
@@ -256,7 +269,7 @@ class DescriptionTest extends ServerTest {
 
     private static boolean takesBytes(HandlerMethod handler) {
         RequestMapping mapping = handler.getMethodAnnotation(RequestMapping.class);
-        return mapping != null && Set.of(mapping.consumes()).contains(BYTES);
+        return mapping != null && Stream.of(mapping.consumes()).anyMatch(Set.of(BYTES, "text/plain")::contains);
     }
 
     private static Class<?> bodyOf(HandlerMethod handler) {

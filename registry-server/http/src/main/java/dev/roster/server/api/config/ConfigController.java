@@ -24,8 +24,10 @@ import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.SecretForm;
+import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.transfer.DocumentFile;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
@@ -37,10 +39,15 @@ import dev.roster.server.web.Direct;
 import dev.roster.server.web.Heavy;
 import dev.roster.server.web.HeavyCalls;
 import dev.roster.server.web.PageQuery;
+import dev.roster.server.web.QueryFlag;
+import dev.roster.server.web.RawBodyFilter;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
+import dev.roster.server.web.RespondsWith;
 import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletRequest;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -115,6 +122,26 @@ final class ConfigController {
                 .body(published.release().entry().action() == ReleaseEntry.Action.STAGED ? body.asStaged() : body);
     }
 
+    /** {@link RawBodyFilter} labels every raw document as text; the header keeps the media type that was sent. */
+    @PutMapping(path = "/{item}", consumes = MediaType.TEXT_PLAIN_VALUE)
+    @RequiresRole(Role.EDITOR)
+    @Audited("config.publish")
+    ResponseEntity<PublishedConfig> publishRaw(Caller caller, @PathVariable String namespace, @PathVariable String item,
+            @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
+            @RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false) @Nullable String ifNoneMatch,
+            RawDocument document, InputStream body, HttpServletRequest request) throws Exception {
+        ItemKey key = key(namespace, item);
+        return publish(caller, namespace, item, ifMatch, ifNoneMatch, document.request(RawBodyFilter.read(body),
+                request.getHeader(HttpHeaders.CONTENT_TYPE), () -> usualFormat(caller, key)));
+    }
+
+    private DocumentFormat usualFormat(Caller caller, ItemKey key) {
+        // A lagging member could otherwise change the item's format.
+        fence.await(true, 0);
+        return releases.findRelease(caller, key).map(release -> release.entry().format())
+                .or(() -> DocumentFile.of(key.name().value()).map(DocumentFile::format)).orElse(DocumentFormat.YAML);
+    }
+
     @PostMapping(path = "/{item}/rollback", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.EDITOR)
     @Heavy
@@ -167,13 +194,15 @@ final class ConfigController {
      */
     @GetMapping("/{item}")
     @RequiresRole(Role.READER)
-    ResponseEntity<ConfigItem> get(Caller caller, @PathVariable String namespace, @PathVariable String item,
+    @RespondsWith(ConfigItem.class)
+    ResponseEntity<?> get(Caller caller, @PathVariable String namespace, @PathVariable String item,
             @RequestParam(required = false) @Nullable String instance,
             @RequestParam(required = false) @Nullable String address,
             @RequestParam(name = "label", required = false) @Nullable List<String> labels,
             @RequestParam(required = false) @Nullable String secrets,
-            @RequestParam(required = false) @Nullable Instant at, ReadOptions options,
-            HttpServletRequest request) {
+            @RequestParam(required = false) @Nullable Instant at,
+            @RequestParam(required = false) @Nullable String raw, ReadOptions options, HttpServletRequest request) {
+        boolean isRaw = QueryFlag.read("raw", raw);
         SecretForm wanted = SecretParameter.read(secrets);
         ItemKey key = key(namespace, item);
         boolean unsaid = instance == null && address == null && labels == null;
@@ -183,10 +212,17 @@ final class ConfigController {
                         caller.address());
         long revision = fence.await(options.linearizable(), options.minRevision());
         Release release = at == null ? grays.getRelease(caller, key, client) : releases.getRelease(caller, key, at);
-        if (unsaid && wanted == null && at == null) {
+        if (unsaid && wanted == null && at == null && !isRaw) {
             shortcut.remember(request, key);
         }
-        return shown.answer(HttpStatus.OK, revision, caller, release, wanted);
+        ResponseEntity<ConfigItem> answer = shown.answer(HttpStatus.OK, revision, caller, release, wanted);
+        if (!isRaw) {
+            return answer;
+        }
+        // Plain text for every format: a browser would render XML as XHTML or SVG.
+        return ResponseEntity.ok().headers(answer.getHeaders())
+                .contentType(new MediaType(MediaType.TEXT_PLAIN, StandardCharsets.UTF_8))
+                .body(Objects.requireNonNull(answer.getBody()).content().getBytes(StandardCharsets.UTF_8));
     }
 
     @GetMapping

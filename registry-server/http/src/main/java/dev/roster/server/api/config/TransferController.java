@@ -150,7 +150,7 @@ final class TransferController {
         };
     }
 
-    private static Charset encoding(String name) {
+    static Charset encoding(String name) {
         try {
             Charset charset = Charset.forName(name);
             if (charset.canEncode()) {
@@ -163,7 +163,7 @@ final class TransferController {
                 "the name of an encoding, such as windows-1252, GBK or UTF-16LE");
     }
 
-    private static <E extends Enum<E>> E choice(String field, String value, E[] choices) {
+    static <E extends Enum<E>> E choice(String field, String value, E[] choices) {
         return Arrays.stream(choices).filter(one -> name(one).equals(value)).findFirst()
                 .orElseThrow(() -> ProblemException.invalidArgument(field, value, "one of "
                         + Arrays.stream(choices).map(TransferController::name).collect(Collectors.joining(", "))));

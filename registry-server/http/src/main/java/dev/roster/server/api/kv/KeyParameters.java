@@ -56,16 +56,6 @@ final class KeyParameters {
         return text == null || text.isEmpty() ? null : KeyRecords.key("prefix", text);
     }
 
-    /** Reads a flag; a parameter without a value is true. */
-    static boolean flag(String field, @Nullable String text) {
-        return switch (text) {
-            case "", "true" -> true;
-            case "false" -> false;
-            case null -> false;
-            default -> throw ProblemException.invalidArgument(field, text, "true or false");
-        };
-    }
-
     static long number(String field, String text) {
         if (!NUMBER.matcher(text).matches()) {
             throw ProblemException.invalidArgument(field, text, "an integer, 0 or more");

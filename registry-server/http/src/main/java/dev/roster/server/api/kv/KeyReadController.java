@@ -29,6 +29,7 @@ import dev.roster.server.store.Revision;
 import dev.roster.server.web.Cursor;
 import dev.roster.server.web.FromQuery;
 import dev.roster.server.web.PageQuery;
+import dev.roster.server.web.QueryFlag;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RespondsWith;
@@ -83,7 +84,7 @@ final class KeyReadController {
             Shown shown, ReadOptions options, HttpServletResponse response) {
         Tree tree = KeyParameters.tree(namespace, shown.tree());
         Key key = KeyParameters.key(path, query.key());
-        boolean raw = KeyParameters.flag("raw", query.raw());
+        boolean raw = QueryFlag.read("raw", query.raw());
         int valueBytes = raw ? KeyRecords.WHOLE : KeyParameters.valueBytes(shown.valueBytes());
         Revision at = await(options, KeyParameters.revision(query.revision()));
         RevisionHeader.set(response, at.value());
@@ -101,7 +102,7 @@ final class KeyReadController {
             HttpServletResponse response) throws Exception {
         Tree tree = KeyParameters.tree(namespace, shown.tree());
         int valueBytes = KeyParameters.valueBytes(shown.valueBytes());
-        boolean counted = KeyParameters.flag("count", query.count());
+        boolean counted = QueryFlag.read("count", query.count());
         var listing = query.listing();
         Predicate<KeyValue> filter = query.filter();
         await(options, listing.at());

@@ -27,10 +27,10 @@ import dev.roster.server.store.Value;
 import dev.roster.server.web.Audited;
 import dev.roster.server.web.Direct;
 import dev.roster.server.web.FromQuery;
+import dev.roster.server.web.RawBodyFilter;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletResponse;
-import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.HashMap;
@@ -38,11 +38,9 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpInputMessage;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
-import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.web.bind.annotation.DeleteMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -69,8 +67,6 @@ final class KeyWriteController {
     @FromQuery
     record PutQuery(@Nullable String key, @Nullable String ttl, @Nullable String lease, @Nullable String ifValue,
             @Nullable String tree) {}
-
-    private record Unread(HttpHeaders getHeaders, InputStream getBody) implements HttpInputMessage {}
 
     KeyWriteController(KeyEdits edits, Keys keys, EntryEdits entries) {
         this.edits = edits;
@@ -217,14 +213,8 @@ final class KeyWriteController {
         return text == null ? null : KeyParameters.ttl(text);
     }
 
-    /** Bypasses Spring's converters, which read the header that {@link ValueBodyFilter} overrides. */
     private static Value value(InputStream body) {
-        try {
-            return KeyParameters.value("value", body.readAllBytes());
-        } catch (IOException e) {
-            throw new HttpMessageNotReadableException("The value did not arrive", e,
-                    new Unread(HttpHeaders.EMPTY, body));
-        }
+        return KeyParameters.value("value", RawBodyFilter.read(body));
     }
 
     private static ResponseEntity<KeyWritten> answer(Written written) {

@@ -10,6 +10,7 @@ import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Revision;
 import dev.roster.server.web.FromQuery;
 import dev.roster.server.web.PageQuery;
+import dev.roster.server.web.QueryFlag;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.Objects;
@@ -42,7 +43,7 @@ record ListingQuery(@Nullable String prefix, @Nullable String delimiter, @Nullab
     }
 
     Predicate<KeyValue> filter() {
-        boolean onlyLeased = KeyParameters.flag("leased", leased);
+        boolean onlyLeased = QueryFlag.read("leased", leased);
         long after = changedAfter == null ? 0 : KeyParameters.number("changedAfter", changedAfter);
         if (contains != null && contains.length() > MAX_CONTAINS_CHARACTERS) {
             throw ProblemException.invalidArgument("contains", contains,

@@ -1,4 +1,4 @@
-package dev.roster.server.api.kv;
+package dev.roster.server.web;
 
 import jakarta.servlet.FilterChain;
 import jakarta.servlet.ServletException;
@@ -6,6 +6,7 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -19,40 +20,81 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpInputMessage;
+import org.springframework.http.InvalidMediaTypeException;
 import org.springframework.http.MediaType;
+import org.springframework.http.converter.HttpMessageNotReadableException;
 import org.springframework.stereotype.Component;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Treats the body of a key write as the raw value, whatever its media type. {@code curl -d} labels everything as a
- * form, which the container would parse as parameters, and {@code curl -T} sends no type at all. Runs after the query
- * string is validated, and before any parameter is read.
+ * Treats the body of a key write as the raw value, whatever its media type, and that of a publication as the raw
+ * document, unless it is the JSON request. {@code curl -d} labels everything as a form, which the container would parse
+ * as parameters, and {@code curl -T} sends no type at all. Runs after the query string is validated, and before any
+ * parameter is read.
  */
 @Component
 @Order(Ordered.HIGHEST_PRECEDENCE + 25)
-final class ValueBodyFilter extends OncePerRequestFilter {
+public final class RawBodyFilter extends OncePerRequestFilter {
     private static final Pattern KEYS = Pattern.compile("/api/v1/namespaces/[^/]+/keys(/.*)?");
+    private static final Pattern ITEM = Pattern.compile("/api/v1/namespaces/[^/]+/configs/[^/]+");
+
+    private record Unread(HttpHeaders getHeaders, InputStream getBody) implements HttpInputMessage {}
+
+    /** Reads a raw body. Bypasses Spring's converters, which read the header that this filter overrides. */
+    public static byte[] read(InputStream body) {
+        try {
+            return body.readAllBytes();
+        } catch (IOException e) {
+            throw new HttpMessageNotReadableException("The body did not arrive", e,
+                    new Unread(HttpHeaders.EMPTY, body));
+        }
+    }
 
     /** A {@code POST} without a media type stays rejected: any site can send one (CSRF), but not a {@code PUT}. */
     @Override
     protected boolean shouldNotFilter(HttpServletRequest request) {
         boolean writes = request.getMethod().equals("PUT")
                 || (request.getMethod().equals("POST") && request.getContentType() != null);
-        return !writes || !KEYS.matcher(request.getRequestURI()).matches();
+        return !writes;
     }
 
     @Override
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws ServletException, IOException {
-        chain.doFilter(new OfBytes(request), response);
+        String path = request.getRequestURI();
+        if (KEYS.matcher(path).matches()) {
+            chain.doFilter(new OfBytes(request, MediaType.APPLICATION_OCTET_STREAM_VALUE), response);
+        } else if (request.getMethod().equals("PUT") && ITEM.matcher(path).matches()) {
+            // Labeled as text, a document counts against the memory budget as much as the JSON request.
+            OfBytes raw = new OfBytes(request, MediaType.TEXT_PLAIN_VALUE);
+            chain.doFilter(isDocument(request.getContentType(), raw) ? raw : request, response);
+        } else {
+            chain.doFilter(request, response);
+        }
+    }
+
+    private static boolean isDocument(@Nullable String contentType, OfBytes request) {
+        try {
+            MediaType type = contentType == null ? MediaType.TEXT_PLAIN : MediaType.parseMediaType(contentType);
+            return type.equalsTypeAndSubtype(MediaType.APPLICATION_JSON)
+                    ? request.getParameter("format") != null
+                    : type.isConcrete() && !type.getType().equals("multipart");
+        } catch (InvalidMediaTypeException e) {
+            // Spring MVC responds with 415.
+            return false;
+        }
     }
 
     /** A request whose parameters are those of the query alone. */
     private static final class OfBytes extends HttpServletRequestWrapper {
         private final Map<String, String[]> parameters = new LinkedHashMap<>();
+        private final String type;
 
-        OfBytes(HttpServletRequest request) {
+        OfBytes(HttpServletRequest request, String type) {
             super(request);
+            this.type = type;
             Map<String, List<String>> given = new LinkedHashMap<>();
             for (String pair : Objects.requireNonNullElse(request.getQueryString(), "").split("&", -1)) {
                 String[] parts = pair.split("=", 2);
@@ -70,7 +112,7 @@ final class ValueBodyFilter extends OncePerRequestFilter {
 
         @Override
         public String getContentType() {
-            return MediaType.APPLICATION_OCTET_STREAM_VALUE;
+            return type;
         }
 
         @Override
