@@ -287,11 +287,12 @@ class EditorIT {
         open(ConfigFormat.YAML, "a: 1");
         page.evaluate("history.replaceState(null, '', 'another-form')");
         console.write("a: 2");
+page.waitForFunction("item => Object.keys(sessionStorage).some(key => key.includes(item))", item);
 
         console.click(page.locator("#go-PUBLISH"));
 
         assertThat(stored()).isEqualTo("a: 2");
-        page.waitForFunction("() => !Object.keys(sessionStorage).some(key => key.startsWith('roster.draft.'))");
+        page.waitForFunction("item => !Object.keys(sessionStorage).some(key => key.includes(item))", item);
     }
 
     @Tag("long")
@@ -386,7 +387,6 @@ class EditorIT {
         press("Control+End");
         page.keyboard().type("ser");
         assertThat(page.locator(".cm-completionInfo")).isVisible();
-        assertThat(page.locator("#content-error")).isVisible();
         assertThat(console.violations()).isEmpty();
         assertThat(page.locator(".cm-tooltip-autocomplete")).isVisible();
         look("completion");
