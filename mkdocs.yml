@@ -46,6 +46,11 @@ nav:
       - guides/README.md
       - guides/console.md
       - guides/apply.md
+      - Command line:
+          - guides/command-line.md
+          - guides/pipelines.md
+          - guides/run.md
+          - guides/mcp.md
       - Services:
           - guides/service-discovery.md
           - guides/health-checks.md

@@ -40,7 +40,11 @@ record GuideShell(Path launcherHome, Path folder, RosterProcess server) {
               case $1 in -f*) ;; *) set -- --fail-with-body "$@" ;; esac # curl rejects the two together.
               command curl --silent --show-error --noproxy '*' "$@"
             }
-            bin/roster() { sh "$LAUNCHER" "$@" "--url=$SERVER"; }
+            export ROSTER_CLI_URL=$SERVER ROSTER_CLI_HOME=$PWD/contexts
+            bin/roster() {
+              case $1 in doctor | ready | render) set -- "$@" "--url=$SERVER" ;; esac
+              sh "$LAUNCHER" "$@"
+            }
             """;
 
     /** Creates a clone with the launcher and the jar under test, which the launcher takes for freshly built. */
