@@ -20,8 +20,6 @@ public final class Analysis {
 
     private static final long REPORT_PERIOD = 1_000;
     private static final long SHORTEST_WINDOW = 6_000;
-    private static final long TIME_BEFORE = 300_000;
-    private static final long JUST_BEFORE = 10_000;
     private static final long RECOVERY = 60_000;
 
     /** Fewer requests on either side are not called healthy. */
@@ -151,14 +149,12 @@ public final class Analysis {
         if (hits < MIN_FAILURES) {
             return false;
         }
-        double trials = (double) failure.trials(counts);
-        double others = (double) failure.trials(reference);
+        long others = failure.trials(reference);
         if (others < MIN_REQUESTS) {
             return failure == Failure.ERROR && failure.rate(counts) > 0.5 + failure.rate(reference) / 2;
         }
-        double pooled = (hits + failure.hits(reference)) / (trials + others);
         return failure.rate(counts) > failure.allowed(failure.rate(reference), limits.errorIncrease())
-                + 3 * Math.sqrt(pooled * (1 - pooled) * (1 / trials + 1 / others));
+                + Failure.chance(hits + failure.hits(reference), failure.trials(counts), others);
     }
 
     private Reference reference(long window) {
@@ -172,8 +168,8 @@ public final class Analysis {
         long last = baseline.spans().isEmpty() ? 0 : baseline.last();
         // An outage that began a second before the change hardly shows in ten seconds.
         CallCounts lastReport = baseline.between(last, 0);
-        return new Reference(baseline.between(last + TIME_BEFORE, 0),
-                List.of(baseline.between(last + JUST_BEFORE, 0),
+        return new Reference(TimeBefore.of(baseline, last, limits),
+                List.of(baseline.between(last + TimeBefore.JUST_BEFORE, 0),
                         lastReport.errors() < MIN_FAILURES ? CallCounts.NONE : lastReport),
                 "before");
     }

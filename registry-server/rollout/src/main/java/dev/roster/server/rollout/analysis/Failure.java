@@ -30,6 +30,12 @@ public enum Failure {
         return (double) hits(counts) / Math.max(1, trials(counts));
     }
 
+    /** Returns three standard deviations of the difference between two rates that have so many hits together. */
+    static double chance(long hits, long trials, long otherTrials) {
+        double pooled = (double) hits / (trials + otherTrials);
+        return 3 * Math.sqrt(pooled * (1 - pooled) * (1.0 / trials + 1.0 / otherTrials));
+    }
+
     double lowerBound(CallCounts counts) {
         return ConfidenceSequence.lower(hits(counts), trials(counts));
     }

@@ -64,9 +64,12 @@ public record Limits(double errorIncrease, double latencyRatio, Duration warmUp)
     }
 
     public boolean isApparentlySlower(CallCounts candidate, CallCounts baseline) {
-        return baseline.calls() > 0 && candidate.estimateSlowerThan(
-                allowedMillis(baseline, (hits, trials) -> (double) hits / trials)) > CallCounts.TAIL
-                        * candidate.calls();
+        return baseline.calls() > 0 && candidate.estimateSlowerThan(allowedMillis(baseline)) > CallCounts.TAIL
+                * candidate.calls();
+    }
+
+    double allowedMillis(CallCounts baseline) {
+        return allowedMillis(baseline, (hits, trials) -> (double) hits / trials);
     }
 
     private double allowedMillis(CallCounts baseline, ToDoubleBiFunction<Long, Long> share) {

@@ -8,6 +8,7 @@ import dev.roster.server.rollout.analysis.SimulatedRollout.Outcome;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BiFunction;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,5 +127,36 @@ class AnalysisTest {
                 _ -> Behavior.healthy(0));
 
         assertThat(outcome.judgement().kind()).as("seed %d", SEED).isEqualTo(Kind.SUSPECT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 0, 0, 10, 180", "1, 0, 0, 10, 20", "0, 1, 0, 10, 180", "0, 0, 1, 10, 180", "0, 0, 0, 2000, 180"})
+    void anOutageThatHasEndedExcusesNothing(double errors, double clientErrors, double timeouts, double millis,
+            int ago) {
+        Behavior outage = new Behavior(9, errors, clientErrors, timeouts, millis);
+        Behavior bad = new Behavior(9, errors / 10, clientErrors / 5, timeouts / 10, Math.max(10, millis / 10));
+
+        Outcome outcome = new SimulatedRollout(random, false).withPast(300).run(180, 0, _ -> bad,
+                second -> second >= -ago - 45 && second < -ago ? outage : Behavior.healthy(9));
+
+        assertThat(outcome.judgement().failed()).as("seed %d: %s", SEED, outcome).isTrue();
+    }
+
+    @Test
+    void usualErrorsAndPausesStayInTheTimeBefore() {
+        List<Judgement> verdicts = IntStream.range(0, 300).mapToObj(_ -> {
+            double requests = pick(1, 9, 50);
+            Behavior usual = new Behavior(requests, pick(0, 0.01, 0.05, 0.2), pick(0, 0.3), 0, 10);
+            Behavior pause = new Behavior(requests, usual.errors() + pick(0, 0.3), usual.clientErrors(), 0, 200);
+            int period = random.nextInt(5, 40);
+            int phase = random.nextInt(period);
+            IntFunction<Behavior> always = second -> Math.floorMod(second, period) == phase ? pause : usual;
+            return new SimulatedRollout(random, false).withPast(300).run(90, 0, always, always).judgement();
+        }).toList();
+
+        System.out.printf("Seed %d: of 300 good changes of one instance, %d were rolled back and %d held%n", SEED,
+                verdicts.stream().filter(Judgement::failed).count(),
+                verdicts.stream().filter(one -> one.kind() == Kind.SUSPECT).count());
+        assertThat(verdicts).as("seed %d", SEED).filteredOn(Judgement::failed).hasSizeLessThanOrEqualTo(3);
     }
 }

@@ -41,10 +41,16 @@ final class SimulatedRollout {
     private final RequestLog log = new RequestLog();
     private final SplittableRandom random;
     private final boolean ejects;
+    private int secondsBefore = SECONDS_BEFORE;
 
     SimulatedRollout(SplittableRandom random, boolean ejects) {
         this.random = random;
         this.ejects = ejects;
+    }
+
+    SimulatedRollout withPast(int seconds) {
+        secondsBefore = seconds;
+        return this;
     }
 
     /** The functions take the second since the change, which is negative before it. */
@@ -52,7 +58,7 @@ final class SimulatedRollout {
         List<Instance> instances = IntStream.rangeClosed(0, others).mapToObj(Instance::new)
                 .sorted(Comparator.comparingInt(one -> one.phase)).toList();
         Judgement last = Judgement.NO_REQUESTS;
-        for (int second = -SECONDS_BEFORE; second < seconds; second++) {
+        for (int second = -secondsBefore; second < seconds; second++) {
             long now = 1_000_000 + second * 1000L;
             int leaderPhase = random.nextInt(1000);
             boolean judged = second < 0;
