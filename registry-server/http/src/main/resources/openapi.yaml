@@ -9556,7 +9556,7 @@ components:
         at: {type: string, format: date-time, description: When Roster noticed it}
         evidence: {type: string, description: 'The failures before and after, in English'}
         undone: {type: boolean, description: Whether Roster has undone the publication}
-        notUndoneBecause: {type: string, description: 'Why it has not, although the namespace has automatic undo'}
+        notUndoneBecause: {type: string, description: 'Why it has not, although the namespace has automatic undo, or what the undo has kept'}
     CallSummary:
       type: object
       required: [calls, errors, p95Millis]

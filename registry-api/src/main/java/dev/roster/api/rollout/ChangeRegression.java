@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param at when Roster noticed it
  * @param evidence the failures before and after, in English
  * @param undone whether Roster has undone the publication
- * @param notUndoneBecause why it has not, although the namespace has automatic undo; otherwise null
+ * @param notUndoneBecause why it has not, although the namespace has automatic undo, or what the undo has kept;
+ *     otherwise null
  */
 public record ChangeRegression(String item, long version, String service, Instant at, String evidence, boolean undone,
         @Nullable String notUndoneBecause) {}

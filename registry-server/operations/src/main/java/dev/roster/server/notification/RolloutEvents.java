@@ -38,10 +38,19 @@ final class RolloutEvents {
                 "Requests of " + regression.service() + " in " + item.namespace() + " began to fail after version "
                         + regression.version() + " of " + item.name() + " was published: " + regression.evidence()
                         + ". "
-                        + (regression.undone() ? "It was undone automatically." : "It is still in effect."),
+                        + outcome(regression),
                 "configs/" + item.name(),
                 Map.of("item", item.name().value(), "version", regression.version(), "service",
                         regression.service().value(), "undone", regression.undone())));
+    }
+
+    private static String outcome(Regression regression) {
+        if (!regression.undone()) {
+            return "It is still in effect.";
+        }
+        return regression.notUndoneBecause() == null
+                ? "It was undone automatically."
+                : "A part of it was undone automatically.";
     }
 
     static Optional<Event> progress(long revision, KeyEvent event) {

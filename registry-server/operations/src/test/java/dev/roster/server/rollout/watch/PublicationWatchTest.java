@@ -22,6 +22,7 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.undo.Undos;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.fixture.Vaults;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.rollout.analysis.RequestHistory;
@@ -56,7 +57,8 @@ class PublicationWatchTest {
             {"flags": {"f": {"state": "%s", "variants": {"on": true, "off": false}, "defaultVariant": "%s"}}}""";
 
     private final LocalStore local = new LocalStore();
-    private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, new SimpleMeterRegistry());
+    private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, new SimpleMeterRegistry(),
+            Vaults.open(local));
     private final NamespaceRules rules = new NamespaceRules(local.store);
     private final ServedRequests served = new ServedRequests(local.store,
             new RequestHistory(new NoPeers(), _ -> true, local.clock), (_, _) -> false, new NoPeers(), _ -> true,
@@ -122,6 +124,51 @@ class PublicationWatchTest {
         receive("orders", "orders-prod");
         run(30, 50);
         assertThat(content("orders")).isEqualTo("size: 10");
+    }
+
+    @Test
+    void anOutageThatWasUndoneDoesNotHideTheNext() {
+        publish("orders", "size: 0");
+        run(45, 50);
+        publish("orders", "size: 10");
+        run(180, 0);
+        automaticUndo();
+
+        publish("orders", "size: 9");
+        run(15, 5);
+
+        assertThat(content("orders")).isEqualTo("size: 10");
+    }
+
+    @Test
+    void theFailuresOfAGrayReleaseDoNotExcuseItsPromotion() {
+        run(60, 0);
+        automaticUndo();
+        releases.apply(ADMIN, List.of(
+                new ItemChange.Stage(item("orders"), 1L, new Publication(DocumentFormat.YAML, "size: 9", null))));
+        items.put("shop/orders", 2L);
+        run(15, 5);
+
+        releases.apply(ADMIN, List.of(new ItemChange.Promote(item("orders"), 1L, 2, null)));
+        receive("orders");
+        run(15, 5);
+
+        assertThat(content("orders")).isEqualTo("size: 10");
+    }
+
+    @Test
+    void keepsARotatedLoginAndUndoesTheRest() {
+        publish("orders", "size: 10\ndb.user: old\ndb.password: '{secret}a'");
+        run(10, 0);
+        automaticUndo();
+
+        publish("orders", "size: 0\ndb.user: new\ndb.password: '{secret}b'");
+        String bad = content("orders");
+        run(6, 50);
+
+        assertThat(content("orders")).isEqualTo(bad.replace("size: 0", "size: 10"));
+        assertThat(open()).singleElement().matches(Regression::undone).extracting(Regression::notUndoneBecause)
+                .asString().contains("db.password, db.user");
     }
 
     @Test

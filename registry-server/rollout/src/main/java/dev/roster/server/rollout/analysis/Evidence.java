@@ -7,4 +7,9 @@ public record Evidence(Traffic candidate, Traffic baseline) {
     Evidence plus(Evidence other) {
         return new Evidence(candidate.plus(other.candidate), baseline.plus(other.baseline));
     }
+
+    /** Returns the evidence of a promoted version from the start of its gray release, against the version before. */
+    public Evidence sinceGrayRelease(Evidence staged, Evidence replaced) {
+        return new Evidence(candidate.plus(staged.candidate), replaced.candidate);
+    }
 }

@@ -44,45 +44,50 @@ public final class AutomaticUndo {
     /** Reverts the current versions of items in one transaction, or throws. */
     @FunctionalInterface
     public interface Reverter {
-        /** Reverts items that were published at a revision. */
-        void revert(Caller server, List<ItemKey> items, long revision, String reason);
+        /** Reverts items that were published at a revision, and returns the names of what it has kept. */
+        List<String> revert(Caller server, List<ItemKey> items, long revision, String reason);
     }
+
+    /** @param obstacle why the publication, or a part of one that is undone, is still in effect */
+    record Result(boolean undone, @Nullable String obstacle) {}
 
     public AutomaticUndo(Reverter reverter, AuditLog audit) {
         this.reverter = reverter;
         this.audit = audit;
     }
 
-    /** Undoes all that was published together with an item. Returns why it has not, or null if it has. */
-    @Nullable
-    String attempt(ReadView view, ItemKey item, ReleaseEntry version, ServiceKey service) {
+    /** Undoes all that was published together with an item. */
+    Result attempt(ReadView view, ItemKey item, ReleaseEntry version, ServiceKey service) {
         ConfigView config = new ConfigView(view);
         List<ItemKey> items = config.lastChanged(item.namespace())
                 .filter(one -> config.findLast(one).filter(last -> last.revision() == version.revision()).isPresent())
                 .limit(MAX_ITEMS + 1).toList();
         if (items.size() > MAX_ITEMS) {
-            return "It was published together with over " + MAX_ITEMS + " other items";
+            return new Result(false, "It was published together with over " + MAX_ITEMS + " other items");
         }
         Optional<String> obstacle = items.stream().flatMap(one -> obstacle(view, one, service).stream()).findFirst();
         if (obstacle.isPresent()) {
-            return obstacle.get();
+            return new Result(false, obstacle.get());
         }
         var act = new AuditContext.Act(SELF, "config.undo", Map.of("namespace", item.namespace().value(), "item",
                 item.name().value(), "version", Long.toString(version.version())), null);
         try {
-            var _ = AuditContext.during(act, () -> {
-                reverter.revert(SELF, items, version.revision(), "Requests failed after version " + version.version());
-                return items;
-            });
+            List<String> kept = AuditContext.during(act, () -> reverter.revert(SELF, items, version.revision(),
+                    "Requests failed after version " + version.version()));
             audit.record(act, AuditLog.DONE);
-            return null;
+            return new Result(true, kept.isEmpty()
+                    ? null
+                    : cut("An undo keeps secrets, their logins and disabled flags: " + String.join(", ", kept)));
         } catch (StoreException.StoreUnavailableException e) {
             throw e;
         } catch (RuntimeException e) {
             log.warn("Version {} of {} cannot be undone", version.version(), item, e);
-            String reason = String.valueOf(e.getMessage());
-            return reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARACTERS));
+            return new Result(false, cut(String.valueOf(e.getMessage())));
         }
+    }
+
+    private static String cut(String reason) {
+        return reason.substring(0, Math.min(reason.length(), MAX_REASON_CHARACTERS));
     }
 
     private static Optional<String> obstacle(ReadView view, ItemKey item, ServiceKey service) {

@@ -1,6 +1,7 @@
 package dev.roster.server.rollout.watch;
 
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.ItemHistory;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
@@ -28,6 +29,8 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,23 +88,46 @@ public final class PublicationWatch {
                 || Regression.find(view, item).filter(known -> known.version() == change.version()).isPresent()) {
             return;
         }
-        requests.ofItem(change, item).services().entrySet().stream()
+        evidence(view, change, version)
                 .filter(one -> one.getKey().namespace().equals(item.namespace()))
                 .map(one -> Map.entry(one.getKey(), Analysis.ofFailures(LIMITS, one.getValue())))
                 .filter(one -> one.getValue().failed()).max(Comparator.comparing(one -> one.getValue().kind()))
                 .ifPresent(worst -> record(view, item, version, worst.getKey(), worst.getValue()));
     }
 
+    /** A promotion is also judged together with its gray release, whose failures would otherwise excuse it. */
+    private Stream<Map.Entry<ServiceKey, Evidence>> evidence(ReadView view, Change.Published change,
+            ReleaseEntry version) {
+        ItemKey item = change.item();
+        Map<ServiceKey, Evidence> published = requests.ofItem(change, item).services();
+        Release base = version.action() == ReleaseEntry.Action.PROMOTED
+                ? new ItemHistory(new ConfigView(view), item).before(version.version()).release()
+                : null;
+        if (base == null) {
+            return published.entrySet().stream();
+        }
+        Map<ServiceKey, Evidence> staged = ofVersion(item, Objects.requireNonNull(version.restoredVersion()));
+        Map<ServiceKey, Evidence> replaced = ofVersion(item, base.entry().version());
+        return published.entrySet().stream().flatMap(one -> Stream.of(one,
+                Map.entry(one.getKey(), one.getValue().sinceGrayRelease(
+                        staged.getOrDefault(one.getKey(), Evidence.NONE),
+                        replaced.getOrDefault(one.getKey(), Evidence.NONE)))));
+    }
+
+    private Map<ServiceKey, Evidence> ofVersion(ItemKey item, long version) {
+        return requests.ofItem(new Change.Gray(item, version), item).services();
+    }
+
     private void record(ReadView view, ItemKey item, ReleaseEntry version, ServiceKey service, Judgement judgement) {
-        boolean wanted = RolloutPolicy.of(view, item.namespace()).automaticUndo();
-        String obstacle = null;
-        if (wanted) {
-            obstacle = judgement.kind() == Judgement.Kind.FAILING_FROM_THE_START
+        AutomaticUndo.Result result = new AutomaticUndo.Result(false, null);
+        if (RolloutPolicy.of(view, item.namespace()).automaticUndo()) {
+            result = judgement.kind() == Judgement.Kind.FAILING_FROM_THE_START
                     ? undo.attempt(view, item, version, service)
-                    : "The failures began some time after it, or are 4xx statuses, which may be intended";
+                    : new AutomaticUndo.Result(false,
+                            "The failures began some time after it, or are 4xx statuses, which may be intended");
         }
         Regression regression = new Regression(item, version.version(), service.name(), clock.instant(),
-                judgement.message(), wanted && obstacle == null, obstacle);
+                judgement.message(), result.undone(), result.obstacle());
         Key key = Regression.key(item);
         commit(view.find(key).map(old -> Compare.modifiedAt(key, old.modified())).orElse(Compare.absent(key)),
                 new Operation.PutKey(key, regression.write()));
@@ -121,8 +147,7 @@ public final class PublicationWatch {
         if (age.compareTo(ServedRequests.WATCH_TIME) < 0) {
             return false;
         }
-        Evidence evidence = requests.ofItem(new Change.Gray(regression.item(), regression.version()), regression.item())
-                .services().get(regression.serviceKey());
+        Evidence evidence = ofVersion(regression.item(), regression.version()).get(regression.serviceKey());
         return evidence != null && Analysis.hasRecovered(LIMITS, evidence);
     }
 

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * A publication after which requests began to fail. An item has at most one, in
  * {@code config/regressions/<namespace>/<item>}, which older members never read.
  *
- * @param notUndoneBecause null if it was undone, or if the namespace has no automatic undo
+ * @param notUndoneBecause null if all of it was undone, or if the namespace has no automatic undo
  */
 public record Regression(ItemKey item, long version, ServiceName service, Instant at, String evidence, boolean undone,
         @Nullable String notUndoneBecause) {

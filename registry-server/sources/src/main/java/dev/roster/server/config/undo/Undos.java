@@ -108,19 +108,22 @@ public final class Undos {
      * required, the undo is reviewed afterwards.
      *
      * @param revision at which all of them were published
-     * @throws UndoConflictException if one has changed since, or cannot be reverted as a whole
+     * @return the secrets, logins and disabled flags that it has kept
+     * @throws UndoConflictException if one has changed since, or anything else would have to stay
      */
-    public void revertAutomatically(Caller server, List<ItemKey> items, long revision, String reason) {
+    public List<String> revertAutomatically(Caller server, List<ItemKey> items, long revision, String reason) {
         ReadView view = Outcome.await(store.linearizableView());
         ConfigView config = new ConfigView(view);
         UndoPlan plan = new UndoPlan(config, server, releases.judge(view, server),
                 new UndoOptions(false, revision, null, false, false, reason, null), reason);
         items.forEach(item -> plan.revert(item, List.of(config.getRelease(item).entry().version())));
-        if (!plan.conflicts.isEmpty()) {
-            throw conflicting(plan.conflicts);
+        List<Undone.Note> blocking = plan.conflicts.stream()
+                .filter(one -> one.reason() != Undone.Reason.SECRET || one.name() == null).toList();
+        if (!blocking.isEmpty()) {
+            throw new UndoConflictException("A user has to decide about " + named(blocking));
         }
         if (plan.changes.isEmpty()) {
-            throw new UndoConflictException("It changed only secrets or disabled flags, which an undo keeps");
+            throw new UndoConflictException("It changed only secrets, their logins or disabled flags, which an undo keeps");
         }
         if (plan.changes.stream().anyMatch(ItemChange.Delete.class::isInstance)) {
             throw new UndoConflictException("It created an item, which an undo would delete");
@@ -131,6 +134,8 @@ public final class Undos {
                         ? new Emergency(server.name(), reason, 0)
                         : null);
         var _ = releases.commit(_ -> changes);
+        return Stream.concat(plan.kept.stream(), plan.conflicts.stream())
+                .flatMap(one -> Stream.ofNullable(one.name())).distinct().toList();
     }
 
     /**
@@ -218,13 +223,16 @@ public final class Undos {
                 .map(next -> ItemDifference.of(items.findRelease(next.item()).orElse(null), next, immediate)).toList();
     }
 
-    private static UndoConflictException conflicting(List<Undone.Note> conflicts) {
-        String named = conflicts.stream().limit(MAX_NAMED)
+    private static String named(List<Undone.Note> conflicts) {
+        return conflicts.stream().limit(MAX_NAMED)
                 .map(one -> (one.name() == null ? "" : one.name() + " in ") + one.item() + " ("
                         + one.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ")")
-                .collect(Collectors.joining(", "));
-        return new UndoConflictException("Nothing was undone, because of conflicts: " + named
-                + (conflicts.size() > MAX_NAMED ? " and " + (conflicts.size() - MAX_NAMED) + " more" : "")
+                .collect(Collectors.joining(", "))
+                + (conflicts.size() > MAX_NAMED ? " and " + (conflicts.size() - MAX_NAMED) + " more" : "");
+    }
+
+    private static UndoConflictException conflicting(List<Undone.Note> conflicts) {
+        return new UndoConflictException("Nothing was undone, because of conflicts: " + named(conflicts)
                 + ". A preview lists them. "
                 + (conflicts.stream().anyMatch(one -> one.reason() == Undone.Reason.GRAY_RELEASE)
                         ? "Abort the gray release, or set conflicts to keep"
