@@ -28,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 public record Setting(String name, List<DocumentProperty> values) {
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
 
+    private static final Set<String> LOGINS = Set.of("user", "username", "login", "clientid", "accesskey",
+            "accesskeyid", "keyid");
+
     /** Groups properties into settings, keyed by the name in its relaxed form. */
     public static Map<String, Setting> group(Collection<DocumentProperty> properties) {
         Set<String> lists = new HashSet<>();
@@ -72,6 +75,16 @@ public record Setting(String name, List<DocumentProperty> values) {
 
     public static String identity(String name) {
         return SpringName.of(name).identity();
+    }
+
+    /** Returns whether an identity names the account of a secret with the same parent. The two only work as a pair. */
+    public static boolean isLogin(String identity) {
+        return LOGINS.contains(identity.substring(parent(identity).length()));
+    }
+
+    /** Returns an identity up to its last dot. */
+    public static String parent(String identity) {
+        return identity.substring(0, identity.lastIndexOf('.') + 1);
     }
 
     public boolean isCondition() {

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Promotes a whole item: the target gets the source's text. Properties that are environment-specific, or secrets that
- * the caller may not move, keep the state that they have in the target. Not thread-safe.
+ * the caller may not move, keep the state that they have in the target. So does the login of a secret that stays.
+ * Not thread-safe.
  */
 final class ItemPromotion {
     private final Workspace space;
@@ -169,18 +170,17 @@ final class ItemPromotion {
             List<Restoration> restorations) {
         Set<String> identities = new LinkedHashSet<>(ours.keySet());
         identities.addAll(theirs.keySet());
+        Map<String, Obstacle> keptSecrets = keptSecrets(ours, theirs);
         for (String identity : identities) {
             Setting our = ours.get(identity);
             Setting their = theirs.get(identity);
             Setting any = Objects.requireNonNullElse(their, our);
             boolean isSecret = our != null && our.hasSecret();
-            boolean isWithheld = isSecret
-                    ? !space.secrets.mayMove()
-                    : their != null && their.hasSecret() && !space.secrets.mayReplace();
             boolean isSame = space.secrets.same(our, their);
-            Obstacle reason = !marks.covering(our, their).isEmpty()
-                    ? Obstacle.ENVIRONMENT_SPECIFIC
-                    : isWithheld ? Obstacle.SECRET : null;
+            Obstacle reason = obstacle(our, their);
+            if (reason == null && Setting.isLogin(identity)) {
+                reason = keptSecrets.get(Setting.parent(identity));
+            }
             // An equal secret keeps its ciphertext, so that reviewers see no change.
             if (!any.isCondition() && (isSame ? isSecret : reason != null)) {
                 restorations.add(new Restoration(any, document, their == null ? -1 : theirDocument));
@@ -190,6 +190,28 @@ final class ItemPromotion {
                 }
             }
         }
+    }
+
+    private @Nullable Obstacle obstacle(@Nullable Setting our, @Nullable Setting their) {
+        if (!marks.covering(our, their).isEmpty()) {
+            return Obstacle.ENVIRONMENT_SPECIFIC;
+        }
+        boolean isWithheld = (our != null && our.hasSecret())
+                ? !space.secrets.mayMove()
+                : their != null && their.hasSecret() && !space.secrets.mayReplace();
+        return isWithheld ? Obstacle.SECRET : null;
+    }
+
+    /** Returns why the target keeps values that are secrets on either side, by their parents. */
+    private Map<String, Obstacle> keptSecrets(Map<String, Setting> ours, Map<String, Setting> theirs) {
+        Map<String, Obstacle> reasons = new HashMap<>();
+        theirs.forEach((identity, their) -> {
+            Setting our = ours.get(identity);
+            if ((their.hasSecret() || (our != null && our.hasSecret())) && !space.secrets.same(our, their)) {
+                Optional.ofNullable(obstacle(our, their)).ifPresent(why -> reasons.put(Setting.parent(identity), why));
+            }
+        });
+        return reasons;
     }
 
     /** Deletes last and backwards, because a document without properties gives up its number. */

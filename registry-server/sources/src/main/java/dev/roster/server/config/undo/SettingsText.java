@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** A text as settings that can be compared across versions. Documents are paired by their activation conditions. */
 final class SettingsText {
 
-    private static final Set<String> LOGINS = Set.of("user", "username", "login", "clientid", "accesskey",
-            "accesskeyid", "keyid");
-
     private final PropertyEdits text;
     private final List<Document> documents = new ArrayList<>();
     private final Map<Document, Integer> numbers = new HashMap<>();
@@ -38,7 +35,7 @@ final class SettingsText {
     record Slot(Document document, String identity) {
 
         private Slot parent() {
-            return new Slot(document, identity.substring(0, identity.lastIndexOf('.') + 1));
+            return new Slot(document, Setting.parent(identity));
         }
     }
 
@@ -106,11 +103,11 @@ final class SettingsText {
         return settings.keySet().stream().filter(this::hasSecret).toList();
     }
 
-    /** Returns those of some settings that name the account of a secret beside them. The two only work as a pair. */
+    /** Returns those of some settings that name the account of a secret beside them. */
     List<Slot> loginsOf(List<Slot> secrets, List<Slot> candidates) {
         Set<Slot> parents = secrets.stream().map(Slot::parent).collect(Collectors.toSet());
         return candidates.stream().filter(slot -> parents.contains(slot.parent()) && !hasSecret(slot)
-                && LOGINS.contains(slot.identity.substring(slot.identity.lastIndexOf('.') + 1))).toList();
+                && Setting.isLogin(slot.identity)).toList();
     }
 
     /** Returns the settings that differ from another text's, without activation conditions. */

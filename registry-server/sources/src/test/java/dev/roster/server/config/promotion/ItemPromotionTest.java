@@ -124,6 +124,19 @@ class ItemPromotionTest extends PromotionFixture {
     }
 
     @Test
+    void aLoginStaysWithTheSecretThatIsKept() {
+        publish(STAGING, "orders", "db.user: s\ndb.password: '{secret}s1'\nmail.user: s\n");
+        publish(PRODUCTION, "orders", "db.user: p\ndb.password: '{secret}p1'\nmail.user: p\n");
+
+        assertThat(apply(EDITOR, ALL, items("orders")).drafts().getFirst().changes())
+                .extracting(Promoted.Change::name, Promoted.Change::kept).contains(tuple("db.user", Obstacle.SECRET));
+        assertThat(plain("orders")).isEqualTo("db.user: p\ndb.password: \"p1\"\nmail.user: s\n");
+
+        mark(PRODUCTION, "orders", "db.password");
+        assertThat(differingItems(KEYHOLDER)).containsExactly("orders ENVIRONMENT_SPECIFIC");
+    }
+
+    @Test
     void encryptsAgainOnlyTheSecretsThatDiffer() {
         publish(STAGING, "orders", "equal: '{secret}e'\nkey: '{secret}s1'\n");
         publish(PRODUCTION, "orders", "equal: '{secret}e'\nkey: '{secret}p1'\n");
