@@ -110,8 +110,10 @@ public final class GitEdits implements Upstream {
                         "there are no gray releases of single items. Set a default plan to release each commit in steps");
             }
             if (SecretText.hasToken(version.content())) {
-                throw new FollowsGitException(namespace, "item " + version.item().name()
-                        + " has a secret, and Roster writes none into a repository. Keep secrets in a namespace that follows none");
+                throw new FollowsGitException(namespace, "the new version of item " + version.item().name()
+                        + " has a secret, and Roster writes none into a repository. Keep secrets in a namespace that"
+                        + " follows none. To bring back an earlier version with its secrets, revert the commit in the"
+                        + " repository. If that never had the version, ask an admin to stop syncing, and undo again");
             }
         }
     }

@@ -124,6 +124,22 @@ class DefaultPlanTest extends GitFixture {
     }
 
     @Test
+    void anEditInRosterReleasesNoOtherFileOfAStoppedCommit() {
+        commit("application.yml", "a: 2", "orders.yml", "o: bad");
+        run(3);
+
+        edit("orders", 1, "o: 2");
+        assertThat(member.fetch()).isNull();
+        run(50);
+
+        assertThat(seen()).containsOnly("a: 1 o: 2");
+        assertThat(standing().unreleased()).extracting(one -> one.item().value()).containsExactly("application");
+        commit("application.yml", "a: 2 # again");
+        run(50);
+        assertThat(seen()).containsOnly("a: 2 # again o: 2");
+    }
+
+    @Test
     void onlyWholeCommitsAreRevertedAtOnce() {
         commit("application.yml", "a: 2", "orders.yml", "o: 2");
         run(50);
@@ -161,7 +177,7 @@ class DefaultPlanTest extends GitFixture {
 
         new Undos(local.store, member.releases, new ChangeSets(local.store, local.clock), local.clock).restore(ADMIN,
                 HERE,
-                null, before, _ -> false, new UndoOptions(false, null, null, false, false, null, null));
+                null, before, new UndoOptions(false, null, null, false, false, null, null));
 
         assertThat(seen()).containsOnly("a: 1 o: 1");
         assertThat(host.read("orders.yml")).isEqualTo("o: 1");

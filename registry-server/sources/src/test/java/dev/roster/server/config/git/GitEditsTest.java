@@ -16,6 +16,7 @@ import dev.roster.server.config.NamespaceRules.ReviewRules;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.changeset.ChangeSetPublisher;
+import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.git.GitSource.Edits;
@@ -25,6 +26,8 @@ import dev.roster.server.config.nacos.NacosBetas;
 import dev.roster.server.config.nacos.NacosItems;
 import dev.roster.server.config.nacos.NacosPublisher;
 import dev.roster.server.config.transfer.NacosName;
+import dev.roster.server.config.undo.UndoOptions;
+import dev.roster.server.config.undo.Undos;
 import dev.roster.server.fixture.git.GitHost;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.StoreException.OutcomeUnknownException;
@@ -124,6 +127,21 @@ class GitEditsTest extends GitFixture {
 
         assertThat(last("stock").comment()).hasSize(500).endsWith("x (commit " + host.head() + ")");
         assertThat(last("orders").comment()).isEqualTo("Back (commit " + host.head() + ")");
+    }
+
+    @Test
+    void saysHowToBringBackASecretThatACommitRemoved() {
+        follow(Edits.COMMIT, Map.of("orders.yml", "a: '{secret}x'"));
+        push(Map.of("orders.yml", "b: 1"));
+        Undos undos = new Undos(local.store, member.releases, new ChangeSets(local.store, local.clock), local.clock);
+        Runnable undo = () -> undos.revert(ADMIN, HERE, Map.of("orders", List.of(2L)),
+                new UndoOptions(false, null, null, false, false, null, null));
+
+        assertThatThrownBy(undo::run).hasMessageContaining("stop syncing");
+        member.sources.remove(ADMIN, HERE);
+        undo.run();
+
+        assertThat(items().get("orders")).contains("{cipher}");
     }
 
     @Test
