@@ -17,6 +17,7 @@ import dev.roster.console.flags.FlagSentences;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Address;
 import dev.roster.console.session.Rights;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -153,7 +154,8 @@ public class ActivityRows {
     }
 
     List<Line> ofFlags(String prefix, @Nullable String before, @Nullable String after) {
-        return flags.changes(before, after).stream().map(one -> line(prefix, one.flag(), one.before(), one.after()))
+        return flags.changes(before, after).stream().sorted(Comparator.comparing(one -> one.before() == null))
+                .map(one -> line(prefix, one.flag(), one.before(), one.after()))
                 .toList();
     }
 

@@ -61,7 +61,7 @@ public record Hunk(int skippedBefore, List<Row> rows) {
     }
 
     private static String withChips(String text) {
-        return LineText.SECRET.matcher(escaped(text)).replaceAll("<span class=\"cipher\">$0</span>");
+        return LineText.SECRET.matcher(escaped(text)).replaceAll("<span class=\"cipher\">{cipher}***</span>");
     }
 
     private static String escaped(String text) {

@@ -120,8 +120,8 @@ class LineDiffTest {
         String html = LineDiff.between("a: " + secret + "1\n", "a: " + secret + "2\n").unified().hunks().getFirst()
                 .html(false, "");
 
-        assertThat(html).contains("<del>a: <span class=\"cipher\">" + secret + "1</span></del>",
-                "<ins>a: <span class=\"cipher\">" + secret + "2</span></ins>");
+        assertThat(html).contains("<del>a: <span class=\"cipher\">{cipher}***</span></del>",
+                "<ins>a: <span class=\"cipher\">{cipher}***</span></ins>");
     }
 
     @Test

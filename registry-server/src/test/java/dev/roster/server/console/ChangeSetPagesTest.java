@@ -202,6 +202,17 @@ class ChangeSetPagesTest extends ChangesTest {
     }
 
     @Test
+    void offersNoUndoOfAGrayReleaseThatWasStopped() {
+        change("POST", "/configs/orders/gray-releases", 1, "{'changeSet':1,'steps':[{'instances':['a']}]}");
+        change("POST", "/configs/orders/gray-releases/2/actions", 1, "{'action':'abort'}");
+        signInAsAdmin();
+
+        open("/changes/1");
+
+        assertThat(shown(".page-head")).contains("orders 2").doesNotContain("Undo");
+    }
+
+    @Test
     void comparesAnEmergencyWithWhatWasLiveBefore() {
         publish("cart", "size: 1\n");
         change("POST", "/configs/orders/gray-releases", 1, "{'changeSet':1,'steps':[{'instances':['a']}]}");
