@@ -79,6 +79,38 @@ class ActivityPagesTest extends ChangesTest {
     }
 
     @Test
+    void errorsThatBeganInAGrayReleaseOfferTheUndoOfItsPromotion() {
+        signInAsAdmin();
+        call("PUT", "/rollout-policy", "{\"defaultSteps\": [{\"percentage\": 10, \"bake\": \"PT1H\"}]}");
+        edit("orders", 1, "max-items: 0\ntext: a");
+        report(2, 100);
+        awaitText("", "after max-items changed from 10 to 0.");
+        String number = send(here("/configs/orders/gray-releases/2")).headers().firstValue("ETag").orElseThrow();
+        change("POST", "/configs/orders/gray-releases/2/actions", Long.parseLong(number.replaceAll("\\D", "")),
+                "{'action':'promote'}");
+
+        open("");
+        follow(".failure .button");
+        push("Undo now");
+
+        assertThat(stored("/configs/orders")).contains("max-items: 10");
+    }
+
+    @Test
+    void anUndoThatKeptALoginIsNotOfferedAgain() {
+        signInAsAdmin();
+        edit("orders", 1, "user: new\npassword: \\'{secret}b\\'\nmax-items: 0\ntext: a");
+        report(2, 100);
+        awaitText("", "20% of requests fail");
+        assertThat(shown(".failure")).containsSubsequence("max-items", "user");
+
+        call("POST", "/config-undos", "{\"versions\": {\"orders\": [2]}, \"conflicts\": \"keep\"}");
+
+        open("");
+        assertThat(shown(".failure")).contains("has been undone", "secrets").doesNotContain("Undo");
+    }
+
+    @Test
     void changesThatCannotBeToldApartAreUndoneTogether() {
         signInAsAdmin();
         callInventory();

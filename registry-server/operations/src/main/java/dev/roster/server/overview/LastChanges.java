@@ -7,6 +7,7 @@ import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.overview.ApplicationScope.Relation;
 import dev.roster.server.overview.TimelineEntry.Topic;
+import dev.roster.server.registry.InstanceChange;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.rollout.analysis.Onset;
 import dev.roster.server.rollout.analysis.RequestHistory;
@@ -18,6 +19,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -83,11 +85,22 @@ public final class LastChanges {
     }
 
     private List<TimelineEntry> ofOne(FailingService service) {
-        return known.get(new Question(service.key(), service.onset(), clock.millis() / REPORT_DELAY.toMillis()),
-                _ -> find(service.key(), service.onset()));
+        Onset onset = service.onset();
+        Set<Change> seen = new HashSet<>();
+        List<TimelineEntry> suspects = known
+                .get(new Question(service.key(), onset, clock.millis() / REPORT_DELAY.toMillis()),
+                        _ -> suspects(service.key(), onset))
+                .stream().map(timeline::promoted).filter(one -> seen.add(one.change())).toList();
+        return suspects.stream().filter(one -> one.item().filter(onset.untried()::contains).isPresent()).findFirst()
+                .or(() -> suspects.stream().findFirst())
+                .map(last -> Stream
+                        .concat(Stream.of(last),
+                                suspects.stream().filter(one -> !one.equals(last) && cameWith(one, last)))
+                        .limit(MAX_TOGETHER).toList())
+                .orElse(List.of());
     }
 
-    private List<TimelineEntry> find(ServiceKey service, Onset onset) {
+    private List<TimelineEntry> suspects(ServiceKey service, Onset onset) {
         List<Set<ItemKey>> used = requests.uses(service).services().stream()
                 .map(called -> requests.uses(called).items()).toList();
         // A dependency without the starter does not tell which of its items it uses.
@@ -101,13 +114,33 @@ public final class LastChanges {
                                 ? one.item().filter(ofDependency.negate()).isEmpty()
                                 : hadReached(one, onset)))
                 .toList();
-        return reached.stream().filter(one -> one.item().filter(onset.untried()::contains).isPresent()).findFirst()
-                .or(() -> reached.stream().findFirst())
-                .map(last -> Stream
-                        .concat(Stream.of(last),
-                                reached.stream().filter(one -> !one.equals(last) && cameWith(one, last)))
-                        .limit(MAX_TOGETHER).toList())
-                .orElse(List.of());
+        if (timeline.wasRestoredSince(onset.at())) {
+            return reached.stream().filter(one -> isUntried(one, onset)).toList();
+        }
+        Instant healthy = requests.lastHealthyMinute(service, onset.at());
+        // A value may take effect only at a restart, and a deployment goes on with each instance.
+        return hasStartedAnInstance(service, healthy, onset.at())
+                ? reached
+                : reached.stream().filter(one -> isUntried(one, onset) || !wasCompleteBefore(one, healthy)).toList();
+    }
+
+    private boolean hasStartedAnInstance(ServiceKey service, Instant from, Instant to) {
+        return timeline
+                .list(READS_ALL, new TimelineQuery(service.namespace(), service.name(), EnumSet.of(Topic.INSTANCES), "",
+                        from, TimelineEntry.Position.after(to), MAX_CANDIDATES))
+                .stream().anyMatch(one -> one.change() instanceof Change.OfInstances instances
+                        && instances.last().kind() == InstanceChange.Kind.REGISTERED);
+    }
+
+    private static boolean wasCompleteBefore(TimelineEntry entry, Instant time) {
+        return entry.change() instanceof Change.OfGrayRelease(var _, var release, var _)
+                ? !release.isActive() && release.timeline().getLast().at().isBefore(time)
+                : entry.change().at().isBefore(time);
+    }
+
+    private static boolean isUntried(TimelineEntry entry, Onset onset) {
+        return entry.change() instanceof Change.OfItem(var _, var item, var version) && onset.untried().contains(item)
+                && onset.versions().getOrDefault(item, 0L) == version.version();
     }
 
     /** A first version is left out: its undo deletes the item, which is too much for a guess. */

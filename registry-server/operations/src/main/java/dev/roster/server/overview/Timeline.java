@@ -3,6 +3,7 @@ package dev.roster.server.overview;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
+import dev.roster.server.config.ItemHistory;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
@@ -25,8 +26,10 @@ import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -115,6 +118,22 @@ public final class Timeline {
                     new Change.OfLogLevel(one.level().setAt(), one.level())));
         }
         return page.newestFirst();
+    }
+
+    /** Returns the version that an entry's gray release was promoted to, at the same position, or else the entry. */
+    TimelineEntry promoted(TimelineEntry entry) {
+        if (!(entry.change() instanceof Change.OfGrayRelease(var _, var release, var _))) {
+            return entry;
+        }
+        return new ItemHistory(new ConfigView(store.view()), release.item()).publicationOf(release.version())
+                .map(version -> new TimelineEntry(entry.position(), entry.topic(), entry.namespace(), entry.name(),
+                        entry.relation(), new Change.OfItem(version.publishedAt(), release.item(), version)))
+                .orElse(entry);
+    }
+
+    /** Returns whether changes before a time may be missing, because a backup was restored since. */
+    boolean wasRestoredSince(Instant time) {
+        return RestoreMark.read(store.view()).at().isAfter(time);
     }
 
     /** A staged version appears as the start of its gray release. */

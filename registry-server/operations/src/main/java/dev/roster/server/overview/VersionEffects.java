@@ -15,8 +15,6 @@ import dev.roster.server.store.Store;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +64,7 @@ public final class VersionEffects {
         }));
     }
 
-    /** Returns whether all that a version has changed is as it was before. */
+    /** Returns whether all that a version has changed is as it was before, apart from secrets and their logins. */
     public boolean isUndone(ItemKey item, long version) {
         ConfigView view = new ConfigView(store.view());
         if (view.findLast(item).filter(last -> last.version() > version).isEmpty()) {
@@ -80,13 +78,8 @@ public final class VersionEffects {
         }
         return before.content().equals(current.content()) || (after != null
                 && Stream.of(before, after, current).allMatch(one -> one.content().length() <= MAX_DOCUMENT)
-                && undone.get(List.of(before.entry(), after.entry(), current.entry()), _ -> {
-                    List<ChangedValues.Value> changed = ChangedValues.between(before, after);
-                    Set<String> different = ChangedValues.between(before, current).stream()
-                            .map(ChangedValues.Value::name).collect(Collectors.toSet());
-                    return !changed.isEmpty() && !different.isEmpty()
-                            && changed.stream().noneMatch(one -> different.contains(one.name()));
-                }));
+                && undone.get(List.of(before.entry(), after.entry(), current.entry()),
+                        _ -> ChangedValues.areUndone(before, after, current)));
     }
 
     private static @Nullable String masked(@Nullable Release release) {

@@ -68,6 +68,10 @@ final class ErrorWindow {
                 && buckets.getLast().calls > 0;
     }
 
+    static boolean isHealthy(CallSummary sum) {
+        return sum.calls() >= MIN_CALLS && 100.0 * sum.errors() / sum.calls() < FAILING_PERCENT / 2.0;
+    }
+
     boolean hasRecoveredSince(long time) {
         return recovered > time;
     }

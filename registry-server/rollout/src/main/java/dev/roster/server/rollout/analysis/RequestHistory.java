@@ -222,6 +222,12 @@ public final class RequestHistory {
         return Optional.ofNullable(services.get(service)).flatMap(one -> one.rate(clock.millis()));
     }
 
+    /** Returns the start of a service's last healthy minute before a time, or the epoch. Checks no access. */
+    public synchronized Instant lastHealthyMinute(ServiceKey service, Instant before) {
+        ServiceRequests known = services.get(service);
+        return Instant.ofEpochMilli(known == null ? 0 : known.hour.lastHealthy(before.toEpochMilli()).orElse(0));
+    }
+
     /** Returns whether an outage of a service has ended after a time. Checks no access. */
     public synchronized boolean hasRecoveredSince(ServiceKey service, Instant time) {
         return Optional.ofNullable(services.get(service)).filter(one -> one.hasRecoveredSince(time.toEpochMilli()))

@@ -20,8 +20,8 @@ public final class ChangedValues {
     /** Returns nothing for documents without properties. */
     public static List<Value> between(Release before, Release after) {
         try {
-            SettingsText old = new SettingsText(before.entry().format(), before.content());
-            SettingsText now = new SettingsText(after.entry().format(), after.content());
+            SettingsText old = settings(before);
+            SettingsText now = settings(after);
             return now.differences(old).stream().map(slot -> {
                 // A value that has just become a secret is not shown in its plain form either.
                 boolean secret = old.hasSecret(slot) || now.hasSecret(slot);
@@ -30,6 +30,25 @@ public final class ChangedValues {
         } catch (PropertyEditException e) {
             return List.of();
         }
+    }
+
+    /** Returns whether a change is taken back in a later version, apart from the secrets and logins that an undo keeps. */
+    public static boolean areUndone(Release before, Release after, Release current) {
+        try {
+            SettingsText old = settings(before);
+            SettingsText now = settings(current);
+            List<SettingsText.Slot> changed = settings(after).differences(old);
+            List<SettingsText.Slot> left = changed.stream().filter(slot -> !now.agrees(old, slot)).toList();
+            List<SettingsText.Slot> secrets = left.stream()
+                    .filter(slot -> now.losesSecret(old, slot) && !now.differsBesideSecrets(old, slot)).toList();
+            return left.size() < changed.size() && left.size() == secrets.size() + now.loginsOf(secrets, left).size();
+        } catch (PropertyEditException e) {
+            return false;
+        }
+    }
+
+    private static SettingsText settings(Release version) {
+        return new SettingsText(version.entry().format(), version.content());
     }
 
     private static @Nullable String text(@Nullable Setting setting, boolean secret) {

@@ -1,0 +1,111 @@
+package dev.roster.server.overview;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.api.rollout.RequestReportRequest;
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.NoPeers;
+import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.ItemChange.Expectation;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Publication;
+import dev.roster.server.config.changeset.ChangeSetPublisher;
+import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.fixture.Callers;
+import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.loglevel.LogLevelHistory;
+import dev.roster.server.registry.HostMaintenances;
+import dev.roster.server.registry.InstanceHistory;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.rollout.analysis.RequestHistory;
+import dev.roster.server.rollout.analysis.ServedRequests;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.RestoreMark;
+import dev.roster.server.store.Txn;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LastChangesTest {
+    private static final Caller ADMIN = Callers.of(Role.ADMIN);
+    private static final ItemKey ITEM = new ItemKey(NamespaceName.DEFAULT, new ItemName("orders"));
+    private static final ServiceKey ORDERS = new ServiceKey(NamespaceName.DEFAULT, new ServiceName("orders"));
+
+    private final LocalStore local = new LocalStore();
+    private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
+    private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters);
+    private final RequestHistory requests = new RequestHistory(new NoPeers(), _ -> true, local.clock);
+    private final ServedRequests served = new ServedRequests(local.store, requests, (_, _) -> false, new NoPeers(),
+            _ -> true, local.clock);
+    private final Timeline timeline = new Timeline(local.store, new ChangeSets(local.store, local.clock),
+            new GrayReleases(local.store, releases, new ChangeSetPublisher(local.store, releases, local.clock),
+                    new DeliveryReports(local.store, "a", local.clock, meters), local.clock),
+            new HostMaintenances(local.store, local.clock), new InstanceHistory(local.store, local.clock),
+            new LogLevelHistory(local.store), requests);
+
+    @BeforeEach
+    void publish() {
+        releases.publish(ADMIN, ITEM, new Publication(DocumentFormat.YAML, "a: 1", null), new Expectation.Absent());
+    }
+
+    @AfterEach
+    void close() {
+        local.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"20, 1", "240, 0"})
+    void aChangeThatHasWorkedForMinutesIsNotNamed(int seconds, int named) {
+        serve(seconds, 1, 0);
+        serve(5, 1, 9);
+
+        assertThat(blamed()).hasSize(named);
+    }
+
+    @Test
+    void aVersionThatArrivesLateIsNamed() {
+        releases.publish(ADMIN, ITEM, new Publication(DocumentFormat.YAML, "a: 2", null), new Expectation.Version(1));
+        serve(240, 1, 0);
+        serve(5, 2, 9);
+
+        assertThat(blamed()).hasSize(1);
+    }
+
+    @Test
+    void nothingTakesTheBlameForAVersionThatARestoreHasRemoved() {
+        serve(20, 1, 0);
+        serve(5, 2, 9);
+        Outcome.await(local.store.commit(Txn.when(List.of(), new Operation.PutKey(RestoreMark.KEY,
+                RestoreMark.next(local.store.view(), "backup", local.clock.instant())))));
+
+        assertThat(blamed()).isEmpty();
+    }
+
+    private void serve(int seconds, long version, int errors) {
+        for (int second = 0; second < seconds; second++) {
+            local.pass(Duration.ofSeconds(1));
+            served.report(ADMIN, ORDERS, new RequestReportRequest("one", null, null, Map.of(ITEM.toString(), version),
+                    List.of(ITEM.toString()), Duration.ofSeconds(1), errors, 0, 0, 0, List.of(9)));
+            requests.send();
+        }
+    }
+
+    private List<TimelineEntry> blamed() {
+        return new LastChanges(timeline, requests, local.clock).before(ADMIN,
+                new FailingService(ORDERS, requests.rate(ORDERS).orElseThrow()));
+    }
+}
