@@ -146,6 +146,7 @@
         <exec-plugin.version>3.6.2</exec-plugin.version>
         <flatten-plugin.version>1.8.0</flatten-plugin.version>
         <formatter-plugin.version>2.29.0</formatter-plugin.version>
+        <maven-assembly-plugin.version>3.8.0</maven-assembly-plugin.version>
         <maven-clean-plugin.version>3.5.0</maven-clean-plugin.version>
         <maven-compiler-plugin.version>3.15.0</maven-compiler-plugin.version>
         <maven-dependency-plugin.version>3.11.0</maven-dependency-plugin.version>

@@ -43,7 +43,7 @@ install_packages() {
   registry-client-starter        for Spring Boot 4.0 to 4.2
   registry-client-starter-boot3  for Spring Boot 3.5
   registry-client, registry-api  for Java without Spring
-  registry-test                  for tests; it starts registry-server, which comes with its modules and admin-ui
+  registry-test                  for tests; it starts registry-server, which comes with its modules, registry-cli and admin-ui
 TEXT
   case $destination in
     /*) say "a pom finds them with <repository><id>roster</id><url>$(file_url "$destination")</url></repository>" ;;

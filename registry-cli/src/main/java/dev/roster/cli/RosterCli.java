@@ -31,7 +31,23 @@ public final class RosterCli {
     private RosterCli() {}
 
     public static void main(String[] args) {
-        System.exit(runner(Terminal.system()).run(args));
+        configureLibraries();
+        int code = runner(Terminal.system()).run(args);
+        // An exiting JVM waits 300 ms for threads in native code, and Java 17 cannot close an HttpClient.
+        for (Thread thread : Thread.getAllStackTraces().keySet()) {
+            if (thread.getName().endsWith("-SelectorManager")) {
+                thread.interrupt();
+            }
+        }
+        System.exit(code);
+    }
+
+    /** Turns off logging, whatever is on the class path, and picocli's support of JDBC and Groovy. */
+    static void configureLibraries() {
+        System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+        System.setProperty("slf4j.internal.verbosity", "WARN");
+        System.setProperty("picocli.converters.excludes", "java.sql.*");
+        System.setProperty("picocli.disable.closures", "true");
     }
 
     public static CommandRunner runner(Terminal terminal) {

@@ -71,7 +71,8 @@ class ReleaseIT {
 
         assertSigned(folder.resolve("roster/target/release/SHA256SUMS"));
         assertThat(run("cd roster/target/release && sha256sum --check SHA256SUMS")).contains(
-                "roster-" + VERSION + ".tgz: OK", "registry-server-" + VERSION + "-exec.jar: OK", ".cdx.json: OK");
+                "roster-" + VERSION + ".tgz: OK", "registry-server-" + VERSION + "-exec.jar: OK", ".cdx.json: OK",
+                "roster-cli-" + VERSION + ".tar.gz: OK", "roster-cli-" + VERSION + ".zip: OK");
         Path repository = Files.move(folder.resolve("roster/target/maven"), folder.resolve("packages"));
         List<Path> artifacts = Workspace.list(repository.resolve("dev/roster"));
         assertThat(artifacts).map(artifact -> artifact.getFileName().toString()).contains("roster-bom",
@@ -102,7 +103,9 @@ class ReleaseIT {
         if (!artifact.endsWith("roster-bom")) {
             assertThat(entries(version.resolve(name + ".jar"))).anyMatch(entry -> entry.endsWith(".class"));
             assertThat(entries(version.resolve(name + "-sources.jar"))).anyMatch(entry -> entry.endsWith(".java"));
-            String documentation = name.matches("(registry-server|admin-ui)-.*") ? "README.md" : "dev/roster/.*\\.html";
+            String documentation = name.matches("(registry-server|registry-cli|admin-ui)-.*")
+                    ? "README.md"
+                    : "dev/roster/.*\\.html";
             assertThat(entries(version.resolve(name + "-javadoc.jar"))).anyMatch(entry -> entry.matches(documentation));
         }
         for (Path file : Workspace.list(version)) {
