@@ -25,8 +25,10 @@ record WindowsLauncher(Path root) {
 
     /** The same defaults as in commands.sh. */
     private static final Set<String> WITH_DATA = Set.of("start", "restore", "force-new-cluster", "admin-password", "doctor");
-    private static final Set<String> WITH_PASSWORD = Set.of("backup", "backups take", "members", "cluster", "config", "secrets",
-            "audit", "access", "app", "render", "apply", "export");
+    /** The same as in client.sh. */
+    private static final Set<String> CLIENT = Set.of("config", "service", "flag", "key", "change", "rollout", "activity", "login",
+            "logout", "context", "completion", "run", "mcp", "app", "access", "secrets", "apply", "export", "members", "cluster",
+            "ready", "take-over");
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         WindowsLauncher launcher = new WindowsLauncher(Path.of(arguments[0]).toAbsolutePath().normalize());
@@ -54,18 +56,25 @@ record WindowsLauncher(Path root) {
         }
 
         Path data = root.resolve(System.getenv().getOrDefault("ROSTER_DATA", "data"));
-        if (WITH_DATA.contains(name) && lacks(options, "--roster.data-dir")) {
-            options.add("--roster.data-dir=" + data);
-        } else if (WITH_PASSWORD.stream().anyMatch(command -> (String.join(" ", options) + " ").startsWith(command + " "))
-                && lacks(options, "--password-file", "--token-file", "--roster.data-dir")) {
-            options.add("--password-file=" + data.resolve("admin-password"));
+        List<String> own = options.contains("--") ? options.subList(0, options.indexOf("--")) : options;
+        if (WITH_DATA.contains(name) && lacks(own, "--roster.data-dir")) {
+            own.add("--roster.data-dir=" + data);
+        } else if (name.equals("render") && lacks(own, "--password-file", "--token-file")) {
+            own.add("--password-file=" + data.resolve("admin-password"));
         }
         Path jar = build();
-        List<String> command = new ArrayList<>(List.of(java(), "@" + jar.resolveSibling("jvm.options"),
-                "-XX:Flags=" + jar.resolveSibling("jvm.flags"), "-jar", jar.toString()));
+        List<String> command = new ArrayList<>(CLIENT.contains(name)
+                ? List.of(java(), "-XX:TieredStopAtLevel=1", "-XX:+DisplayVMOutputToStderr", "-Xlog:disable", "-Xlog:all=warning:stderr",
+                        "-cp", jar.toString(), "dev.roster.cli.RosterCli")
+                : List.of(java(), "@" + jar.resolveSibling("jvm.options"), "-XX:Flags=" + jar.resolveSibling("jvm.flags"),
+                        "-jar", jar.toString()));
         command.addAll(options);
+        ProcessBuilder program = new ProcessBuilder(command).inheritIO();
+        if (!start) {
+            program.environment().put("ROSTER_CLI_ADMIN_PASSWORD_FILE", data.resolve("admin-password").toString());
+        }
         // The server reads its settings in the clone. Files that a command names are relative to the caller's folder.
-        return await(new ProcessBuilder(command).directory(start || name.equals("doctor") ? root.toFile() : null));
+        return await(program.directory(start || name.equals("doctor") ? root.toFile() : null));
     }
 
     private static boolean lacks(List<String> options, String... names) {
@@ -121,7 +130,7 @@ record WindowsLauncher(Path root) {
     }
 
     private void runTool(List<String> command) throws IOException, InterruptedException {
-        ProcessBuilder tool = new ProcessBuilder(command).directory(root.toFile());
+        ProcessBuilder tool = new ProcessBuilder(command).directory(root.toFile()).redirectErrorStream(true);
         tool.environment().put("JAVA_HOME", System.getProperty("java.home"));
         // These are meant for the server.
         tool.environment().remove("JDK_JAVA_OPTIONS");
@@ -134,8 +143,11 @@ record WindowsLauncher(Path root) {
 
     /** Ctrl+C reaches every process of the console. The prompt returns only when the child has shut down. */
     private static int await(ProcessBuilder builder) throws IOException, InterruptedException {
-        Process child = builder.inheritIO().start();
+        Process child = builder.start();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> child.onExit().join()));
+        // A build tool has pipes, which keeps it away from the command's input and output.
+        child.getOutputStream().close();
+        child.getInputStream().transferTo(System.err);
         return child.waitFor();
     }
 

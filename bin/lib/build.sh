@@ -37,7 +37,8 @@ changed_since() {
   stamp=$1
   shift
   [ -f "$stamp" ] || return 0
-  [ -n "$(find "$@" -name target -prune -o \( -path '*/src/main' -o -path '*/src/main/*' -o -name pom.xml -o -name jvm.options \) \
+  [ -n "$(find "$@" \( -name target -o -name node_modules \) -prune -o \
+    \( -path '*/src/main' -o -path '*/src/main/*' -o -name pom.xml -o -name jvm.options \) \
     -newer "$stamp" -print | head -n 1)" ]
 }
 

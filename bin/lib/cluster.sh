@@ -30,7 +30,7 @@ cluster() {
       shift
       cluster_upgrade "$@"
       ;;
-    finalize) jar_command cluster "$@" ;;
+    finalize) shift && cluster_finalize "$@" ;;
     # What 'upgrade' has done to each of the three.
     replace)
       set -- "${2-}"
@@ -159,18 +159,16 @@ recall_data() {
 
 # cluster_upgrade OPTION…: any cluster if --restart says how, else the three members on this machine.
 cluster_upgrade() {
-  password=$data/admin-password
   case " $* " in
-    *' --restart'*) build_server ;;
+    *' --restart'*) ;;
     *)
       for number in 1 2 3; do
         running "member-$number" >/dev/null ||
           fail "member-$number does not run. Start it, or say how to restart the members of another cluster: --restart=…"
         [ -f "$run/member-$number.options" ] ||
           say "member-$number was started by an older bin/roster: it will come back without options, if it was given any"
-        recall_data "member-$number"
-        [ ! -f "$data/member-$number/admin-password" ] || password=$data/member-$number/admin-password
       done
+      use_own_members
       build_server
       optimize_server --train=quick
       url=$(option_of url http://127.0.0.1:7400 "$@")
@@ -179,12 +177,36 @@ cluster_upgrade() {
       # The shell that the command starts fills in the variable.
       # shellcheck disable=SC2016
       set -- '--restart="$launcher_path" cluster replace {member}' \
-        "--members=member-1=$url:7400,member-2=$url:7410,member-3=$url:7420" "$@"
+        "--members=member-1=$url:7400,member-2=$url:7410,member-3=$url:7420" "--password-file=$password" "$@"
       ;;
   esac
-  # The caller's command is meant from where the caller is.
-  cd "$caller" || exit 1
-  exec_short -jar "$server_jar" cluster upgrade "--password-file=$(absolute "$root" "$password")" "$@"
+  jar_command cluster upgrade "$@"
+}
+
+# cluster_finalize OPTION…: the members on this machine if they run, as 'upgrade' does, unless an option names others.
+cluster_finalize() {
+  case " $* " in
+    *' --url'* | *' --context'*) ;;
+    *)
+      if running member-1 >/dev/null; then
+        use_own_members
+        set -- "--password-file=$password" "$@"
+      fi
+      ;;
+  esac
+  jar_command cluster finalize "$@"
+}
+
+# Sets their address, and 'password' to their admin's file. A command that has both uses no context.
+use_own_members() {
+  unset ROSTER_CLI_CONTEXT ROSTER_CLI_TOKEN ROSTER_CLI_CA_FILE ROSTER_CLI_NAMESPACE
+  export ROSTER_CLI_URL=http://127.0.0.1:7400
+  password=$data/admin-password
+  for number in 1 2 3; do
+    recall_data "member-$number"
+    [ ! -f "$data/member-$number/admin-password" ] || password=$data/member-$number/admin-password
+  done
+  password=$(absolute "$root" "$password")
 }
 
 # cluster_replace NUMBER: stops a member, and starts it with the options that it had. It outlives this script.

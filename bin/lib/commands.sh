@@ -21,33 +21,40 @@ credentials_file() {
 
 # jar_command COMMAND ARGUMENT…: becomes the command's JVM, with the defaults that depend on where the data is.
 jar_command() {
+  build_server >&2
+  # The last fallback, after options, ROSTER_CLI_TOKEN and the context.
+  ROSTER_CLI_ADMIN_PASSWORD_FILE=$(absolute "$root" "$data/admin-password")
+  export ROSTER_CLI_ADMIN_PASSWORD_FILE
+  if is_client_command "$1"; then
+    cd "$caller" || exit 1
+    exec_client "$jdk/bin/java" "$server_jar" "$@"
+  fi
+
+  case $1 in
+    restore | force-new-cluster | admin-password | doctor) default=--roster.data-dir=$(absolute "$root" "$data") ;;
+    render) default=--password-file=$ROSTER_CLI_ADMIN_PASSWORD_FILE ;;
+    *) default='' ;;
+  esac
+  literal=false
   for argument in "$@"; do
     shift
-    case $argument in
-      --roster.data-dir=?*) argument=--roster.data-dir=$(absolute "$root" "${argument#*=}") ;;
+    case $literal:$argument in
+      false:--roster.data-dir=?*) argument=--roster.data-dir=$(absolute "$root" "${argument#*=}") default='' ;;
+      false:--roster.data-dir*) default='' ;;
+      false:--password-file* | false:--token-file*) [ "${default%%=*}" != --password-file ] || default='' ;;
+      false:--)
+        set -- "$@" ${default:+"$default"}
+        literal=true default=''
+        ;;
     esac
     set -- "$@" "$argument"
   done
-  case $1 in
-    restore | force-new-cluster | admin-password | doctor)
-      case $* in
-        *' --roster.data-dir'*) ;;
-        *) set -- "$@" "--roster.data-dir=$(absolute "$root" "$data")" ;;
-      esac
-      ;;
-  esac
-  case "$* " in
-    *' --password-file'* | *' --token-file'* | *' --roster.data-dir'*) ;;
-    'backup '* | 'backups take '* | 'members '* | 'cluster '* | 'config '* | 'secrets '* | 'audit '* | 'access '* | 'app '* | 'render '* | 'apply '* | 'export '*)
-      set -- "$@" "--password-file=$(absolute "$root" "$data/admin-password")"
-      ;;
-  esac
-  build_server
+  set -- "$@" ${default:+"$default"}
   # doctor reads the settings as the server does, in the clone.
   [ "$1" = doctor ] || cd "$caller" || exit 1
   case $1 in
     # These may work through the whole state, or judge the server's JVM by their own.
-    backup | backups | restore | force-new-cluster | config | audit | doctor)
+    backup | backups | restore | force-new-cluster | audit | doctor)
       exec_distribution -jar "$server_jar" "$@"
       ;;
     agent)

@@ -47,7 +47,11 @@ how_to_get_a_jdk() {
 
 # find_jdk: sets 'jdk' to the home of a JDK of the required version or newer; ends the script if there is none.
 find_jdk() {
-  for jdk in "${JAVA_HOME-}" "${JAVA_25_HOME-}" "$(jdk_on_path)" "$(jdk_of_macos)"; do
+  for jdk in "${JAVA_HOME-}" "${JAVA_25_HOME-}"; do
+    ! jdk_fits "$jdk" || return 0
+  done
+  # Only now, because asking starts a JVM.
+  for jdk in "$(jdk_on_path)" "$(jdk_of_macos)"; do
     ! jdk_fits "$jdk" || return 0
   done
   for jdk_folder in /usr/lib/jvm /usr/java /usr/local /opt /opt/java /Library/Java/JavaVirtualMachines \

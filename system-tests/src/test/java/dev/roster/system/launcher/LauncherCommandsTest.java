@@ -42,18 +42,49 @@ class LauncherCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"backup one.backup, --password-file=CLONE/data/admin-password",
-            "backups take --to=here, --password-file=CLONE/data/admin-password",
-            "config order orders, --password-file=CLONE/data/admin-password",
-            "config order --profiles=prod, --password-file=CLONE/data/admin-password",
-            "render files, --password-file=CLONE/data/admin-password",
-            "app orders, --password-file=CLONE/data/admin-password",
+    @CsvSource({"backup one.backup, ''", "backups take --to=here, ''",
+            "render files, --password-file=CLONE/data/admin-password", "render files --token-file=/token, ''",
             "restore one.backup, --roster.data-dir=CLONE/data", "admin-password, --roster.data-dir=CLONE/data",
-            "backups list --from=here, ''", "join-token, ''", "master-key key, ''", "ready, ''",
+            "backups list --from=here, ''", "join-token, ''", "master-key key, ''",
             "backup one.backup --roster.data-dir=/stopped, ''", "agent --roster.agent.servers=http://127.0.0.1:1, ''"})
     void runsACommandWhereTheCallerIs(String arguments, String added) {
         assertThat(call(arguments))
                 .contains(("-exec.jar " + arguments + " " + added).strip() + "\nin CLONE/caller.");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"config order orders", "config order --profiles=prod", "app orders", "ready",
+            "cluster finalize", "cluster upgrade --restart=x", "login --password-file=-", "key put a -",
+            "run --application=a -- tool --help --token-file x --ca-file=y --roster.data-dir=z"})
+    void leavesTheArgumentsOfAClientCommandAlone(String arguments) {
+        assertThat(call(arguments)).contains("RosterCli " + arguments + "\nin CLONE/caller.",
+                "ROSTER_CLI_ADMIN_PASSWORD_FILE=CLONE/data/admin-password\n", "ROSTER_CLI_CONTEXT=production");
+    }
+
+    @Test
+    void givesDefaultsToTheServersCommands() {
+        assertThat(call("backup x")).contains("ROSTER_CLI_ADMIN_PASSWORD_FILE=CLONE/data/admin-password\n");
+        assertThat(call("restore -- -x")).contains("restore --roster.data-dir=CLONE/data -- -x\n");
+    }
+
+    @Test
+    void keepsABuildAwayFromInputAndOutput() {
+        var call = project.shell("echo request | bin/roster mcp >answer");
+
+        assertThat(call.exitCode()).isZero();
+        assertThat(call.output()).contains("building");
+        assertThat(project.read("answer")).isEqualTo("request\n");
+    }
+
+    @Test
+    void ignoresContextsForItsOwnMembers() {
+        var cluster = project.start("cluster");
+        List.of(1, 2, 3).forEach(number -> cluster.awaitOutput("member-" + number + " | started with"));
+        project.write("data/member-2/admin-password", "");
+
+        assertThat(List.of("cluster upgrade", "cluster finalize")).allSatisfy(command -> assertThat(call(command))
+                .contains("ROSTER_CLI_URL=http://127.0.0.1:7400", "--password-file=CLONE/data/member-2/admin-password")
+                .doesNotContain("ROSTER_CLI_CONTEXT"));
     }
 
     @Test

@@ -34,7 +34,7 @@ final class LauncherProject implements AutoCloseable {
         copy(".mvn/maven.config");
         copy("docs/reference/commands.md");
         for (var part : List.of("common", "processes", "jdk", "build", "server", "cluster", "samples", "packages",
-                "distribution", "commands", "help")) {
+                "distribution", "client", "commands", "help")) {
             copy("bin/lib/" + part + ".sh");
         }
         for (var module : List.of("registry-api", "registry-client", "registry-cli", "admin-ui", "registry-server",
@@ -60,7 +60,8 @@ final class LauncherProject implements AutoCloseable {
                     cp "$4" "$6"
                     exit
                     ;;
-                  *' optimize '*) exit ;;
+                  *' optimize '* | ' -fullversion ') exit ;;
+                  *' mcp ') exec cat ;;
                   *' join-token data/'*)
                     for file in "$@"; do :; done
                     mkdir -p "$(dirname "$file")"
@@ -70,6 +71,7 @@ final class LauncherProject implements AutoCloseable {
                 esac
                 [ ! -f exit-code ] || exit "$(cat exit-code)"
                 trap 'exit 143' TERM
+                env | grep ^ROSTER_CLI_
                 printf 'started with %s\\nin %s.\\n' "$*" "$(pwd -P)"
                 while :; do sleep 0.1; done
                 """);
@@ -135,12 +137,23 @@ final class LauncherProject implements AutoCloseable {
     Running startIn(String directory, String... arguments) {
         var command = new ArrayList<>(List.of(folder.resolve("bin/roster").toString()));
         command.addAll(List.of(arguments));
+        return start(directory, command);
+    }
+
+    /** Starts a line of a shell in the clone. */
+    Running shell(String line) {
+        return start(".", List.of("/bin/sh", "-c", line));
+    }
+
+    private Running start(String directory, List<String> command) {
         var output = "output-" + started.size();
         var builder = new ProcessBuilder(command).directory(folder.resolve(directory).toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(folder.resolve(output).toFile());
         builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
         builder.environment().remove("ROSTER_DATA");
+        builder.environment().put("ROSTER_CLI_CACHE", "off");
+        builder.environment().put("ROSTER_CLI_CONTEXT", "production");
         try {
             var process = spawn(builder);
             started.add(process);

@@ -40,7 +40,7 @@ record GuideShell(Path launcherHome, Path folder, RosterProcess server) {
               case $1 in -f*) ;; *) set -- --fail-with-body "$@" ;; esac # curl rejects the two together.
               command curl --silent --show-error --noproxy '*' "$@"
             }
-            export ROSTER_CLI_URL=$SERVER ROSTER_CLI_HOME=$PWD/contexts
+            export ROSTER_CLI_URL=$SERVER ROSTER_CLI_HOME=$PWD/contexts ROSTER_CLI_CACHE=off
             bin/roster() {
               case $1 in doctor | ready | render) set -- "$@" "--url=$SERVER" ;; esac
               sh "$LAUNCHER" "$@"
