@@ -89,7 +89,9 @@ make_class_archive() {
   # shellcheck disable=SC2012
   ls -t .. | sed '/[^0-9]/d' | sed 1,5d | while read -r roster_key; do rm -rf "../${roster_key:?}"; done
   set -- nice "$roster_java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -cp "$roster_classes"
-  "$@" -XX:DumpLoadedClassList=classes.txt dev.roster.cli.Training >log 2>&1 &&
+  # Java 17 can crash while it archives lambdas of picocli's interfaces, which are compiled for Java 5.
+  "$@" -XX:DumpLoadedClassList=loaded.txt dev.roster.cli.Training >log 2>&1 &&
+    sed '/^@lambda-proxy.*picocli/d' loaded.txt >classes.txt &&
     "$@" -Xshare:dump -XX:SharedClassListFile=classes.txt -XX:SharedArchiveFile=classes.part >>log 2>&1 &&
     mv classes.part classes.jsa
 }
