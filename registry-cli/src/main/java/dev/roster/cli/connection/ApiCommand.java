@@ -39,6 +39,7 @@ public abstract class ApiCommand implements Callable<Integer> {
             throw new Refused(ExitCode.USAGE,
                     "An argument has characters that this locale cannot pass on. Set LC_ALL=C.UTF-8.");
         }
+        options().server.attach(command);
         try {
             Result result = run(options().open());
             print(result);

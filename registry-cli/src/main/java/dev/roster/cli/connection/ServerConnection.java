@@ -74,6 +74,11 @@ public final class ServerConnection {
     private boolean resolved;
     private volatile @Nullable RosterClient client;
 
+    /** In a mixin of a mixin, picocli injects the outer mixin and not the command. */
+    void attach(CommandSpec owner) {
+        command = owner;
+    }
+
     public Terminal terminal() {
         return CommandRunner.of(command).terminal();
     }
