@@ -121,6 +121,7 @@
         <kryo.version>4.0.2</kryo.version>
         <kubernetes-model.version>8.0.0</kubernetes-model.version>
         <json-schema-validator.version>3.0.9</json-schema-validator.version>
+        <mcp.version>2.2.0</mcp.version>
         <netty.version>4.2.22.Final</netty.version>
         <nimbus-jose.version>10.9.1</nimbus-jose.version>
         <nimbus-oidc.version>11.38.2</nimbus-oidc.version>
@@ -476,6 +477,16 @@
                 <groupId>info.picocli</groupId>
                 <artifactId>picocli</artifactId>
                 <version>${picocli.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.modelcontextprotocol.sdk</groupId>
+                <artifactId>mcp-core</artifactId>
+                <version>${mcp.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>io.modelcontextprotocol.sdk</groupId>
+                <artifactId>mcp-json-jackson3</artifactId>
+                <version>${mcp.version}</version>
             </dependency>
 
             <!-- Certificates between members (docs/internals/decisions.md) -->

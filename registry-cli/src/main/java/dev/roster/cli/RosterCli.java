@@ -18,7 +18,9 @@ import dev.roster.cli.connection.LoginCommand;
 import dev.roster.cli.connection.LogoutCommand;
 import dev.roster.cli.flag.FlagCommand;
 import dev.roster.cli.key.KeyCommand;
+import dev.roster.cli.mcp.McpCommand;
 import dev.roster.cli.rollout.RolloutCommand;
+import dev.roster.cli.run.RunCommand;
 import dev.roster.cli.service.ServiceCommand;
 import dev.roster.cli.takeover.TakeOverCommand;
 import java.util.LinkedHashMap;
@@ -64,6 +66,9 @@ public final class RosterCli {
         all.put("change", ChangeCommand::new);
         all.put("rollout", RolloutCommand::new);
         all.put("activity", ActivityCommand::new);
+        // Unlike a constructor reference, a lambda loads its class only when it is called.
+        all.put("run", () -> new RunCommand());
+        all.put("mcp", () -> new McpCommand(RosterCli::commands));
         all.put("login", LoginCommand::new);
         all.put("logout", LogoutCommand::new);
         all.put("context", () -> new ContextCommand(terminal));

@@ -131,7 +131,10 @@ public final class CommandRunner {
                     return code;
                 })
                 .setExecutionExceptionHandler((e, command, parsed) -> fail(e))
-                .setParameterExceptionHandler((e, arguments) -> fail(ExitCode.USAGE, Usage.error(e)))
+                .setParameterExceptionHandler((e, arguments) -> {
+                    fail(ExitCode.USAGE, Usage.error(e));
+                    return e.getCommandLine().getCommandSpec().exitCodeOnInvalidInput();
+                })
                 .setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8)).setUsageHelpWidth(WIDTH)
                 .setColorScheme(Help.defaultColorScheme(Help.Ansi.OFF)).setHelpFactory(Usage::new);

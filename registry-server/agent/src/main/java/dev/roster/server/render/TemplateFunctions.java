@@ -4,6 +4,7 @@ import dev.roster.api.config.ConfigItem;
 import dev.roster.api.kv.KeyEntry;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceOrigin;
+import dev.roster.internal.EnvironmentNames;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;
 import freemarker.template.TemplateBooleanModel;
@@ -192,10 +193,8 @@ final class TemplateFunctions {
         return value;
     }
 
-    /** Converts {@code db.hosts[0]} to {@code DB_HOSTS_0}. */
     private String envName(String name) throws TemplateError {
-        String letters = name.replace("]", "").replaceAll("[^A-Za-z0-9]", "_").toUpperCase(Locale.ROOT);
-        String variable = letters.isEmpty() || Character.isDigit(letters.charAt(0)) ? "_" + letters : letters;
+        String variable = EnvironmentNames.of(name);
         String other = namesByVariable.putIfAbsent(variable, name);
         if (other != null && !other.equals(name)) {
             throw new TemplateError(
