@@ -15,7 +15,8 @@ final class ServerClasses {
             .withImportOption(location -> !location.contains("-tests.jar")).importPackages(ROOT);
 
     /** What any package may use. */
-    private static final List<String> PLATFORM = List.of("java..", "javax.crypto..", "org.jspecify..", "org.slf4j..", "dev.roster.internal",
+    private static final List<String> PLATFORM = List.of("java..", "javax.crypto..", "org.jspecify..", "org.slf4j..",
+            "dev.roster.internal",
             in("platform"), in("file"));
 
     private ServerClasses() {}

@@ -80,8 +80,10 @@ final class RevertCommand extends ApiCommand {
                     : " To undo what is kept, add --restore-secrets or --enable-flags."));
         }
         UndoResult done = undo(api, planned.revision());
-        List<Published.Version> versions = done.changes().stream().flatMap(one -> Optional.ofNullable(one.version()).stream()
-                .map(version -> Published.Version.find(api, one.name(), version))).toList();
+        List<Published.Version> versions = done.changes().stream()
+                .flatMap(one -> Optional.ofNullable(one.version()).stream()
+                        .map(version -> Published.Version.find(api, one.name(), version)))
+                .toList();
         return waiting.report(api,
                 done.review() ? new Published(List.of(), done.changeSet()) : new Published(versions, null));
     }

@@ -90,7 +90,8 @@ final class ConfigOrderCommand implements Callable<String> {
     /** Only the known profiles distinguish {@code orders-prod} from {@code orders-api}. */
     private List<String> applicationsOf(List<String> items, List<String> shared) {
         String known = Stream
-                .concat(shared.stream(), Optional.ofNullable(profiles).stream().flatMap(list -> Stream.of(list.split(","))))
+                .concat(shared.stream(),
+                        Optional.ofNullable(profiles).stream().flatMap(list -> Stream.of(list.split(","))))
                 .map(Pattern::quote).collect(Collectors.joining("|"));
         Pattern suffix = Pattern.compile("-(" + known + ")$");
         return items.stream().map(item -> suffix.matcher(item).replaceFirst("")).filter(name -> !name.equals(SHARED))

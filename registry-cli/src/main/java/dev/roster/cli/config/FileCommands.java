@@ -129,8 +129,11 @@ final class FileCommands {
             Optional.ofNullable(comparison).stream().flatMap(found -> found.differences().stream()).forEach(one -> {
                 Optional.ofNullable(one.from())
                         .ifPresent(old -> lines.add("-" + Table.cell(one.name() + "=" + old.value())));
+                // What was a secret stays one, even if the file has it in plain text.
+                boolean secret = one.from() != null && one.from().value().contains(TextDiff.MASK);
                 Optional.ofNullable(one.to())
-                        .ifPresent(next -> lines.add("+" + Table.cell(one.name() + "=" + next.value())));
+                        .ifPresent(next -> lines
+                                .add("+" + Table.cell(one.name() + "=" + (secret ? TextDiff.MASK : next.value()))));
             });
             lines.add(comparison != null && comparison.complete()
                     ? "There are secrets, so comments and layout are not compared."

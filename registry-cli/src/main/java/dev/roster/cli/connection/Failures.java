@@ -48,9 +48,11 @@ public final class Failures {
     /** Describes a server's problem, with the violations that its detail does not name. */
     public static String describe(Problem problem) {
         StringBuilder text = new StringBuilder(sentence(problem.detail()));
-        problem.violations().stream().filter(one -> problem.detail().contains(one.expected()) && one.value() != null && !problem.detail().contains(one.value()))
-.forEach(one -> text.append(" Found: ").append(Table.cell(one.value())));
-problem.violations().stream().filter(one -> !problem.detail().contains(one.expected()))
+        problem.violations().stream()
+                .filter(one -> problem.detail().contains(one.expected()) && one.value() != null
+                        && !problem.detail().contains(one.value()))
+                .forEach(one -> text.append(" Found: ").append(Table.cell(one.value())));
+        problem.violations().stream().filter(one -> !problem.detail().contains(one.expected()))
                 .forEach(one -> text.append("\n  ").append(one.field())
                         .append(one.line() == null ? "" : ":" + one.line())
                         .append(one.value() == null ? "" : ": " + one.value()).append(": expected ")

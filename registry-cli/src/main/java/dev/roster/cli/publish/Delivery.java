@@ -150,7 +150,8 @@ record Delivery(String item, long version, State state, List<String> messages) {
 
     /** Names the changed properties that count as applied, but may have no effect. */
     private static Stream<String> doubts(ItemClients clients, long version) {
-        return clients.named().stream().flatMap(one -> Optional.ofNullable(one.properties()).stream()).flatMap(List::stream)
+        return clients.named().stream().flatMap(one -> Optional.ofNullable(one.properties()).stream())
+                .flatMap(List::stream)
                 .filter(one -> one.version() == version && one.state() != PropertyState.IN_EFFECT)
                 .map(one -> "warning: " + describe(one)).distinct();
     }

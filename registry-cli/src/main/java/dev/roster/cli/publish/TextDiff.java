@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Compares two texts of an item by lines. */
 public final class TextDiff {
+    public static final String MASK = "{cipher}***";
     private static final Pattern CIPHER = Pattern.compile("\\{cipher}rs1\\.[\\w-]*");
     private static final int CONTEXT = 3;
 
@@ -31,6 +32,6 @@ public final class TextDiff {
         return patch.getDeltas().isEmpty()
                 ? List.of("--- " + oldName, "+++ " + newName, "No line differs, apart from line endings.")
                 : UnifiedDiffUtils.generateUnifiedDiff(oldName, newName, old, patch, CONTEXT).stream()
-                        .map(line -> CIPHER.matcher(line).replaceAll("{cipher}***")).toList();
+                        .map(line -> CIPHER.matcher(line).replaceAll(MASK)).toList();
     }
 }

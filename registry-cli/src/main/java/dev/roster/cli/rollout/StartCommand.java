@@ -116,10 +116,12 @@ final class StartCommand extends ApiCommand {
     }
 
     private Result startCanary(NamespaceApi api, String candidate) throws InterruptedException, Refused {
-        ServiceInstances service = api.find(api.get("/services/{service}/report", target), ServiceInstances.class).orElse(null);
-if (service == null) {
-api.terminal().err().println("warning: There is no service " + target + " in namespace " + api.namespace() + " yet.");
-} else if (KnownVersions.of(service).rejected()
+        ServiceInstances service = api.find(api.get("/services/{service}/report", target), ServiceInstances.class)
+                .orElse(null);
+        if (service == null) {
+            api.terminal().err()
+                    .println("warning: There is no service " + target + " in namespace " + api.namespace() + " yet.");
+        } else if (KnownVersions.of(service).rejected()
                 .contains(candidate)) {
             throw new Refused("Version " + candidate + " of " + target
                     + " was rolled back. Deploy another version, or restart its canary in the console.");

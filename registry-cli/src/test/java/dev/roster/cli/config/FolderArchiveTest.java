@@ -63,7 +63,7 @@ class FolderArchiveTest {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
                 names.add(entry.getName());
             }
-            assertThat(names).containsExactly(".metadata.yml", "a.yml", "b/c.yml");
+            assertThat(names).containsExactly(".metadata.yml", "a.yml", "b/c.yml", "red/a.yml");
         }
     }
 }

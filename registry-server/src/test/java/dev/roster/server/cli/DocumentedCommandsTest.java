@@ -23,7 +23,7 @@ import picocli.CommandLine.ParameterException;
 class DocumentedCommandsTest {
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
     private static final Path REFERENCE = PROJECT.resolve("docs/reference/commands.md");
-    private static final Pattern CALL = Pattern.compile("bin/roster ([a-z-]+(?:[ \\n]+[^`#&\\n]*)?)");
+    private static final Pattern CALL = Pattern.compile("bin/roster ([a-z-]+(?:[ \\n]+[^`#&|\\n]*)?)");
     private static final String QUOTED = "\\$\\([^)]*\\)|\"[^\"]*\"|(?<==)'[^']*'";
 
     /** What the launcher does by itself to its three members. */

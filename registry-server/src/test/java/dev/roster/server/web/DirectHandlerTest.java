@@ -36,7 +36,6 @@ class DirectHandlerTest extends ServerTest {
             this(method, path, length, "application/json");
         }
 
-
         @Override
         public String words() {
             return path;

@@ -287,7 +287,7 @@ class EditorIT {
         open(ConfigFormat.YAML, "a: 1");
         page.evaluate("history.replaceState(null, '', 'another-form')");
         console.write("a: 2");
-page.waitForFunction("item => Object.keys(sessionStorage).some(key => key.includes(item))", item);
+        page.waitForFunction("item => Object.keys(sessionStorage).some(key => key.includes(item))", item);
 
         console.click(page.locator("#go-PUBLISH"));
 

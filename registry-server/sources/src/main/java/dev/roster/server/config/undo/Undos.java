@@ -123,7 +123,8 @@ public final class Undos {
             throw new UndoConflictException("A user has to decide about " + named(blocking));
         }
         if (plan.changes.isEmpty()) {
-            throw new UndoConflictException("It changed only secrets, their logins or disabled flags, which an undo keeps");
+            throw new UndoConflictException(
+                    "It changed only secrets, their logins or disabled flags, which an undo keeps");
         }
         if (plan.changes.stream().anyMatch(ItemChange.Delete.class::isInstance)) {
             throw new UndoConflictException("It created an item, which an undo would delete");
