@@ -109,9 +109,12 @@ public final class AutomaticUndo {
         List<Release> earlier = config.history(item, current.entry().version(), RECENT_VERSIONS).versions().stream()
                 .filter(entry -> entry.action() != Action.STAGED && entry.action() != Action.DELETED)
                 .flatMap(entry -> config.findVersion(item, entry.version()).stream()).toList();
-        if (current.entry().action() == Action.ROLLED_BACK || !RepairMark.isOrdinary(view, item, current.entry())
-                || earlier.stream().anyMatch(one -> one.content().equals(current.content()))) {
+        if (current.entry().action() == Action.ROLLED_BACK || !RepairMark.isOrdinary(view, item, current.entry())) {
             return Optional.of("It may itself be an undo or a kill switch");
+        }
+        Optional<Release> same = earlier.stream().filter(one -> one.content().equals(current.content())).findFirst();
+        if (same.isPresent()) {
+            return Optional.of("It may itself be an undo, since it repeats version " + same.get().entry().version());
         }
         KilledFlags flags = KilledFlags.of(name);
         Map<String, Boolean> before = earlier.isEmpty() ? Map.of() : flags.states(earlier.getFirst().content());
