@@ -3,6 +3,7 @@ package dev.roster.cli.run;
 import dev.roster.api.config.EffectiveProperty;
 import dev.roster.api.config.PropertyOrigin;
 import dev.roster.cli.command.Refused;
+import dev.roster.cli.publish.TextDiff;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +14,6 @@ import java.util.Map;
  * copy the caller's credentials into a URL.
  */
 final class PropertyValues {
-    private static final String MASK = "{cipher}***";
     private static final int MAX_PLACEHOLDERS = 200;
     /** Linux accepts no longer variable. */
     private static final int MAX_LENGTH = 128 * 1024;
@@ -37,9 +37,9 @@ final class PropertyValues {
     }
 
     private String resolve(String text, String place) throws Refused {
-        if (text.contains(MASK)) {
+        if (text.contains(TextDiff.MASK)) {
             throw new Refused(place + " has a secret that is masked for you. Use a token that may read secrets,"
-                    + " from 'app NAME --secrets'.");
+                    + " from 'login --secrets' or 'app NAME --secrets'.");
         }
         if (text.indexOf(0) >= 0) {
             throw new Refused(place + " has a NUL character, which no variable can hold. Encode it as Base64.");

@@ -1,6 +1,5 @@
 package dev.roster.cli.run;
 
-import dev.roster.api.config.EffectiveConfig;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.connection.Failures;
 import dev.roster.cli.connection.NamespaceApi;
@@ -74,9 +73,7 @@ public final class RunCommand extends NamespaceOptions implements Callable<Integ
             NamespaceApi api = open();
             Map<String, String> values = names.isEmpty()
                     ? Map.of()
-                    : selection.from(api.ask(
-                            api.get("/effective-config").query("application", application).query("profiles", profiles),
-                            EffectiveConfig.class));
+                    : selection.from(WrittenValues.read(api, application, profiles));
             try (Signals signals = new Signals();
                     ProgramInstance instance = address == null
                             ? null

@@ -57,6 +57,18 @@ class RunCommandTest extends CommandTest {
     }
 
     @Test
+    void passesNumbersAndSecretsAsTheyAreWritten() throws Exception {
+        admin().publish("orders", "yaml",
+                "db: {zip: 01234, on-call: NO, versions: [1.1, 1.10], password: '{secret}a${b:c}'}");
+        become(user("app", "reader", true));
+
+        assertThat(exitCode(start(script("env", "--env=DB_*")))).as(printed()).isZero();
+
+        assertThat(printed()).contains("DB_ZIP=01234\n", "DB_ON_CALL=NO\n", "DB_VERSIONS_0=1.1\n",
+                "DB_VERSIONS_1=1.10\n", "DB_PASSWORD=a${b:c}\n");
+    }
+
+    @Test
     void startsNothingWithDoubtfulValuesOrArguments() {
         admin().publish("orders", "properties", """
                 fine=1
