@@ -14,6 +14,7 @@ import dev.roster.client.RosterClient;
 import dev.roster.client.RosterClientBuilder;
 import dev.roster.client.RosterException;
 import dev.roster.client.RosterRejectedException;
+import dev.roster.client.RosterUnavailableException;
 import dev.roster.internal.DecodedText;
 import dev.roster.internal.MalformedTextException;
 import java.io.ByteArrayInputStream;
@@ -22,6 +23,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,7 +46,7 @@ public final class ServerConnection {
     private static final String JSON = "application/json";
     /** Imports and backups take as long as the store is large. */
     private static final Duration PATIENCE = Duration.ofHours(1);
-    private static final Duration LONE_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(5);
 
     @Spec(Spec.Target.MIXEE)
@@ -116,6 +118,12 @@ public final class ServerConnection {
     /** A context's token goes to its own servers only. A call that names server and credentials uses no context. */
     private synchronized Optional<Contexts.Context> context() throws Refused {
         if (!resolved) {
+            for (String name : List.of("URL", "TOKEN", "NAMESPACE", "CONTEXT")) {
+                // A pipeline's missing secret looks like this, and must not turn into another user or environment.
+                if ("".equals(terminal().variables().get("ROSTER_CLI_" + name))) {
+                    throw new Refused("ROSTER_CLI_" + name + " is empty. Give it a value, or unset it.");
+                }
+            }
             boolean chosen = setting(contextName, "CONTEXT").isPresent();
             String name = !chosen && hasCredentials() && !givenUrls().isEmpty() ? null : contextName().orElse(null);
             if (name != null) {
@@ -182,7 +190,7 @@ public final class ServerConnection {
         }
         boolean alone = urls().size() == 1;
         builder.connectTimeout(alone ? TrustedCertificates.CONNECT_TIMEOUT : FAILOVER_TIMEOUT)
-                .requestTimeout(alone ? LONE_TIMEOUT : FAILOVER_TIMEOUT).retryFor(Duration.ofSeconds(alone ? 3 : 15));
+                .requestTimeout(REQUEST_TIMEOUT).retryFor(Duration.ofSeconds(alone ? 3 : 40));
         String trusted = caFile();
         if (trusted != null) {
             builder.sslContext(TrustedCertificates.context(trusted));
@@ -190,10 +198,26 @@ public final class ServerConnection {
         RosterClient opened = builder.build();
         CommandRunner.of(command).atEnd(opened::close);
         if (!alone) {
-            // A write that a hanging member has taken cannot be repeated. The client stays with the one that answers this.
-            opened.api().tell(ApiCall.get("/identity"));
+            findMember(opened);
         }
         return opened;
+    }
+
+    /**
+     * Leaves the client at a member that answers, because a write that a hanging one has taken cannot be repeated. This
+     * request alone has a short timeout, and so it has no password, which a busy member takes seconds to check.
+     */
+    private static void findMember(RosterClient client) {
+        try {
+            client.as(Credentials::none).retryingFor(FAILOVER_TIMEOUT.multipliedBy(2)).api()
+                    .tell(ApiCall.get("/identity").patient(FAILOVER_TIMEOUT.minus(REQUEST_TIMEOUT)));
+        } catch (RosterRejectedException e) {
+            // A refusal is an answer.
+        } catch (RosterUnavailableException e) {
+            if (!(e.getCause() instanceof HttpTimeoutException)) {
+                throw e;
+            }
+        }
     }
 
     /** Describes a failure of a request. */

@@ -3,6 +3,8 @@ package dev.roster.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,12 +92,27 @@ class EverydayCommandsTest extends CommandTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
         assertThat(roster(0, "config get orders")).isEqualTo("a: 1");
         roster(0, "members");
+        variables.put("ROSTER_CLI_TOKEN", "");
+        assertThat(roster(1, "config list")).contains("ROSTER_CLI_TOKEN is empty");
+        variables.remove("ROSTER_CLI_TOKEN");
         assertThat(roster(1, "config list --url=http://localhost:" + port())).contains("Give credentials");
         assertThat(roster(1, "config list --context=prod --url=http://localhost:" + port())).contains("is for");
 
         roster(0, "logout");
         Files.writeString(file, saved);
         assertThat(roster(1, "config list")).contains("roster login");
+    }
+
+    @Test
+    void aWriteAvoidsAMemberThatHangs() throws Exception {
+        try (ServerSocket hanging = new ServerSocket(0, 8, InetAddress.getLoopbackAddress())) {
+            variables.merge("ROSTER_CLI_URL", ",http://127.0.0.1:" + hanging.getLocalPort(), String::concat);
+
+            // The client begins at a random address.
+            for (int i = 0; i < 3; i++) {
+                roster(0, "key put once-" + i + " x --if-revision=0");
+            }
+        }
     }
 
     @Test

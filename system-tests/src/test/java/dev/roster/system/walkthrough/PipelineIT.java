@@ -24,12 +24,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * The command line's download, unpacked outside the checkout and run by Java 17, against three members with TLS of which
  * one is down. The sample application runs in staging and in production.
  */
 @Tag("long")
+@Isolated
 class PipelineIT {
     private static final Duration PATIENCE = Duration.ofMinutes(5);
     private static final Path PROJECT = Path.of("..").toAbsolutePath().normalize();
@@ -136,6 +138,7 @@ sed -i s/K/k/ job.yaml
 roster rollout start job.yaml
 roster rollout abort job
 roster activity --since=1h""")).contains("version 1: unchanged", "aborted", "job@1").doesNotContain("hunter22");
+        assertThat(shell(0, "roster run --application=job --env=CITY -- printenv CITY")).isEqualTo("Köln\n");
     }
 
     private static void admin(String path, String json) throws Exception {
