@@ -38,7 +38,8 @@ public final class AppCommand implements Callable<String> {
     @Parameters(paramLabel = "NAME", description = "The spring.application.name.")
     private String name = "";
 
-    @Option(names = "--namespace", paramLabel = "NAMESPACE", description = "The application's namespace. Default: that of the context, or default.")
+    @Option(names = {"-n",
+            "--namespace"}, paramLabel = "NAMESPACE", description = "The application's namespace. Default: that of the context, or default.")
     private @Nullable String givenNamespace;
     private String namespace = "";
 

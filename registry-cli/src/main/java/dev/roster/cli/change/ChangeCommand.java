@@ -58,7 +58,8 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
                     ChangeSetSummary.class, limit);
             Table table = new Table("ID", "STATUS", "AUTHOR", "UPDATED", "ITEMS", "TITLE");
             all.forEach(
-                    one -> table.add(one.id(), one.status(), one.author(), one.updatedAt(), one.drafts(), one.title()));
+                    one -> table.add(one.id(), one.status(), one.author(), one.updatedAt(),
+                            one.drafts() == 0 ? null : String.valueOf(one.drafts()), one.title()));
             return Result.of(all, table.toString());
         }
     }

@@ -4,6 +4,8 @@ import dev.roster.api.Problem;
 import dev.roster.api.config.ClientRejection;
 import dev.roster.api.config.ConfigCheck;
 import dev.roster.api.config.ConfigFinding;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.PropertyState;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.cli.command.Table;
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /** A remark on a document, which is printed as compilers do. Line and column are null if it is about the whole. */
 public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer column, Severity severity,
         String message) {
+    /** The author of what the server does by itself. */
+    private static final String AUTOMATIC = "(automatic)";
+
     public enum Severity {
         ERROR, WARNING, NOTE
     }
@@ -40,7 +45,10 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
             Optional<Problem.Violation> place = e.problem().violations().stream().filter(one -> one.line() != null)
                     .findFirst();
             return List.of(new Diagnostic(file, place.map(Problem.Violation::line).orElse(null),
-                    place.map(Problem.Violation::column).orElse(null), Severity.ERROR, Failures.describe(e.problem())));
+                    place.map(Problem.Violation::column).orElse(null), Severity.ERROR,
+                    place.isEmpty()
+                            ? Failures.describe(e.problem())
+                            : syntaxError(e.problem(), document, Objects.requireNonNull(place.get().line()))));
         }
         List<ClientRejection> rejections = Objects.requireNonNullElse(check.rejections(), List.of());
         List<Diagnostic> all = new ArrayList<>();
@@ -65,7 +73,29 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
                                         + Table.cell(one.state()).replace('_', ' ')
                                         + (one.detail() == null ? "" : " (" + one.detail() + ")"))));
         rejections.forEach(one -> all.add(of(file, Severity.ERROR, describe(one))));
+        repeatsAFailure(api, document).ifPresent(all::add);
         return all;
+    }
+
+    private static String syntaxError(Problem problem, Document document, int line) {
+        boolean invisible = document.text().lines().limit(line).anyMatch(text -> text.contains("\u00A0"));
+        return problem.detail().replaceFirst("^Line \\d+(, column \\d+)?: ", "")
+                + (invisible ? "; this line or an earlier one has a no-break space (U+00A0)" : "");
+    }
+
+    /** Roster undoes a change only once, so a job that is retried would bring the outage back for good. */
+    private static Optional<Diagnostic> repeatsAFailure(NamespaceApi api, Document document) {
+        ConfigItem current = document.current();
+        if (current == null || !current.publishedBy().equals(AUTOMATIC) || document.isUnchanged()) {
+            return Optional.empty();
+        }
+        return api.list(api.get("/configs/{item}/versions", document.item()), ConfigVersion.class, NamespaceApi.PAGE)
+                .stream()
+                .filter(one -> one.version() == current.version() - 1 && one.action() != ConfigVersion.Action.DELETED
+                        && api.version(document.item(), one.version()).content().equals(document.text()))
+                .findFirst()
+                .map(one -> of(document.file(), Severity.ERROR, "This repeats version " + one.version()
+                        + ", which Roster undid because requests failed. It would not be undone again; --no-check publishes it anyway."));
     }
 
     public static String describe(ClientRejection one) {

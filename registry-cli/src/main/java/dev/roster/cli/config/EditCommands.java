@@ -82,6 +82,14 @@ final class EditCommands {
                             .body(new PropertyEditsRequest(format, current.content(), edits)), ItemProperties.class)
                             .content();
             Document next = new Document(item, item, format, Objects.requireNonNull(text), current);
+            if (current != null) {
+                edits.forEach(edit -> warnIfOverridden(api, String.valueOf(edit.name())));
+            }
+            ConfigItem staged = next.staged(api).orElse(null);
+            if (staged != null) {
+                return waiting.report(api,
+                        Published.of(new Published.Version(item, staged.version(), Published.Status.STAGED)));
+            }
             if (current != null && next.isUnchanged()) {
                 return waiting.report(api, Published.unchanged(current));
             }
@@ -90,11 +98,26 @@ final class EditCommands {
                     publishing.publish(api, List.of(publishing.change(item, next.version(), format, next.text()))));
         }
 
+        private void warnIfOverridden(NamespaceApi api, String name) {
+            api.ask(api.get("/configs/{item}/properties", item).query("q", name), ItemProperties.class).properties()
+                    .stream().filter(one -> one.name().equals(name) && one.document() >= document)
+                    .forEach(one -> api.terminal().err()
+                            .println(new Diagnostic(item, one.line(), 1, Diagnostic.Severity.WARNING,
+                                    "A later document sets " + name + " too, and wins where it is active. --document="
+                                            + (one.document() + 1) + " changes that one.")));
+        }
+
         private static String newYaml(List<PropertyEditRequest> edits) {
             Yaml yaml = new Yaml();
             return edits.stream().filter(one -> one.value() != null)
-                    .map(one -> yaml.dumpAsMap(Collections.singletonMap(one.name(), one.value())))
+                    .map(one -> yaml
+                            .dumpAsMap(Collections.singletonMap(one.name(), typed(String.valueOf(one.value())))))
                     .collect(Collectors.joining());
+        }
+
+        /** Leaves out the quotes where YAML keeps the text without them. */
+        private static Object typed(String value) {
+            return value.matches("true|false|0|-?[1-9]\\d*") ? new Yaml().load(value) : value;
         }
 
         private List<PropertyEditRequest> edits(Terminal terminal) throws IOException, Refused {

@@ -6,6 +6,7 @@ import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.EffectiveConfig;
 import dev.roster.api.config.EffectiveItem;
 import dev.roster.api.config.PropertyOrigin;
+import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.PrivateFile;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Result;
@@ -17,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,6 +62,9 @@ final class ReadCommands {
         @Option(names = "--file", paramLabel = "FILE", description = "Writes this file, and notes its version beside it for 'config publish'.")
         private @Nullable Path file;
 
+        @Option(names = "--overwrite", description = "Replace the file even if it has changes that are not published.")
+        private boolean overwrite;
+
         @Override
         protected Result run(NamespaceApi api) throws IOException, Refused {
             ApiCall call = version == null
@@ -74,6 +79,10 @@ final class ReadCommands {
                 throw new Refused("--file=" + file + " is not a regular file. Give a name such as " + item
                         + DocumentOptions.extension(found.format()) + ".");
             }
+            if (!overwrite && hasOwnChanges(api, file, content)) {
+                throw new Refused(ExitCode.CONFLICT, file
+                        + " has changes that may not be published. Give another --file to merge them, or add --overwrite.");
+            }
             if (secrets.equals("plain")) {
                 PrivateFile.write(file, out -> out.write(content));
             } else {
@@ -82,6 +91,15 @@ final class ReadCommands {
             BaseRecord.empty().writeWith(file, api.namespace(), item, BaseRecord.Base.of(found, null));
             return Result.of(Map.of("name", item, "version", found.version()),
                     file + ": version " + found.version() + " of " + item);
+        }
+
+        private boolean hasOwnChanges(NamespaceApi api, Path target, byte[] content) throws IOException {
+            byte[] present = Files.exists(target) ? Files.readAllBytes(target) : content;
+            return present.length > 0 && !Arrays.equals(present, content) && BaseRecord.read(target)
+                    .find(api.namespace(), item).filter(base -> base.version() > 0)
+                    .flatMap(base -> api.find(api.get("/configs/{item}/versions/{version}", item, base.version())
+                            .query("secrets", secrets), ConfigItem.class))
+                    .filter(base -> Arrays.equals(present, base.content().getBytes(StandardCharsets.UTF_8))).isEmpty();
         }
     }
 

@@ -59,6 +59,9 @@ public final class Failures {
                         .append(one.expected()));
         return text + switch (String.valueOf(problem.code())) {
             case "unauthenticated" -> " Check the credentials, or sign in again with 'roster login'.";
+            case "forbidden" -> problem.detail().contains("secrets")
+                    ? " A token from 'login' reads secrets only after 'login --secrets --namespace=…'."
+                    : "";
             case "unexpected-answer" ->
                 " This answer is not from Roster's API: check --url, and whether it begins with https.";
             default -> "";

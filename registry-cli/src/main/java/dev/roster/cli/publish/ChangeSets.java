@@ -4,12 +4,15 @@ import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetActionRequest;
 import dev.roster.api.config.ChangeSetDraft;
 import dev.roster.api.config.ChangeSetRequest;
+import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.DraftRequest;
 import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.client.ApiCall;
 import dev.roster.client.RosterRejectedException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +63,31 @@ public final class ChangeSets {
 
     /** Returns a draft with its secrets encrypted. */
     public static ChangeSetDraft draft(NamespaceApi api, long id, String item) {
-        return api.ask(api.get("/change-sets/{id}/drafts/{item}", id, item).query("secrets", "cipher"),
+        return api.ask(draftCall(api, id, item),
                 ChangeSetDraft.class);
+    }
+
+    /** Returns a change set in review or approved that makes exactly these changes, as after a job's first run. */
+    static Optional<Long> findSame(NamespaceApi api, List<ConfigChangeRequest> changes) {
+        List<String> items = changes.stream().map(one -> Objects.requireNonNull(one.name())).toList();
+        return api
+                .list(api.get("/change-sets").query("pending", true).query("item", items.get(0)),
+                        ChangeSetSummary.class, NamespaceApi.PAGE)
+                .stream()
+                .filter(set -> set.drafts() == items.size()
+                        && (set.status() == ChangeSet.Status.IN_REVIEW || set.status() == ChangeSet.Status.APPROVED))
+                .map(ChangeSetSummary::id)
+                .filter(id -> changes.stream().allMatch(change -> api
+                        .find(draftCall(api, id, Objects.requireNonNull(change.name())), ChangeSetDraft.class)
+                        .filter(draft -> draft.action() == change.action()
+                                && Objects.equals(draft.baseVersion(), change.expectedVersion())
+                                && Objects.equals(draft.toVersion(), change.toVersion())
+                                && (change.content() == null || change.content().equals(draft.content())))
+                        .isPresent()))
+                .findFirst();
+    }
+
+    private static ApiCall draftCall(NamespaceApi api, long id, String item) {
+        return api.get("/change-sets/{id}/drafts/{item}", id, item).query("secrets", "cipher");
     }
 }

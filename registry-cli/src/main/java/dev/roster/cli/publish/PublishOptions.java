@@ -76,7 +76,9 @@ public final class PublishOptions {
             if (!e.is("review-required") || emergency != null) {
                 throw e;
             }
-            return new Published(List.of(), ChangeSets.propose(api, comment, drafts.get(), true).id());
+            List<ConfigChangeRequest> changes = drafts.get();
+            return new Published(List.of(), ChangeSets.findSame(api, changes)
+                    .orElseGet(() -> ChangeSets.propose(api, comment, changes, true).id()));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.roster.cli.publish;
 
+import dev.roster.api.config.ChangeSet;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Result;
 import dev.roster.cli.command.Terminal;
@@ -40,8 +41,11 @@ public final class WaitOptions {
     public Result report(NamespaceApi api, Published published) throws InterruptedException {
         Long changeSet = published.changeSet();
         if (changeSet != null) {
+            boolean approved = api.ask(api.get("/change-sets/{id}", changeSet), ChangeSet.class)
+                    .status() == ChangeSet.Status.APPROVED;
             return Result.of(new Report(published.versions(), changeSet, api.link(changeSet), List.of()),
-                    "Nothing is published yet. Change set " + changeSet + " is waiting for review: "
+                    "Nothing is published yet. Change set " + changeSet
+                            + (approved ? " is approved, and needs 'change publish': " : " is waiting for review: ")
                             + api.link(changeSet))
                     .with(ExitCode.IN_REVIEW);
         }

@@ -72,7 +72,8 @@ class DocumentCommandsTest extends CommandTest {
         Files.write(folder.resolve("old.properties"), "a=1\nb=ü".getBytes(StandardCharsets.ISO_8859_1));
 
         assertThat(roster(1, "config check ./old.properties ./bad.yaml ./orders.yaml"))
-                .contains("old.properties:2:3: error", "bad.yaml:2:4: error", "orders.yaml:2:1: error", "3 errors");
+                .contains("old.properties:2:3: error", "bad.yaml:2:4: error: mapping values are not allowed here\n",
+                        "orders.yaml:2:1: error", "3 errors");
         roster(0, "config check ./old.properties --encoding=windows-1252");
         assertThat(roster(1, "config import ./bad.yaml --preview")).contains("1 malformed");
         become(user("rita", "reader", false));
@@ -88,6 +89,28 @@ class DocumentCommandsTest extends CommandTest {
         roster(0, "config publish ./orders.YML");
 
         assertThat(admin().content("orders")).isEqualTo("a: Grüße\r\n");
+    }
+
+    @Test
+    void getUpdatesAFileButKeepsItsUnpublishedChanges() throws Exception {
+        admin().publish("orders", "yaml", "a: 1");
+        roster(0, "config get orders --file=./orders.yaml");
+        admin().publish("orders", "yaml", "a: 2");
+        roster(0, "config get orders --file=./orders.yaml");
+        write("orders.yaml", "a: 3");
+
+        roster(3, "config get orders --file=./orders.yaml");
+        assertThat(folder.resolve("orders.yaml")).hasContent("a: 3");
+        roster(0, "config get orders --file=./orders.yaml --overwrite");
+        assertThat(folder.resolve("orders.yaml")).hasContent("a: 2");
+    }
+
+    @Test
+    void setWarnsOfALaterDocument() {
+        admin().publish("orders", "yaml", "a: 1\n---\na: 3\n");
+
+        assertThat(roster(0, "config set orders a=9")).contains("--document=2");
+        assertThat(roster(0, "config set orders a=9 --document=2")).doesNotContain("warning");
     }
 
     @Test

@@ -2,10 +2,19 @@ package dev.roster.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ConfigReleases;
+import dev.roster.server.config.ItemChange;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.beans.factory.annotation.Autowired;
 
 /** Waiting and review. The test sends the reports that a starter would; {@code PipelineIT} has real applications. */
 class PublishAndWaitTest extends CommandTest {
@@ -70,6 +79,7 @@ class PublishAndWaitTest extends CommandTest {
     void followsADefaultPlanToItsEnd() throws Exception {
         admin().ok("PUT", "/rollout-policy", "{'defaultSteps': [{'percentage': 50, 'bake': 'PT1H'}]}");
         assertThat(roster(6, "config publish ./orders.yaml --wait")).contains("staged", "step 1 of 1");
+        assertThat(roster(0, "config set orders a=2")).contains("version 2: staged");
         assertThat(roster(1, "config rollback orders")).contains("rollout abort");
 
         meanwhile.add(() -> admin().ok("POST", "/configs/orders/gray-releases/2/actions", "{'action': 'promote'}"));
@@ -83,11 +93,24 @@ class PublishAndWaitTest extends CommandTest {
     }
 
     @Test
+    void refusesTheTextThatRosterHasJustUndone(@Autowired ConfigReleases releases) {
+        roster(0, "config set orders a=2");
+        releases.apply(new Caller(GrayRelease.GrayEvent.AUTOMATIC, Role.ADMIN, Caller.Means.NONE, "test", null),
+                List.of(new ItemChange.RollBack(new ItemKey(new NamespaceName(namespace), new ItemName("orders")), 2L,
+                        1, null)),
+                null);
+
+        assertThat(roster(1, "config set orders a=2")).contains("repeats version 2");
+        roster(0, "config set orders a=3");
+    }
+
+    @Test
     void goesThroughReviewAndBack() throws Exception {
         requireReview();
         assertThat(roster(0, "config check ./orders.yaml")).contains("will open a change set");
         assertThat(roster(4, "config publish ./orders.yaml --wait"))
                 .contains("/console/ns/" + namespace + "/changes/1");
+        assertThat(roster(4, "config publish ./orders.yaml")).contains("Change set 1 ");
         roster(4, "change publish 1");
         roster(1, "change approve 1");
 
