@@ -3,6 +3,7 @@ package dev.roster.system.walkthrough;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.operations.ServerCommand;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -48,6 +49,7 @@ class PipelineIT {
                 + PROJECT + "/config-samples/pipeline/pipeline.sh bin");
         shell(0, System.getProperty("java.home") + "/bin/java " + PROJECT
                 + "/bin/lib/MemberCertificates.java tls localhost");
+        shell(0, System.getProperty("java.home") + "/bin/java -jar " + ServerCommand.jar() + " master-key master-key");
         startMembers();
         shell(0, "roster login admin --password-file=password --ca-file=tls/ca.crt --url=" + urls);
         admin("/users/rita", "{\"role\": \"editor\", \"password\": \"correct horse battery\"}");
@@ -64,7 +66,8 @@ class PipelineIT {
         }
         admin("/namespaces/production/publish-rules", "{\"reviewRequired\": true}");
         ORDERS.values().forEach(orders -> await().atMost(PATIENCE)
-                .untilAsserted(() -> assertThat(orders.get("/greeting").strip()).as(orders.log()).isEqualTo("Hello")));
+                .untilAsserted(
+                        () -> assertThat(orders.get("/greeting").strip()).as(orders.log()).isEqualTo("200 Hello")));
         MEMBERS.getFirst().kill();
     }
 
@@ -74,6 +77,7 @@ class PipelineIT {
         String voters = IntStream.range(0, 3).mapToObj(i -> "m" + i + "=127.0.0.1:" + MEMBERS.get(i).clusterPort())
                 .collect(Collectors.joining(","));
         MEMBERS.forEach(member -> member.start("roster.cluster.members=" + voters,
+                "roster.secrets.master-key-file=" + home.resolve("master-key"),
                 "server.ssl.certificate=" + home.resolve("tls/tls.crt"),
                 "server.ssl.certificate-private-key=" + home.resolve("tls/tls.key")));
         MEMBERS.forEach(member -> await().atMost(PATIENCE)
@@ -108,7 +112,8 @@ class PipelineIT {
         assertThat(ORDERS.get("production").get("/greeting")).contains("Welcome");
 
         Files.writeString(home.resolve("orders.yaml"), "greeting:\n  text: Broken\n  times: many\n");
-        assertThat(shell(1, "pipeline.sh stage orders.yaml")).contains("orders.yaml:3:3: error", "many");
+        assertThat(shell(1, "pipeline.sh stage orders.yaml")).contains("orders.yaml:3:3: error: greeting.times",
+                "a whole number");
         assertThat(shell(5, "roster config publish orders.yaml -n staging --no-check --wait")).contains("rejected it",
                 "greeting.times");
         shell(0, "roster config rollback orders -n staging --wait");
@@ -134,7 +139,7 @@ roster flag evaluate job a""")).contains("DISABLED");
 printf 'city: Köln\\r\\npassword: "{secret}hunter22"' | roster config publish - --item=job --format=yaml
 roster config get job > job.yaml
 roster config publish job.yaml
-sed -i s/K/k/ job.yaml
+sed -i 1s/K/k/ job.yaml
 roster rollout start job.yaml
 roster rollout abort job
 roster activity --since=1h""")).contains("version 1: unchanged", "aborted", "job@1").doesNotContain("hunter22");
