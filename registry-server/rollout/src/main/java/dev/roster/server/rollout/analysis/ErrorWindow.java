@@ -38,8 +38,8 @@ final class ErrorWindow {
         }
         expire(now);
         boolean begins = first != null && (first.replaces(onset) || followsRecovery(first));
-        if (begins) {
-            before = percent(sum(Long.MIN_VALUE));
+        if (first != null && begins) {
+            before = percentBefore(now, first);
             onset = first;
             onsetReceived = now;
         }
@@ -59,6 +59,15 @@ final class ErrorWindow {
         }
         failing = onset != null
                 && (failing || (all.errors() >= MIN_ERRORS && share >= FAILING_PERCENT));
+    }
+
+    /** The first errors of an outage may come in a report that is mostly good, shortly before the one that starts it. */
+    private @Nullable Double percentBefore(long now, Onset next) {
+        if (onset != null && now - onsetReceived < LENGTH && next.versions().equals(onset.versions())) {
+            return before;
+        }
+        Double earlier = percent(sum(Long.MIN_VALUE, now - 2 * BUCKET));
+        return earlier != null ? earlier : percent(sum(Long.MIN_VALUE));
     }
 
     /** A bad change soon after an undo is an outage of its own, though the window still has the errors of the last one. */
@@ -86,11 +95,15 @@ final class ErrorWindow {
     }
 
     private CallSummary sum(long from) {
+        return sum(from, Long.MAX_VALUE);
+    }
+
+    private CallSummary sum(long from, long until) {
         long calls = 0;
         long errors = 0;
         long unanswered = 0;
         for (Bucket one : buckets) {
-            if (one.at >= from) {
+            if (one.at >= from && one.at < until) {
                 calls += one.calls;
                 errors += one.errors;
                 unanswered += one.unanswered;

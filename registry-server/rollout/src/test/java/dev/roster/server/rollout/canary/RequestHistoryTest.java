@@ -96,6 +96,7 @@ class RequestHistoryTest extends TwoMembers {
         serve(a, 3, 100);
 
         assertThat(onset(b)).isEqualTo(broken);
+        assertThat(b.history.failing(SHOP).get(ORDERS).percentBefore()).isEqualTo(12.0);
     }
 
     @ParameterizedTest
@@ -107,5 +108,15 @@ class RequestHistoryTest extends TwoMembers {
         a.history.send();
 
         assertThat(b.history.failing(SHOP).containsKey(ORDERS)).isEqualTo(fails);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4", "30"})
+    void theFirstErrorsOfAnOutageAreNotTheRateBeforeIt(int errors) {
+        serve(a, 20, 0);
+        serve(a, 1, errors);
+        serve(a, 3, 100);
+
+        assertThat(b.history.failing(SHOP).get(ORDERS).percentBefore()).isZero();
     }
 }
