@@ -10146,6 +10146,7 @@ components:
         instancesSince: {type: string, format: date-time, description: 'Since when the responding member knows of deployments, instances and log levels'}
         entries: {type: array, items: {$ref: '#/components/schemas/ActivityEntry'}, description: 'The newest first'}
         nextCursor: {type: string, description: 'For older entries; absent if there are none'}
+        restoredAt: {type: string, format: date-time, description: 'When a backup was last restored, which removed the changes made after that backup; absent if never'}
     ActivityEntry:
       type: object
       description: 'A change in the timeline. It has one of change, canary and log level'

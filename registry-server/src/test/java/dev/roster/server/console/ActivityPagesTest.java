@@ -67,6 +67,8 @@ class ActivityPagesTest extends ChangesTest {
 
         browser.open("/console");
         assertThat(shown("#applications tbody tr:first-child")).isEqualTo("orders Requests fail 100% errors");
+        assertThat(browser.open("/console/namespaces").select("main .status.down").text()).contains("1 finding");
+        browser.open("/console");
         follow(".failure .button");
         push("Undo now", Map.of("reason", " "));
         assertThat(browser.status()).isEqualTo(400);

@@ -88,13 +88,17 @@ class ClusterPagesTest extends ConsoleTest {
         restore(backup, "yes");
         assertThat(browser.status()).isEqualTo(400);
         assertThat(send(here("/configs/later")).statusCode()).isEqualTo(200);
-        restore(backup, "replace-everything");
-        // The other tests of this server expect version numbers that begin with 1.
-        Outcome.await(AuditContext.outside(() -> store.commit(Txn.of(new Operation.DeleteKeys(RestoreMark.KEY)))));
+        try {
+            restore(backup, "replace-everything");
 
-        assertThat(shown()).contains("The backup was restored, which ended all sessions");
-        browser.press(browser.button("Sign in"), Map.of("username", "admin", "password", adminPassword()));
-        assertThat(browser.location()).isEqualTo("/console/audit?what=cluster");
+            assertThat(shown()).contains("The backup was restored, which ended all sessions");
+            browser.press(browser.button("Sign in"), Map.of("username", "admin", "password", adminPassword()));
+            assertThat(browser.location()).isEqualTo("/console/audit?what=cluster");
+            assertThat(browser.open("/console/ns/default/activity").text()).contains("A backup was restored");
+        } finally {
+            // The other tests of this server expect version numbers that begin with 1.
+            Outcome.await(AuditContext.outside(() -> store.commit(Txn.of(new Operation.DeleteKeys(RestoreMark.KEY)))));
+        }
         assertThat(send(here("/configs/later")).statusCode()).isEqualTo(404);
         assertThat(keptFiles()).isEmpty();
     }

@@ -204,6 +204,20 @@ class FlagPagesTest extends ConsoleTest {
     }
 
     @Test
+    void aFlagThatIsBeingEnabledInStepsCanBeDisabled() {
+        reviewBeta();
+        confirm();
+        flip(namespace);
+        call("PUT", "/rollout-policy", "{\"defaultSteps\": [{\"percentage\": 10}]}");
+        flip(namespace);
+        assertThat(send(here("/rollouts")).body()).contains("running");
+
+        browser.press(browser.page().expectFirst(".page-actions button[value=false]"), Map.of());
+
+        assertThat(send(here("/rollouts")).body()).contains("aborted").doesNotContain("running");
+    }
+
+    @Test
     void historySearchAndAuditNameTheFlag() {
         reviewBeta();
         confirm();

@@ -130,4 +130,23 @@ class GitPagesTest extends ChangesTest {
         assertThat(shown("main")).contains("On for 10 % of users", "must commit it there", "Text to commit");
         assertThat(browser.page().select("#go button")).isEmpty();
     }
+
+    @Test
+    void anUndoThatTheRepositoryDoesNotTakeLeadsToTheCommitAndTheWayOut() {
+        follow("REFUSE");
+        host.commit(Map.of("orders.yml", "a: 2\n"));
+        push("Fetch now");
+
+        open("/undo?item=orders&version=2");
+        assertThat(shown("#git")).contains("Revert the commit");
+        browser.click("Show the commit");
+        assertThat(shown("main")).contains(host.head());
+
+        open("/undo?item=orders&version=2");
+        browser.click("Stop syncing");
+        push("Stop syncing");
+        open("/undo?item=orders&version=2");
+        push("Undo now");
+        assertThat(stored("/configs/orders")).contains("a: 1");
+    }
 }

@@ -114,7 +114,7 @@ public final class LastChanges {
                                 ? one.item().filter(ofDependency.negate()).isEmpty()
                                 : hadReached(one, onset)))
                 .toList();
-        if (timeline.wasRestoredSince(onset.at())) {
+        if (timeline.restoredAt().filter(onset.at()::isBefore).isPresent()) {
             return reached.stream().filter(one -> isUntried(one, onset)).toList();
         }
         Instant healthy = requests.lastHealthyMinute(service, onset.at());

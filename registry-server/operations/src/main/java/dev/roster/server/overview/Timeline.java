@@ -35,6 +35,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -131,9 +132,9 @@ public final class Timeline {
                 .orElse(entry);
     }
 
-    /** Returns whether changes before a time may be missing, because a backup was restored since. */
-    boolean wasRestoredSince(Instant time) {
-        return RestoreMark.read(store.view()).at().isAfter(time);
+    /** Returns when a backup was last restored. Changes before that may be missing. */
+    public Optional<Instant> restoredAt() {
+        return Optional.of(RestoreMark.read(store.view()).at()).filter(Instant.EPOCH::isBefore);
     }
 
     /** A staged version appears as the start of its gray release. */

@@ -80,7 +80,8 @@ final class ActivityController {
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision))
                 .body(new Activity(revision, instances.since(),
                         found.stream().limit(limit).map(records.writer(caller, details)::entry).toList(),
-                        last == null ? null : new Cursor(last.millis(), last.id()).encode()));
+                        last == null ? null : new Cursor(last.millis(), last.id()).encode(),
+                        timeline.restoredAt().orElse(null)));
     }
 
     @GetMapping("/api/v1/namespaces/{namespace}/services/{service}/requests")
