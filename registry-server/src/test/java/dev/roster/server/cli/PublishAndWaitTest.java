@@ -129,7 +129,7 @@ class PublishAndWaitTest extends CommandTest {
         roster(0, "change abandon 2");
         roster(4, "config rollback orders");
         assertThat(roster(0, "change revert 1 --preview")).contains("-a: 2\n+a: 1");
-        roster(4, "change revert 1");
+        assertThat(roster(4, "change revert 1")).isEqualTo(roster(4, "change revert 1"));
         become(admin());
         roster(0, "change revert orders@2 --emergency=outage");
         assertThat(admin().content("orders")).isEqualTo("a: 1");

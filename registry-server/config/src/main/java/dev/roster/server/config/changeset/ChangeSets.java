@@ -43,6 +43,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -195,10 +196,23 @@ public final class ChangeSets {
 
     /** Returns the unfinished change sets that the caller may read, newest first. Does not scan finished ones. */
     public List<ChangeSet> pending(Caller caller, NamespaceName namespace) {
-        ReadView view = store.view();
+        return pending(store.view(), caller, namespace).toList();
+    }
+
+    private static Stream<ChangeSet> pending(ReadView view, Caller caller, NamespaceName namespace) {
         return view.read(ChangeSetKeys.allOpen(namespace), MAX_OPEN).keys().reversed().stream()
                 .map(open -> ChangeSetUpdate.read(view, new ChangeSetKey(namespace, ChangeSetRecord.readNumber(open))))
-                .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set)).toList();
+                .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set));
+    }
+
+    /** Returns a change set in review or approved that has this title and makes exactly these changes. */
+    public Optional<ChangeSet> findRequested(Caller caller, NamespaceName namespace, String title, List<ItemChange> changes) {
+        ReadView view = store.view();
+        return pending(view, caller, namespace)
+                .filter(set -> (set.status() == Status.IN_REVIEW || set.status() == Status.APPROVED)
+                        && set.about().title().equals(title) && set.drafts().size() == changes.size()
+                        && set.drafts().stream().allMatch(draft -> changes.contains(Drafts.change(view, set, draft))))
+                .findFirst();
     }
 
     /** Returns the namespaces with a pending change set, which may have no item yet. Does no access check. */

@@ -213,7 +213,10 @@ public final class Undos {
         }
         var _ = changeSets.preview(view, caller, namespace, plan.changes);
         List<Release> approved = releases.previewApproved(caller, view, plan.changes);
-        Long id = preview ? null : (Long) changeSets.create(caller, namespace, about, plan.changes, true).key().id();
+        Long id = preview
+                ? null
+                : (Long) changeSets.findRequested(caller, namespace, about.title(), plan.changes)
+                        .orElseGet(() -> changeSets.create(caller, namespace, about, plan.changes, true)).key().id();
         return new Undone((preview ? view : store.view()).revision().value(), true, id,
                 differences(view, approved, false), plan.conflicts, plan.kept);
     }
