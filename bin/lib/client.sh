@@ -16,6 +16,7 @@ exec_client() {
   roster_java=$1
   roster_classes=$2
   shift 2
+  [ "${1-}" != run ] || save_environment 2>/dev/null || true
   roster_terminal=false
   [ ! -t 1 ] || roster_terminal=true
   set -- "-Droster.terminal=$roster_terminal" -cp "$roster_classes" dev.roster.cli.RosterCli "$@"
@@ -44,6 +45,13 @@ exec_client() {
   # The JVM prints to standard output unless told otherwise.
   exec "$roster_java" -XX:TieredStopAtLevel=1 -XX:-UsePerfData -XX:+DisplayVMOutputToStderr \
     -Xlog:disable '-Xlog:all=warning,cds*=off:stderr' "$@"
+}
+
+# dash drops variables such as a.b, and the launchers' own may replace others in lower case. 'roster run' puts them back.
+save_environment() {
+  roster_saved=$(tr '\n\000' '\000\n' <"/proc/$$/environ" | LC_ALL=C sed '/^[A-Z_][A-Z0-9_]*=/d' | base64)
+  # Linux starts no program with a longer one.
+  [ "${#roster_saved}" -gt 131000 ] || export ROSTER_CLI_INHERITED="$roster_saved"
 }
 
 # -fullversion starts no JVM.

@@ -80,7 +80,7 @@ public final class RunCommand extends NamespaceOptions implements Callable<Integ
                             : new ProgramInstance(api, application, address)) {
                 Process child;
                 try {
-                    child = ChildProcess.start(command, values);
+                    child = ProgramStart.start(command, values);
                 } catch (IOException e) {
                     // Java has the errno only in its message.
                     String cause = String.valueOf(Failures.rootCause(e).getMessage()).strip();

@@ -3,11 +3,11 @@ package dev.roster.system.walkthrough;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Tools;
 import dev.roster.system.operations.ServerCommand;
+import dev.roster.test.FreePorts;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +58,7 @@ class PipelineIT {
         for (String namespace : List.of("staging", "production")) {
             shell(0, "roster config set orders greeting.text=Hello --create -n %s && roster app orders --namespace=%<s --file=%<s.token"
                     .formatted(namespace));
-            ORDERS.put(namespace, SampleProcess.start("orders", freePort(), URI.create(urls),
+            ORDERS.put(namespace, SampleProcess.start("orders", FreePorts.next(), URI.create(urls),
                     Files.readString(home.resolve(namespace + ".token")).strip(), home,
                     Map.of("ROSTER_CLIENT_NAMESPACE", namespace, "ROSTER_DISCOVERY_TTL", "30s",
                             "ROSTER_CLIENT_SSLBUNDLE", "roster", "SPRING_SSL_BUNDLE_PEM_ROSTER_TRUSTSTORE_CERTIFICATE",
@@ -144,6 +144,12 @@ roster rollout start job.yaml
 roster rollout abort job
 roster activity --since=1h""")).contains("version 1: unchanged", "aborted", "job@1").doesNotContain("hunter22");
         assertThat(shell(0, "roster run --application=job --env=CITY -- printenv CITY")).isEqualTo("Köln\n");
+        assertThat(shell(0, "env a.b=1 'c-d=x\nö' roster run --application=job --env=CITY -- printenv a.b c-d"))
+                .isEqualTo("1\nx\nö\n");
+        assertThat(shell(0, "bash -c 'roster run --application=job --env=CITY -- cat <(echo piped)'"))
+                .isEqualTo("piped\n");
+        assertThat(shell(0, "echo '{\"name\": \"service_list\", \"arguments\": {}}' | " + Tools.require("node") + " "
+                + PROJECT + "/system-tests/mcp/client.js legacy roster mcp -n staging")).containsPattern("orders +1/1");
     }
 
     private static void admin(String path, String json) throws Exception {
@@ -151,11 +157,7 @@ roster activity --since=1h""")).contains("version 1: unchanged", "aborted", "job
                 + json + "' https://localhost:" + MEMBERS.getLast().address().getPort() + "/api/v1" + path);
     }
 
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
-    }
+    
 
     private static String shell(int code, String script) throws Exception {
         Path output = home.resolve("output");
