@@ -103,7 +103,12 @@ public final class ApiCall {
 
     /** Returns this change as one that is never sent again when it may have been carried out, such as the put of a key. */
     public ApiCall once() {
-        return new ApiCall(call.once());
+        return new ApiCall(call.with(Call.Repeat.UNREPEATABLE));
+    }
+
+    /** Returns this call as one that changes nothing and is retried like a read, such as the post of a preview. */
+    public ApiCall readOnly() {
+        return new ApiCall(call.with(Call.Repeat.READ));
     }
 
     /** Returns this call for a server that needs more time for it than for others. */

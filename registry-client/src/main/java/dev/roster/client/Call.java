@@ -77,8 +77,8 @@ record Call(String method, String target, String route, Map<String, String> head
         return new Call(method, target, route, headers, body, repeat, time);
     }
 
-    Call once() {
-        return new Call(method, target, route, headers, body, Repeat.UNREPEATABLE, patience);
+    Call with(Repeat value) {
+        return new Call(method, target, route, headers, body, value, patience);
     }
 
     Call withQuery(String name, String value) {

@@ -298,6 +298,15 @@ class CallsTest {
     }
 
     @Test
+    void repeatsAPreviewWhenTheAnswerIsLost() {
+        one.next(Answer.broken()).next(Answer.json(200, "{}"));
+
+        client.api().tell(ApiCall.post("/namespaces/default/config-changes/preview").readOnly());
+
+        assertThat(one.asked()).hasSize(2);
+    }
+
+    @Test
     void repeatsWhatIsIdempotentWhenTheAnswerIsLost() {
         one.next(Answer.broken()).next(Answer.json(200, INSTANCE));
 

@@ -15,6 +15,7 @@ import dev.roster.cli.publish.PublishOptions;
 import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.TextDiff;
 import dev.roster.cli.publish.WaitOptions;
+import dev.roster.client.ApiCall;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
@@ -97,7 +98,8 @@ final class RevertCommand extends ApiCommand {
         }
         Long number = Long.valueOf(named.group(2));
         String item = named.group(1);
-        return api.ask(api.post("/config-undos")
+        ApiCall call = api.post("/config-undos");
+        return api.ask((revision == null ? call.readOnly() : call)
                 .body(new UndoRequest(item == null ? number : null, null, null, revision == null, revision, conflicts,
                         restoreSecrets, enableFlags, publishing.comment(), publishing.emergency(),
                         item == null ? null : Map.of(item, List.of(number)))),

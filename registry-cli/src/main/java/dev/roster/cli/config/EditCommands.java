@@ -78,7 +78,7 @@ final class EditCommands {
             ConfigFormat format = current == null ? ConfigFormat.YAML : current.format();
             String text = current == null
                     ? newYaml(edits)
-                    : api.ask(api.post("/configs/{item}/property-edits", item)
+                    : api.ask(api.post("/configs/{item}/property-edits", item).readOnly()
                             .body(new PropertyEditsRequest(format, current.content(), edits)), ItemProperties.class)
                             .content();
             Document next = new Document(item, item, format, Objects.requireNonNull(text), current);

@@ -79,7 +79,7 @@ final class FileCommands {
         private static Optional<Diagnostic> preview(NamespaceApi api, List<Document> changed) {
             String names = changed.stream().map(Document::file).collect(Collectors.joining(", "));
             try {
-                api.client().api().tell(api.post("/config-changes/preview")
+                api.client().api().tell(api.post("/config-changes/preview").readOnly()
                         .body(new ConfigChangesRequest(changes(new PublishOptions(), changed))));
                 return Optional.empty();
             } catch (RosterRejectedException e) {

@@ -68,7 +68,8 @@ final class DraftCommand extends ApiCommand {
         ConfigItem current = api.ask(api.item(item), ConfigItem.class);
         PropertyEditsRequest request = new PropertyEditsRequest(current.format(), current.content(), edits);
         String text = Objects.requireNonNull(api
-                .ask(api.post("/configs/{item}/property-edits", item).body(request), ItemProperties.class).content());
+                .ask(api.post("/configs/{item}/property-edits", item).readOnly().body(request), ItemProperties.class)
+                .content());
         new CheckOption().requireNoError(api, List.of(new Document(item, item, current.format(), text, current)));
         ConfigChangeRequest change = PublishOptions.of("Drafted by an assistant (MCP)", null).change(item,
                 current.version(), current.format(), text);
