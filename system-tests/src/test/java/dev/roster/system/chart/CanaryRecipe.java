@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Runs the commands of docs/guides/canary-on-kubernetes.md with the real kubectl and curl. Unlike on the page, images come
+ * Runs the commands of docs/guides/canary-on-kubernetes.md with the real kubectl and command line. Unlike on the page, images come
  * from no registry, and the main Deployment has one pod.
  */
 final class CanaryRecipe {
@@ -18,13 +18,13 @@ final class CanaryRecipe {
 
     CanaryRecipe(HelmCluster cluster, Path directory) throws IOException {
         kubernetes = cluster.kubernetes();
+        Path home = Files.createDirectory(directory.resolve("command-line"));
         prelude = """
-                ROSTER=http://%s:7400/api/v1
-                AUTH='admin:%s'
-                JSON='Content-Type: application/json'
-                curl() { '%s' --fail --silent --show-error --noproxy '*' "$@"; }
-                """.formatted(TestBed.dnsName(0), Witness.PASSWORD,
-                String.join("' '", cluster.bed().attach("pipeline").enter(directory, List.of("curl"))))
+                tar -xzf ../registry-cli/target/roster-cli-*.tar.gz -C '%s' --strip-components=1
+                export JAVA_HOME='%s' ROSTER_CLI_CACHE=off ROSTER_CLI_URL=http://%s:7400
+                roster() { echo '%s' | '%s' "$@" --password-file=-; }
+                """.formatted(home, System.getProperty("java.home"), TestBed.dnsName(0), Witness.PASSWORD,
+                String.join("' '", cluster.bed().attach("pipeline").enter(directory, List.of(home + "/bin/roster"))))
                 + commands("Define the pipeline's commands");
     }
 

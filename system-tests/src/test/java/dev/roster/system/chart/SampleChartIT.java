@@ -85,12 +85,12 @@ class SampleChartIT {
         recipe.run("Set up once", "1.0");
         ServiceLoad load = loadOnOrders();
         try (load) {
-            recipe.run("Start the canary", "2.0", "[5, 25, 50]",
-                    "[50], interval: 10s, min-calls: 50, max-latency-ratio: 1000");
-            assertThat(recipe.run("Promote", "2.0")).contains("\"reason\":\"passed\"");
+            recipe.run("Start the canary", "2.0", "5,25,50", "50 --interval=10s\n"
+                    + "roster config set roster.routing.inventory canary.min-calls=50 canary.max-latency-ratio=1000");
+            assertThat(recipe.run("Promote", "2.0")).contains("promoted");
             awaitOnlyVersion("2.0");
 
-            recipe.run("Start the canary", "3.0", "[5, 25, 50]", "[50], interval: 1h");
+            recipe.run("Start the canary", "3.0", "5,25,50", "50 --interval=1h");
             recipe.run("Roll back", "3.0");
             awaitRequests(load);
             // It stays registered for its TTL, so any request to it would fail.
