@@ -1,5 +1,6 @@
 package dev.roster.cli.run;
 
+import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.api.registry.InstanceStatus;
 import dev.roster.cli.command.Refused;
@@ -32,7 +33,11 @@ final class ProgramInstance implements AutoCloseable {
         this.api = api;
         host = address.substring(0, colon).replaceAll("^\\[|]$", "");
         port = Integer.parseInt(address.substring(colon + 1));
-        keeper = api.client().keep(service, service + "-" + host.replace(':', '-') + "-" + port,
+        String id = service + "-" + host.replace(':', '-') + "-" + port;
+        // A second start, which will fail to bind the port, must not deregister the first.
+        boolean taken = isListening()
+                && api.find(api.get("/services/{service}/instances/{id}", service, id), Instance.class).isPresent();
+        keeper = api.client().keep(service, taken ? id + "-" + ProcessHandle.current().pid() : id,
                 registration(InstanceStatus.STARTING));
         while (keeper.state() == InstanceKeeper.State.STARTING) {
             Thread.sleep(10);

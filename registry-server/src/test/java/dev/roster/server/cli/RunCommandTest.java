@@ -136,6 +136,18 @@ class RunCommandTest extends CommandTest {
     }
 
     @Test
+    void aSecondStartLeavesTheRunningInstanceRegistered() throws Exception {
+        try (ServerSocket socket = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+            String id = "orders-127.0.0.1-" + socket.getLocalPort();
+            register(id);
+
+            roster(127, RUN + "--register=127.0.0.1:" + socket.getLocalPort() + " -- ./missing");
+
+            assertThat(admin().status("GET", "/services/orders/instances/" + id, "")).isEqualTo(200);
+        }
+    }
+
+    @Test
     void eachCtrlCArrivesOnce() throws Exception {
         ProcessBuilder builder = script(TRAPS, "--register=127.0.0.1:1");
         Process terminal = start(
