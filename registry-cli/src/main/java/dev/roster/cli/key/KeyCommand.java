@@ -87,11 +87,13 @@ public final class KeyCommand extends NamespaceOptions implements CommandGroup {
             if (revision != null) {
                 put = revision == 0 ? put.ifAbsent() : put.ifWrittenAt(revision);
             }
-            KeyWritten written = api.client().keys().put(key,
-                    value.equals("-")
-                            ? DocumentOptions.bytes(api.terminal(), value)
-                            : value.getBytes(StandardCharsets.UTF_8),
-                    put);
+            byte[] bytes = value.equals("-")
+                    ? DocumentOptions.bytes(api.terminal(), value)
+                    : value.getBytes(StandardCharsets.UTF_8);
+            if (bytes.length == 0 && !value.isEmpty()) {
+                throw new Refused("Standard input is empty. For an empty value, write '' instead of -.");
+            }
+            KeyWritten written = api.client().keys().put(key, bytes, put);
             return Result.of(written, key + ": revision " + written.revision());
         }
     }

@@ -136,4 +136,12 @@ class EverydayCommandsTest extends CommandTest {
         assertThat(roster(0, "help config get")).contains("Example: roster config get");
         assertThat(roster(0, "completion")).contains("complete -F", "--base-version");
     }
+
+    @Test
+    void theEmptyOutputOfAFailedCommandDoesNotReplaceAKey() {
+        roster(0, "key put a b");
+
+        assertThat(roster(1, "key put a -")).contains("empty");
+        assertThat(roster(0, "key get a")).isEqualTo("b");
+    }
 }
