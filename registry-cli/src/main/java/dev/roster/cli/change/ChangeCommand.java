@@ -165,14 +165,19 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
             if (set.status() == ChangeSet.Status.IN_REVIEW) {
                 return waiting.report(api, new Published(List.of(), id));
             }
-            if (set.status() != ChangeSet.Status.PUBLISHED) {
-                set = ChangeSets.act(api, id, set.number(), ChangeSetActionRequest.Action.PUBLISH, null);
+            if (set.status() == ChangeSet.Status.PUBLISHED) {
+                api.terminal().err().println("roster: Change set " + id + " was published earlier.");
+                return waiting.reportEarlier(api, versions(api, set));
             }
-            return waiting
-                    .report(api,
-                            new Published(set.published().stream()
-                                    .map(one -> Published.Version.find(api, one.name(), one.version())).toList(),
-                                    null));
+            return waiting.report(api,
+                    versions(api, ChangeSets.act(api, id, set.number(), ChangeSetActionRequest.Action.PUBLISH, null)));
+        }
+
+        private static Published versions(NamespaceApi api, ChangeSet set) {
+            return new Published(
+                    set.published().stream().map(one -> Published.Version.find(api, one.name(), one.version()))
+                            .toList(),
+                    null);
         }
     }
 

@@ -73,11 +73,9 @@ record BaseRecord(int format, Map<String, Base> bases) {
         return Optional.ofNullable(bases.get(namespace + "/" + item));
     }
 
-    /** Returns the name of the item, if the file has stood for only one. */
-    Optional<String> item() {
-        List<String> names = bases.keySet().stream().map(key -> key.substring(key.indexOf('/') + 1)).distinct()
-                .toList();
-        return names.stream().findFirst().filter(name -> names.size() == 1);
+    /** Returns the names of the items that the file has stood for. */
+    List<String> items() {
+        return bases.keySet().stream().map(key -> key.substring(key.indexOf('/') + 1)).distinct().toList();
     }
 
     void writeWith(Path document, String namespace, String item, Base base) throws IOException, Refused {

@@ -1,6 +1,7 @@
 package dev.roster.cli.config;
 
 import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.PromotableItem;
 import dev.roster.api.config.PromotableProperty;
 import dev.roster.api.config.PromotedProperty;
@@ -14,12 +15,15 @@ import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Result;
 import dev.roster.cli.connection.ApiCommand;
 import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.cli.publish.ChangeSets;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -68,9 +72,28 @@ final class ConfigPromoteCommand extends ApiCommand {
             PromotionComparison comparison = compare();
             return Result.of(comparison, describe(comparison));
         }
-        Long seen = preview || revision != null ? revision : Long.valueOf(promote(null, true).revision());
-        PromotionResult result = promote(seen, preview);
-        return Result.of(result, describe(result));
+        PromotionResult planned = promote(revision, true);
+        if (preview) {
+            return Result.of(planned, describe(planned, false));
+        }
+        Optional<ChangeSet> earlier = findEarlier(api, planned);
+        PromotionResult result = earlier.isPresent()
+                ? new PromotionResult(planned.revision(), earlier.get(), planned.drafts(), planned.rejections())
+                : promote(planned.revision(), false);
+        return Result.of(result, describe(result, earlier.isPresent()));
+    }
+
+    /** A draft with secrets is never found, because a preview masks them. */
+    private static Optional<ChangeSet> findEarlier(NamespaceApi api, PromotionResult planned) {
+        List<ConfigChangeRequest> changes = planned.drafts().stream()
+                .map(one -> new ConfigChangeRequest(one.item(),
+                        one.after() == null ? ConfigChangeRequest.Action.DELETE : ConfigChangeRequest.Action.PUBLISH,
+                        Objects.requireNonNullElse(one.baseVersion(), 0L), null, one.after(), null, null))
+                .toList();
+        return changes.isEmpty()
+                ? Optional.empty()
+                : ChangeSets.findSame(api, changes)
+                        .map(id -> api.ask(api.get("/change-sets/{id}", id), ChangeSet.class));
     }
 
     private PromotionComparison compare() throws IOException, Refused {
@@ -114,7 +137,7 @@ final class ConfigPromoteCommand extends ApiCommand {
         return String.join("\n", lines);
     }
 
-    private String describe(PromotionResult result) {
+    private String describe(PromotionResult result, boolean existed) {
         List<String> lines = new ArrayList<>();
         for (PromotionDraft draft : result.drafts()) {
             lines.add(draft.item() + ": " + (draft.after() == null
@@ -136,7 +159,7 @@ final class ConfigPromoteCommand extends ApiCommand {
         ChangeSet set = result.changeSet();
         lines.add(set == null
                 ? "Preview only. To promote exactly this, replace --preview with --revision=" + result.revision() + "."
-                : "Created change set " + set.id() + " in " + set.namespace() + ". "
+                : (existed ? "Found" : "Created") + " change set " + set.id() + " in " + set.namespace() + ". "
                         + (set.status() == ChangeSet.Status.IN_REVIEW
                                 ? "It is waiting for review."
                                 : "It is not published yet."));

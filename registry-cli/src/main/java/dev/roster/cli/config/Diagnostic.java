@@ -3,6 +3,7 @@ package dev.roster.cli.config;
 import dev.roster.api.Problem;
 import dev.roster.api.config.ClientRejection;
 import dev.roster.api.config.ConfigCheck;
+import dev.roster.api.config.ConfigComparison;
 import dev.roster.api.config.ConfigFinding;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
@@ -16,6 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A remark on a document, which is printed as compilers do. Line and column are null if it is about the whole. */
@@ -23,6 +26,7 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
         String message) {
     /** The author of what the server does by itself. */
     private static final String AUTOMATIC = "(automatic)";
+    private static final Pattern FLAG_STATE = Pattern.compile("flags\\.(.+)\\.state");
 
     public enum Severity {
         ERROR, WARNING, NOTE
@@ -74,6 +78,25 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
                                         + (one.detail() == null ? "" : " (" + one.detail() + ")"))));
         rejections.forEach(one -> all.add(of(file, Severity.ERROR, describe(one))));
         repeatsAFailure(api, document).ifPresent(all::add);
+        Optional.ofNullable(check.comparison()).ifPresent(comparison -> all.addAll(losses(file, comparison)));
+        return all;
+    }
+
+    /** Names what an outdated file takes back unnoticed, such as a fix in the console or a kill switch. */
+    private static List<Diagnostic> losses(String file, ConfigComparison comparison) {
+        List<Diagnostic> all = new ArrayList<>();
+        List<String> removed = new ArrayList<>();
+        comparison.differences().forEach(one -> {
+            Matcher flag = FLAG_STATE.matcher(one.name());
+            if (one.to() == null) {
+                removed.add(one.name());
+            } else if (flag.matches() && one.from() != null && one.from().value().equals("DISABLED")) {
+                all.add(of(file, Severity.NOTE, "This enables the disabled flag " + flag.group(1) + "."));
+            }
+        });
+        if (!removed.isEmpty()) {
+            all.add(of(file, Severity.NOTE, "This removes " + String.join(", ", removed) + "."));
+        }
         return all;
     }
 

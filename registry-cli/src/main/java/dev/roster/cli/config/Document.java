@@ -2,12 +2,16 @@ package dev.roster.cli.config;
 
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.publish.ChangeSets;
 import dev.roster.cli.publish.Published;
+import dev.roster.cli.publish.TextDiff;
+import dev.roster.client.ApiCall;
 import dev.roster.client.RosterException;
+import dev.roster.client.RosterRejectedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,13 +39,50 @@ public record Document(String file, String item, ConfigFormat format, String tex
         return file.equals("-") ? Optional.empty() : BaseRecord.read(Path.of(file)).find(api.namespace(), item);
     }
 
-    /** Returns the text of the item's running gray release if it is this one, as when a pipeline is run again. */
-    Optional<ConfigItem> staged(NamespaceApi api) {
+    /** Returns the version that a running gray release rolls out. */
+    Optional<ConfigItem> rollingOut(NamespaceApi api) {
         return current == null
                 ? Optional.empty()
-                : api.runningRelease(item).stream()
-                        .map(one -> api.version(item, one.version())).filter(one -> one.content().equals(text))
-                        .findFirst();
+                : api.runningRelease(item).map(one -> api.version(item, one.version()));
+    }
+
+    /**
+     * Returns the version that has this text already, as when a pipeline is run again.
+     *
+     * @throws Refused if that is the current one, and a gray release is about to replace it
+     */
+    Optional<Published.Version> present(NamespaceApi api) throws Refused {
+        ConfigItem staged = rollingOut(api).orElse(null);
+        if (staged != null && staged.content().equals(text)) {
+            return Optional.of(new Published.Version(item, staged.version(), Published.Status.STAGED));
+        }
+        if (staged != null && isUnchanged()) {
+            throw new Refused(ExitCode.CONFLICT, "This is the text of " + item + " version " + version()
+                    + ", which a gray release is replacing with version " + staged.version()
+                    + ". To keep it, run 'rollout abort " + item + "'.");
+        }
+        return Optional.of(new Published.Version(item, version(), Published.Status.UNCHANGED))
+                .filter(one -> isUnchanged());
+    }
+
+    /** Returns whether it marks no secret, although another item that it was fetched from or published as has some. */
+    boolean mayHavePlainSecrets(NamespaceApi api) {
+        return !file.equals("-") && !TextDiff.hasSecrets(text)
+                && BaseRecord.read(Path.of(file)).bases().keySet().stream()
+                        .anyMatch(key -> !key.equals(api.namespace() + "/" + item) && hasSecrets(api, key));
+    }
+
+    private static boolean hasSecrets(NamespaceApi api, String namespaceAndItem) {
+        try {
+            return api
+                    .find(ApiCall
+                            .get("/namespaces/{namespace}/configs/{item}", (Object[]) namespaceAndItem.split("/", 2))
+                            .query("secrets", "cipher"), ConfigItem.class)
+                    .filter(one -> TextDiff.hasSecrets(one.content())).isPresent();
+        } catch (RosterRejectedException | IllegalArgumentException e) {
+            // This token cannot tell.
+            return true;
+        }
     }
 
     /** Describes the item, for a file that is not based on its current version. */

@@ -59,7 +59,7 @@ public final class DocumentOptions {
             throw new Refused(ExitCode.USAGE, "Standard input has no name. Give --item=NAME.");
         }
         byte[] bytes = bytes(api.terminal(), file);
-        String name = item != null ? item : BaseRecord.read(Path.of(file)).item().orElseGet(() -> itemOf(api, file));
+        String name = item != null ? item : itemOf(api, file);
         ConfigItem current = api.find(api.item(name), ConfigItem.class).orElse(null);
         if (current != null && format == null
                 && Arrays.equals(bytes, current.content().getBytes(StandardCharsets.UTF_8))) {
@@ -96,8 +96,19 @@ public final class DocumentOptions {
         }
     }
 
+    private static String itemOf(NamespaceApi api, String file) throws Refused {
+        List<String> known = BaseRecord.read(Path.of(file)).items();
+        String name = known.size() == 1 ? known.get(0) : itemByName(api, file);
+        if (!known.isEmpty() && !known.contains(name)) {
+            throw new Refused(ExitCode.USAGE,
+                    file + " has been used for the items " + String.join(", ", known)
+                            + ". Choose one with --item=NAME.");
+        }
+        return name;
+    }
+
     /** An item keeps its extension if it exists under only that name, as those of Nacos clients do. */
-    private static String itemOf(NamespaceApi api, String file) {
+    private static String itemByName(NamespaceApi api, String file) {
         String name = String.valueOf(Path.of(file).getFileName());
         if (formatOf(name).isEmpty()) {
             return name;

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.Yaml;
@@ -85,13 +86,9 @@ final class EditCommands {
             if (current != null) {
                 edits.forEach(edit -> warnIfOverridden(api, String.valueOf(edit.name())));
             }
-            ConfigItem staged = next.staged(api).orElse(null);
-            if (staged != null) {
-                return waiting.report(api,
-                        Published.of(new Published.Version(item, staged.version(), Published.Status.STAGED)));
-            }
-            if (current != null && next.isUnchanged()) {
-                return waiting.report(api, Published.unchanged(current));
+            Optional<Published.Version> present = next.present(api);
+            if (present.isPresent()) {
+                return waiting.report(api, Published.of(present.get()));
             }
             check.requireNoError(api, List.of(next));
             return waiting.report(api,

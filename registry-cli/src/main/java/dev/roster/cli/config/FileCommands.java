@@ -49,7 +49,7 @@ final class FileCommands {
                 try {
                     Document document = documents.read(api, file);
                     all.addAll(Diagnostic.check(api, document));
-                    if (!document.isUnchanged() && document.staged(api).isEmpty()) {
+                    if (document.present(api).isEmpty()) {
                         changed.add(document);
                         document.base(api).filter(base -> !base.is(document.current())).ifPresent(
                                 base -> all.add(Diagnostic.of(file, Severity.WARNING, "It is based on version "
@@ -57,6 +57,11 @@ final class FileCommands {
                     }
                 } catch (UnreadableFile e) {
                     all.add(e.diagnostic());
+                } catch (Refused e) {
+                    if (e.code() != ExitCode.CONFLICT) {
+                        throw e;
+                    }
+                    all.add(Diagnostic.of(file, Severity.ERROR, String.valueOf(e.getMessage())));
                 }
             }
             if (count(all, Severity.ERROR) == 0 && !changed.isEmpty()) {
@@ -110,17 +115,28 @@ final class FileCommands {
 
         @Override
         protected Result run(NamespaceApi api) throws IOException, Refused {
-            List<Difference> all = documents.read(api, files).stream().filter(one -> !one.isUnchanged())
-                    .map(one -> new Difference(one.file(), one.item(), one.version(), lines(api, one))).toList();
+            List<Difference> all = documents.read(api, files).stream().flatMap(one -> difference(api, one).stream())
+                    .toList();
             return Result.ofDiff(all, "", all.stream().flatMap(one -> one.lines().stream()).toList())
                     .with(exitCode && !all.isEmpty() ? ExitCode.CONFLICT : ExitCode.DONE);
+        }
+
+        private static Optional<Difference> difference(NamespaceApi api, Document one) {
+            if (!one.isUnchanged()) {
+                return Optional.of(new Difference(one.file(), one.item(), one.version(), lines(api, one)));
+            }
+            return one.rollingOut(api).filter(staged -> !staged.content().equals(one.text()))
+                    .map(staged -> new Difference(one.file(), one.item(), staged.version(),
+                            TextDiff.unified(one.item() + " (version " + staged.version() + ", in a gray release)",
+                                    staged.content(), one.file(), one.text())));
         }
 
         private static List<String> lines(NamespaceApi api, Document document) {
             String before = document.current() == null ? "" : document.current().content();
             String name = document.item()
                     + (document.current() == null ? " (new)" : " (version " + document.version() + ")");
-            if (!TextDiff.hasSecrets(before) && !TextDiff.hasSecrets(document.text())) {
+            boolean plain = document.mayHavePlainSecrets(api);
+            if (!plain && !TextDiff.hasSecrets(before) && !TextDiff.hasSecrets(document.text())) {
                 return TextDiff.unified(name, before, document.file(), document.text());
             }
             // Only the server can tell where a secret ends, and which plain value is one.
@@ -129,8 +145,10 @@ final class FileCommands {
             Optional.ofNullable(comparison).stream().flatMap(found -> found.differences().stream()).forEach(one -> {
                 Optional.ofNullable(one.from())
                         .ifPresent(old -> lines.add("-" + Table.cell(one.name() + "=" + old.value())));
-                // What was a secret stays one, even if the file has it in plain text.
-                boolean secret = one.from() != null && one.from().value().contains(TextDiff.MASK);
+                // What was a secret stays one, even if the file has it in plain text or under another name.
+                boolean secret = plain || (one.from() == null
+                        ? !TextDiff.hasSecrets(document.text())
+                        : one.from().value().contains(TextDiff.MASK));
                 Optional.ofNullable(one.to())
                         .ifPresent(next -> lines
                                 .add("+" + Table.cell(one.name() + "=" + (secret ? TextDiff.MASK : next.value()))));
@@ -171,10 +189,7 @@ final class FileCommands {
             List<Published.Version> versions = new ArrayList<>();
             List<Document> changed = new ArrayList<>();
             for (Document one : all) {
-                Optional<Published.Version> present = one.isUnchanged()
-                        ? Optional.of(new Published.Version(one.item(), one.version(), Published.Status.UNCHANGED))
-                        : one.staged(api).map(
-                                staged -> new Published.Version(one.item(), staged.version(), Published.Status.STAGED));
+                Optional<Published.Version> present = one.present(api);
                 if (present.isPresent()) {
                     versions.add(present.get());
                 } else if (one.text().isBlank() && !allowEmpty) {

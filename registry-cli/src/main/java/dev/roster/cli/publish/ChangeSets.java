@@ -68,7 +68,7 @@ public final class ChangeSets {
     }
 
     /** Returns a change set in review or approved that makes exactly these changes, as after a job's first run. */
-    static Optional<Long> findSame(NamespaceApi api, List<ConfigChangeRequest> changes) {
+    public static Optional<Long> findSame(NamespaceApi api, List<ConfigChangeRequest> changes) {
         List<String> items = changes.stream().map(one -> Objects.requireNonNull(one.name())).toList();
         return api
                 .list(api.get("/change-sets").query("pending", true).query("item", items.get(0)),

@@ -57,6 +57,18 @@ public final class WaitOptions {
         return until(api, () -> observe(api, published), new Report(published.versions(), null, null, List.of()));
     }
 
+    /** Reports a publication of an earlier run, which may have been undone since. */
+    public Result reportEarlier(NamespaceApi api, Published published) throws InterruptedException {
+        List<Delivery> failed = published.versions().stream()
+                .map(one -> Delivery.observe(api, one.item(), one.version(), 0))
+                .filter(one -> one.state() == Delivery.State.FAILED).toList();
+        return failed.isEmpty()
+                ? report(api, published)
+                : Result.of(new Report(published.versions(), null, null, failed),
+                        failed.stream().flatMap(Delivery::lines).collect(Collectors.joining("\n")))
+                        .with(ExitCode.NOT_APPLIED);
+    }
+
     private Result observe(NamespaceApi api, Published published) {
         // Clients confirm neither a deletion nor routing rules.
         List<Delivery> all = published.versions().stream()

@@ -169,4 +169,36 @@ class DocumentCommandsTest extends CommandTest {
         variables.put("NO_COLOR", "1");
         assertThat(roster(0, "config diff ./banner.txt")).doesNotContain("\033");
     }
+
+    @Test
+    void aFileThatHasStoodForTwoItemsDoesNotCreateAThird() throws Exception {
+        admin().publish("one", "yaml", "a: 1");
+        roster(0, "config get one --file=./application.yml");
+        roster(0, "config publish ./application.yml --item=two");
+
+        assertThat(roster(2, "config publish ./application.yml")).contains("one, two", "--item");
+    }
+
+    @Test
+    void aDiffHidesTheValuesOfAFileThatWasFetchedWithPlainSecrets() throws Exception {
+        admin().publish("db", "yaml", "password: '{secret}hunter22'");
+        roster(0, "config get db --file=./db.yaml");
+        write("db.yaml", "passwd: hunter22");
+
+        assertThat(roster(0, "config diff ./db.yaml") + roster(0, "config diff ./db.yaml -n " + namespace + "-other"))
+                .contains("+passwd=").doesNotContain("hunter22");
+    }
+
+    @Test
+    void aPublicationNamesWhatItRemovesOrEnables() throws Exception {
+        admin().publish("db", "yaml", "a: 1\nhot: fix");
+        write("db.yaml", "a: 2");
+        assertThat(roster(0, "config publish ./db.yaml --force")).contains("note: This removes hot.");
+
+        write("roster.flags.db.yaml", "flags: {fast: {state: ENABLED, variants: {x: 1}, defaultVariant: x}}");
+        roster(0, "config publish ./roster.flags.db.yaml");
+        roster(0, "flag disable db fast");
+        assertThat(roster(0, "config publish ./roster.flags.db.yaml --force"))
+                .contains("This enables the disabled flag fast.");
+    }
 }

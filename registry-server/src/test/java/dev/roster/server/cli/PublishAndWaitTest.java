@@ -132,6 +132,7 @@ class PublishAndWaitTest extends CommandTest {
         assertThat(roster(4, "change revert 1")).isEqualTo(roster(4, "change revert 1"));
         become(admin());
         roster(0, "change revert orders@2 --emergency=outage");
+        assertThat(roster(5, "change publish 1")).contains("replaced by version 3");
         assertThat(admin().content("orders")).isEqualTo("a: 1");
     }
 
@@ -146,5 +147,29 @@ class PublishAndWaitTest extends CommandTest {
         assertThat(roster(0, "rollout status")).contains("running", "1/2");
         roster(0, "rollout promote orders");
         assertThat(admin().content("orders")).isEqualTo("a: 2");
+    }
+
+    @Test
+    void theOldTextIsNotUnchangedWhileAnotherIsRolledOut() throws Exception {
+        roster(0, "rollout start ./orders.yaml --steps=1 --interval=1h");
+        write("orders.yaml", "a: 1");
+
+        assertThat(roster(3, "config publish ./orders.yaml --force --wait")).contains("rollout abort orders");
+        assertThat(roster(3, "config set orders a=1")).contains("rollout abort orders");
+        assertThat(roster(1, "config check ./orders.yaml")).contains("rollout abort orders");
+        assertThat(roster(3, "config diff ./orders.yaml --exit-code")).contains("-a: 2\n+a: 1");
+
+        roster(0, "rollout abort orders");
+        roster(0, "config publish ./orders.yaml --wait");
+    }
+
+    @Test
+    void aRepeatedPromotionFindsItsChangeSet() {
+        roster(0, "config set orders a=2 --create -n " + namespace + "-staging");
+        requireReview();
+        String promote = "config promote --item=orders --from=" + namespace + "-staging";
+
+        assertThat(roster(0, promote)).contains("Created change set 1 ");
+        assertThat(roster(0, promote)).contains("Found change set 1 ");
     }
 }

@@ -110,6 +110,7 @@ class PipelineIT {
         shell(0, "roster change approve 1 --context=rita -n production");
         assertThat(shell(0, "pipeline.sh release 1")).contains("applied by 1 client");
         assertThat(ORDERS.get("production").get("/greeting")).contains("Welcome");
+        assertThat(shell(0, "pipeline.sh stage orders.yaml")).contains("Nothing to promote");
 
         Files.writeString(home.resolve("orders.yaml"), "greeting:\n  text: Broken\n  times: many\n");
         assertThat(shell(1, "pipeline.sh stage orders.yaml")).contains("orders.yaml:3:3: error: greeting.times",
@@ -156,8 +157,6 @@ roster activity --since=1h""")).contains("version 1: unchanged", "aborted", "job
         shell(0, "curl -sS --fail-with-body --cacert tls/ca.crt -u admin:$(cat password) -H Content-Type:application/json -X PUT -d '"
                 + json + "' https://localhost:" + MEMBERS.getLast().address().getPort() + "/api/v1" + path);
     }
-
-    
 
     private static String shell(int code, String script) throws Exception {
         Path output = home.resolve("output");
