@@ -273,7 +273,9 @@ class MembershipTest {
         stop(others.getFirst());
         await("it is missed").atMost(LONG).until(() -> members.get(leader).members().stream()
                 .anyMatch(member -> member.id().equals(others.getFirst()) && !member.reachable()));
-        assertThat(refusal(leader, new Remove(others.getLast()))).isEqualTo(Reason.MAJORITY_AT_RISK);
+        // If an election has made that member the leader, it hands over first.
+        assertThat(await().atMost(LONG).until(() -> refusal(leader, new Remove(others.getLast())),
+                reason -> reason != Reason.LEADER_CHANGED)).isEqualTo(Reason.MAJORITY_AT_RISK);
         assertThat(voters(leader)).containsExactly("m1", "m2", "m3");
     }
 
