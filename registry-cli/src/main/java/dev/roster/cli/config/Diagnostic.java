@@ -12,6 +12,7 @@ import dev.roster.api.config.PublishRequest;
 import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.Failures;
 import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.cli.publish.TextDiff;
 import dev.roster.client.RosterRejectedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -96,6 +97,14 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
         });
         if (!removed.isEmpty()) {
             all.add(of(file, Severity.NOTE, "This removes " + String.join(", ", removed) + "."));
+        }
+        if (comparison.differences().stream()
+                .anyMatch(
+                        one -> one.to() == null && one.from() != null && one.from().value().contains(TextDiff.MASK))) {
+            comparison.differences().stream()
+                    .filter(one -> one.from() == null && one.to() != null && !one.to().value().contains(TextDiff.MASK))
+                    .forEach(one -> all.add(of(file, Severity.WARNING, "This removes a secret and adds " + one.name()
+                            + " as plain text. If you have renamed it, write {secret} before the value.")));
         }
         return all;
     }

@@ -51,6 +51,10 @@ final class FileCommands {
                     all.addAll(Diagnostic.check(api, document));
                     if (document.present(api).isEmpty()) {
                         changed.add(document);
+                        if (document.text().isBlank()) {
+                            all.add(Diagnostic.of(file, Severity.WARNING,
+                                    "It is empty, so publishing it needs --allow-empty."));
+                        }
                         document.base(api).filter(base -> !base.is(document.current())).ifPresent(
                                 base -> all.add(Diagnostic.of(file, Severity.WARNING, "It is based on version "
                                         + base.version() + ", but " + document.newer() + ".")));
@@ -150,8 +154,8 @@ final class FileCommands {
                         ? !TextDiff.hasSecrets(document.text())
                         : one.from().value().contains(TextDiff.MASK));
                 Optional.ofNullable(one.to())
-                        .ifPresent(next -> lines
-                                .add("+" + Table.cell(one.name() + "=" + (secret ? TextDiff.MASK : next.value()))));
+                        .map(next -> secret && !next.value().equals(TextDiff.MASK) ? "(not shown)" : next.value())
+                        .ifPresent(value -> lines.add("+" + Table.cell(one.name() + "=" + value)));
             });
             lines.add(comparison != null && comparison.complete()
                     ? "There are secrets, so comments and layout are not compared."

@@ -49,23 +49,28 @@ public final class Failures {
     public static String describe(Problem problem) {
         StringBuilder text = new StringBuilder(sentence(problem.detail()));
         problem.violations().stream()
-                .filter(one -> problem.detail().contains(one.expected()) && one.value() != null
+                .filter(one -> problem.detail().contains(one.expected()) && showsValue(one) && one.value() != null
                         && !problem.detail().contains(one.value()))
                 .forEach(one -> text.append(" Found: ").append(Table.cell(one.value())));
         problem.violations().stream().filter(one -> !problem.detail().contains(one.expected()))
                 .forEach(one -> text.append("\n  ").append(one.field())
                         .append(one.line() == null ? "" : ":" + one.line())
-                        .append(one.value() == null ? "" : ": " + one.value()).append(": expected ")
+                        .append(one.value() != null && showsValue(one) ? ": " + one.value() : "").append(": expected ")
                         .append(one.expected()));
         return text + switch (String.valueOf(problem.code())) {
             case "unauthenticated" -> " Check the credentials, or sign in again with 'roster login'.";
             case "forbidden" -> problem.detail().contains("secrets")
                     ? " A token from 'login' reads secrets only after 'login --secrets --namespace=…'."
-                    : "";
+                    : " If that was granted after your 'roster login', sign in again.";
             case "unexpected-answer" ->
                 " This answer is not from Roster's API: check --url, and whether it begins with https.";
             default -> "";
         };
+    }
+
+    /** A document's line may hold a secret without a marker, and its number is enough to find it. */
+    private static boolean showsValue(Problem.Violation violation) {
+        return violation.line() == null;
     }
 
     private static String sentence(String text) {

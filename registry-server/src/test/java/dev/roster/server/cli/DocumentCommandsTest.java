@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -118,6 +119,33 @@ class DocumentCommandsTest extends CommandTest {
         admin().publish("orders", "yaml", "a: 1");
 
         assertThat(roster(1, "config publish - --item=orders --force")).contains("--allow-empty");
+    }
+
+    @Test
+    void checkWarnsOfAnEmptyFile() {
+        assertThat(roster(1, "config check - --item=orders --format=yaml --strict")).contains("--allow-empty");
+    }
+
+    @Test
+    void noCommandQuotesAMalformedLine() throws Exception {
+        admin().publish("db", "yaml", "password: '{secret}hunter22'");
+        for (String text : List.of("db:\n\tpassword: hunter22", "password: 'hunter22")) {
+            write("db.yaml", text);
+            for (String command : List.of("config check", "config diff", "config diff --output=json",
+                    "config publish --force --no-check", "rollout start --force --no-check")) {
+                assertThat(roster(1, command + " ./db.yaml")).doesNotContain("hunter22");
+            }
+        }
+    }
+
+    @Test
+    void aRenamedSecretDoesNotLookEncrypted() throws Exception {
+        admin().publish("db", "yaml", "password: '{secret}hunter22'");
+        become(user("eve", "editor", false));
+        write("db.yaml", "passwd: hunter22");
+
+        assertThat(roster(0, "config diff ./db.yaml")).contains("+passwd=(not shown)");
+        assertThat(roster(1, "config check ./db.yaml --strict")).contains("adds passwd as plain text");
     }
 
     @Test
