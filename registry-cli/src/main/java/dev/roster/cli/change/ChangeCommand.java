@@ -41,7 +41,8 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
     }
 
     private static String status(ChangeSet set) {
-        return "Change set " + set.id() + " is " + Table.cell(set.status()).replace('_', ' ') + ".";
+        return "Change set " + set.id() + " in " + set.namespace() + " is "
+                + Table.cell(set.status()).replace('_', ' ') + ".";
     }
 
     @Command(name = "list", description = "Lists change sets, the newest first.", footer = "%nExample: bin/roster change list --pending")
@@ -82,7 +83,7 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
             set.verdicts().forEach(one -> head.add((one.approved() ? "Approved by " : "Rejected by ") + one.reviewer()
                     + (one.comment() == null ? "" : ": " + one.comment())));
             if (set.status() == ChangeSet.Status.IN_REVIEW) {
-                head.add("To approve exactly this: change approve " + id + " --number=" + set.number());
+                head.add("To approve exactly this: " + api.here("change approve " + id + " --number=" + set.number()));
             }
             List<String> diff = new ArrayList<>();
             set.published().forEach(one -> diff.addAll(published(api, one)));

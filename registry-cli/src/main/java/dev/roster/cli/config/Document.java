@@ -59,7 +59,7 @@ public record Document(String file, String item, ConfigFormat format, String tex
         if (staged != null && isUnchanged()) {
             throw new Refused(ExitCode.CONFLICT, "This is the text of " + item + " version " + version()
                     + ", which a gray release is replacing with version " + staged.version()
-                    + ". To keep it, run 'rollout abort " + item + "'.");
+                    + ". To keep it, run '" + api.here("rollout abort " + item) + "'.");
         }
         return Optional.of(new Published.Version(item, version(), Published.Status.UNCHANGED))
                 .filter(one -> isUnchanged());

@@ -202,7 +202,7 @@ final class EditCommands {
         @Parameters(index = "0", paramLabel = "ITEM", description = "The name of the item.")
         private String item = "";
 
-        @Option(names = "--to", paramLabel = "VERSION", description = "Default: the one that was in effect before the current one.")
+        @Option(names = "--to", paramLabel = "VERSION", description = "Default: the one that was published before the current one.")
         private @Nullable Long to;
 
         @Mixin
@@ -243,11 +243,11 @@ final class EditCommands {
         /** Refuses to guess if the last change has been taken back already: the version before it may be the bad one. */
         private long previous(NamespaceApi api, List<ConfigVersion> versions) throws Refused {
             ConfigVersion last = api.list(api.get("/configs/{item}/versions", item), ConfigVersion.class, 1).get(0);
-            String choose = " Choose a version from 'config history " + item + "' with --to=….";
+            String choose = " Choose a version from '" + api.here("config history " + item) + "' with --to=….";
             if (last.action() == ConfigVersion.Action.STAGED) {
                 throw new Refused("The last change, version " + last.version()
-                        + ", has not reached all clients. If its gray release still runs, 'rollout abort " + item
-                        + "' stops it." + choose);
+                        + ", has not reached all clients. If its gray release still runs, '"
+                        + api.here("rollout abort " + item) + "' stops it." + choose);
             }
             if (last.action() == ConfigVersion.Action.ROLLED_BACK
                     || (versions.size() > 2 && versions.get(2).contentHash().equals(last.contentHash()))) {

@@ -18,8 +18,9 @@ import java.util.stream.Stream;
  * Requests below the path of one namespace.
  *
  * @param address a server, for links to the console
+ * @param serverOptions the options that have selected the servers, each after a space
  */
-public record NamespaceApi(RosterClient client, String address, Terminal terminal) {
+public record NamespaceApi(RosterClient client, String address, String serverOptions, Terminal terminal) {
     /** The most entries that a page of any list has. */
     public static final int PAGE = 100;
     /** Beyond the timeout of a request: a publication may have to push to Git. */
@@ -82,6 +83,11 @@ public record NamespaceApi(RosterClient client, String address, Terminal termina
     /** Returns the request for an item with its secrets encrypted, as it can be published again. */
     public ApiCall item(String name) {
         return get("/configs/{item}", name).query("secrets", "cipher");
+    }
+
+    /** Completes a suggested command, so that it acts here and not in the current context. */
+    public String here(String command) {
+        return command + " --namespace=" + namespace() + serverOptions;
     }
 
     /** Returns the address of a change set in the console. */

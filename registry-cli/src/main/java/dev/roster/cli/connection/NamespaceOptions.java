@@ -29,6 +29,8 @@ public class NamespaceOptions {
 
     /** Connects to the namespace. */
     public final NamespaceApi open() throws IOException, Refused {
-        return new NamespaceApi(server.roster().inNamespace(namespace()), server.address(), server.terminal());
+        server.warnOfUnusedContext(namespace);
+        return new NamespaceApi(server.roster().inNamespace(namespace()), server.address(), server.selectingOptions(),
+                server.terminal());
     }
 }

@@ -168,6 +168,28 @@ public final class ServerConnection {
         return setting(option, "NAMESPACE").orElse(context().map(Contexts.Context::namespace).orElse("default"));
     }
 
+    /** Warns a user who may expect the current context's namespace. */
+    void warnOfUnusedContext(@Nullable String namespaceOption) throws Refused {
+        if (setting(namespaceOption, "NAMESPACE").isPresent() || context().isPresent()) {
+            return;
+        }
+        try {
+            String current = contexts().current();
+            if (current != null && !"default".equals(contexts().get(current).namespace())) {
+                terminal().err().println("roster: warning: The namespace is default, because a call with its own URL"
+                        + " and credentials uses no context. Give --namespace or --context.");
+            }
+        } catch (Refused e) {
+            // This call does not depend on the file of contexts.
+        }
+    }
+
+    /** Includes variables, which may have been set for one call only. */
+    String selectingOptions() {
+        return setting(contextName, "CONTEXT").map(name -> " --context=" + name).orElse("")
+                + (givenUrls().isEmpty() ? "" : " --url=" + String.join(",", givenUrls()));
+    }
+
     @Nullable
     String caFile() throws Refused {
         return setting(caFile, "CA_FILE").orElse(context().map(Contexts.Context::caFile).orElse(null));

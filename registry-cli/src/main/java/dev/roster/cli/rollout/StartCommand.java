@@ -96,8 +96,8 @@ final class StartCommand extends ApiCommand {
                         publishing.change(document.item(), document.version(), document.format(), document.text())));
         document.remember(api, published);
         if (published.changeSet() != null) {
-            api.terminal().err().println("roster: Once it is approved, give the steps to 'rollout start "
-                    + document.item() + " --change=" + published.changeSet() + "'.");
+            api.terminal().err().println("roster: Once it is approved, give the steps to '"
+                    + api.here("rollout start " + document.item() + " --change=" + published.changeSet()) + "'.");
         }
         return waiting.report(api, published);
     }

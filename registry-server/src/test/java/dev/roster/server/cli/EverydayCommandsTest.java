@@ -92,6 +92,7 @@ class EverydayCommandsTest extends CommandTest {
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
         assertThat(roster(0, "config get orders")).isEqualTo("a: 1");
         roster(0, "members");
+        assertThat(roster(0, "config list --password-file=- --url=" + url)).contains("The namespace is default");
         variables.put("ROSTER_CLI_TOKEN", "");
         assertThat(roster(1, "config list")).contains("ROSTER_CLI_TOKEN is empty");
         variables.remove("ROSTER_CLI_TOKEN");
