@@ -152,7 +152,8 @@ record Delivery(String item, long version, State state, List<String> messages) {
     private static Stream<String> doubts(ItemClients clients, long version) {
         return clients.named().stream().flatMap(one -> Optional.ofNullable(one.properties()).stream())
                 .flatMap(List::stream)
-                .filter(one -> one.version() == version && one.state() != PropertyState.IN_EFFECT)
+                .filter(one -> one.state() == PropertyState.OVERRIDDEN
+                        || (one.version() == version && one.state() != PropertyState.IN_EFFECT))
                 .map(one -> "warning: " + describe(one)).distinct();
     }
 

@@ -64,6 +64,18 @@ public final class RolloutCommand extends NamespaceOptions implements CommandGro
         return Result.of(all, table.toString());
     }
 
+    private static Result await(NamespaceApi api, WaitOptions waiting, Rollout rollout) throws InterruptedException {
+        return rollout.kind().equals(CANARY)
+                ? awaitCanary(api, waiting, rollout.name(), rollout.version())
+                : waiting.report(api, Published.of(new Published.Version(rollout.name(),
+                        Long.parseLong(rollout.version()), Published.Status.STAGED)));
+    }
+
+    private static Result current(NamespaceApi api, Rollout rollout) {
+        return table(list(api, rollout.name(), rollout.kind()).stream()
+                .filter(one -> one.version().equals(rollout.version())).toList());
+    }
+
     /** Waits for the end of a canary, which starts a moment after its plan is published. */
     static Result awaitCanary(NamespaceApi api, WaitOptions waiting, String service, String version)
             throws InterruptedException {
@@ -102,11 +114,7 @@ public final class RolloutCommand extends NamespaceOptions implements CommandGro
             if (name == null) {
                 throw new Refused(ExitCode.USAGE, "--wait needs the name of an item or service.");
             }
-            Rollout rollout = latest(api, name, kind);
-            return rollout.kind().equals(CANARY)
-                    ? awaitCanary(api, waiting, name, rollout.version())
-                    : waiting.report(api, Published.of(
-                            new Published.Version(name, Long.parseLong(rollout.version()), Published.Status.STAGED)));
+            return await(api, waiting, latest(api, name, kind));
         }
     }
 
@@ -120,7 +128,7 @@ public final class RolloutCommand extends NamespaceOptions implements CommandGro
         @Option(names = "--emergency", paramLabel = "REASON", description = "The reason, which a user on call must give.")
         private @Nullable String reason;
 
-        final Result end(NamespaceApi api, GrayActionRequest.Action gray, CanaryActionRequest.CanaryAction canary)
+        final Rollout end(NamespaceApi api, GrayActionRequest.Action gray, CanaryActionRequest.CanaryAction canary)
                 throws Refused {
             Rollout rollout = latest(api, name, kind);
             // A canary can be turned around after its end, which must not happen by accident.
@@ -140,16 +148,19 @@ public final class RolloutCommand extends NamespaceOptions implements CommandGro
                         ? call
                         : call.replacing(api.ask(api.get(path, name, rollout.version()), GrayRelease.class).number()));
             }
-            return table(list(api, name, rollout.kind()).stream().filter(one -> one.version().equals(rollout.version()))
-                    .toList());
+            return rollout;
         }
     }
 
     @Command(name = "promote", description = "Gives the new version to everyone now.", footer = "%nExample: bin/roster rollout promote orders")
     static final class Promote extends End {
+        @Mixin
+        private final WaitOptions waiting = new WaitOptions();
+
         @Override
-        protected Result run(NamespaceApi api) throws Refused {
-            return end(api, GrayActionRequest.Action.PROMOTE, CanaryActionRequest.CanaryAction.PROMOTE);
+        protected Result run(NamespaceApi api) throws InterruptedException, Refused {
+            Rollout ended = end(api, GrayActionRequest.Action.PROMOTE, CanaryActionRequest.CanaryAction.PROMOTE);
+            return waiting.isWanted() ? await(api, waiting, ended) : current(api, ended);
         }
     }
 
@@ -157,7 +168,7 @@ public final class RolloutCommand extends NamespaceOptions implements CommandGro
     static final class Abort extends End {
         @Override
         protected Result run(NamespaceApi api) throws Refused {
-            return end(api, GrayActionRequest.Action.ABORT, CanaryActionRequest.CanaryAction.ROLL_BACK);
+            return current(api, end(api, GrayActionRequest.Action.ABORT, CanaryActionRequest.CanaryAction.ROLL_BACK));
         }
     }
 }

@@ -137,6 +137,34 @@ class PublishAndWaitTest extends CommandTest {
     }
 
     @Test
+    void theSuggestedApprovalWorksFromAnotherNamespaceAndServer() throws Exception {
+        requireReview();
+        roster(4, "config publish ./orders.yaml");
+        become(user("rita", "editor", false));
+        String suggested = roster(0, "change show 1").replaceFirst("(?s).*exactly this: ([^\n]*).*", "$1");
+
+        variables.put("ROSTER_CLI_NAMESPACE", namespace + "-other");
+        variables.put("ROSTER_CLI_URL", "http://127.0.0.1:1");
+        assertThat(roster(0, suggested)).contains("Change set 1 in " + namespace + " is approved");
+    }
+
+    @Test
+    void warnsOfAValueThatIsStillOverridden() {
+        meanwhile.add(() -> List.of("one", "two").forEach(
+                id -> report(id, 2, 2, ", 'properties': [{'name': 'b', 'version': 1, 'state': 'overridden'}]")));
+
+        assertThat(roster(0, "config publish ./orders.yaml --wait")).contains("warning: b: overridden");
+    }
+
+    @Test
+    void aPromotionWaitsForTheInstances() {
+        roster(0, "rollout start ./orders.yaml --steps=10 --interval=1h");
+        meanwhile.add(() -> List.of("one", "two").forEach(id -> report(id, 3, 3, "")));
+
+        assertThat(roster(0, "rollout promote orders --wait")).contains("version 3: applied by 2 clients");
+    }
+
+    @Test
     void startsAGrayReleaseOfAReviewedFile() throws Exception {
         requireReview();
         assertThat(roster(4, "rollout start ./orders.yaml")).contains("--change=1");
