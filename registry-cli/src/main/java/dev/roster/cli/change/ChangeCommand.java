@@ -40,6 +40,19 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
         return api.ask(api.get("/change-sets/{id}", id), ChangeSet.class);
     }
 
+    private static void warnIfOutdated(NamespaceApi api, ChangeSet set) {
+        if (set.status() == ChangeSet.Status.PUBLISHED || set.status() == ChangeSet.Status.ABANDONED) {
+            return;
+        }
+        for (ChangeSetDraft draft : set.drafts()) {
+            api.find(api.item(draft.name()), ConfigItem.class).filter(item -> item.version() != draft.baseVersion())
+                    .ifPresent(item -> api.terminal().err().println("roster: warning: The draft of " + item.name()
+                            + " is based on version " + draft.baseVersion() + ", but the item is at version "
+                            + item.version()
+                            + ". Update it in the console, or abandon it and make the change again."));
+        }
+    }
+
     private static String status(ChangeSet set) {
         return "Change set " + set.id() + " in " + set.namespace() + " is "
                 + Table.cell(set.status()).replace('_', ' ') + ".";
@@ -75,6 +88,7 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
         @Override
         protected Result run(NamespaceApi api) {
             ChangeSet set = read(api, id);
+            warnIfOutdated(api, set);
             List<String> head = new ArrayList<>(
                     List.of(status(set) + " " + api.link(id), "Title: " + set.title(), "Author: " + set.author()));
             Optional.ofNullable(set.description()).ifPresent(text -> head.add("Description: " + text));
@@ -146,7 +160,9 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
 
         @Override
         protected Result run(NamespaceApi api) {
-            ChangeSet set = ChangeSets.act(api, id, number == null ? read(api, id).number() : number,
+            ChangeSet seen = read(api, id);
+            warnIfOutdated(api, seen);
+            ChangeSet set = ChangeSets.act(api, id, number == null ? seen.number() : number,
                     ChangeSetActionRequest.Action.APPROVE, comment);
             return Result.of(set, "Your approval is recorded. " + status(set));
         }
@@ -163,6 +179,7 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
         @Override
         protected Result run(NamespaceApi api) throws InterruptedException {
             ChangeSet set = read(api, id);
+            warnIfOutdated(api, set);
             if (set.status() == ChangeSet.Status.IN_REVIEW) {
                 return waiting.report(api, new Published(List.of(), id));
             }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Requests below the path of one namespace.
  *
  * @param address a server, for links to the console
- * @param serverOptions the options that have selected the servers, each after a space
+ * @param serverOptions the options that have selected servers and credentials, each after a space
  */
 public record NamespaceApi(RosterClient client, String address, String serverOptions, Terminal terminal) {
     /** The most entries that a page of any list has. */

@@ -186,8 +186,17 @@ public final class ServerConnection {
 
     /** Includes variables, which may have been set for one call only. */
     String selectingOptions() {
-        return setting(contextName, "CONTEXT").map(name -> " --context=" + name).orElse("")
-                + (givenUrls().isEmpty() ? "" : " --url=" + String.join(",", givenUrls()));
+        return option("context", setting(contextName, "CONTEXT").orElse(null))
+                + option("url", setting(url, "URL").orElse(null))
+                + option("ca-file", caFile) + option("user", user) + option("password-file", passwordFile)
+                + option("token-file", tokenFile);
+    }
+
+    private static String option(String name, @Nullable String value) {
+        if (value == null) {
+            return "";
+        }
+        return " --" + name + "=" + (value.matches("[\\w.,:/@-]+") ? value : "'" + value.replace("'", "'\\''") + "'");
     }
 
     @Nullable

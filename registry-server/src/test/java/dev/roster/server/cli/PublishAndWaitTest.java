@@ -140,12 +140,25 @@ class PublishAndWaitTest extends CommandTest {
     void theSuggestedApprovalWorksFromAnotherNamespaceAndServer() throws Exception {
         requireReview();
         roster(4, "config publish ./orders.yaml");
-        become(user("rita", "editor", false));
-        String suggested = roster(0, "change show 1").replaceFirst("(?s).*exactly this: ([^\n]*).*", "$1");
+        write("token", user("rita", "editor", false).token());
+        String suggested = roster(0, "change show 1 --token-file=./token").replace("=token", "=./token")
+                .replaceFirst("(?s).*exactly this: ([^\n]*).*", "$1");
 
         variables.put("ROSTER_CLI_NAMESPACE", namespace + "-other");
         variables.put("ROSTER_CLI_URL", "http://127.0.0.1:1");
         assertThat(roster(0, suggested)).contains("Change set 1 in " + namespace + " is approved");
+    }
+
+    @Test
+    void warnsOfAnOutdatedChangeSet() throws Exception {
+        requireReview();
+        roster(4, "config publish ./orders.yaml");
+        assertThat(roster(0, "change show 1")).doesNotContain("warning");
+        roster(0, "config set orders a=3 --emergency=outage");
+        become(user("rita", "editor", false));
+
+        assertThat(List.of(roster(0, "change show 1"), roster(0, "change approve 1"), roster(3, "change publish 1")))
+                .allMatch(said -> said.contains("based on version 1, but the item is at version 2"));
     }
 
     @Test
