@@ -17,6 +17,12 @@ public final class BaseOptions {
 
     /** Refuses a document that is not based on the item's current version. */
     public void check(NamespaceApi api, Document document) throws Refused {
+        Optional<String> foreign = document.foreignOrigin(api);
+        if (foreign.isPresent() && baseVersion == null && !force) {
+            throw new Refused(ExitCode.CONFLICT, foreign.get() + ". Nothing was published. Give its --context or"
+                    + " --namespace; or, to copy it to " + api.namespace() + ", --base-version=" + document.version()
+                    + ".");
+        }
         Optional<BaseRecord.Base> base = document.base(api);
         if (baseVersion != null
                 ? baseVersion == document.version()
@@ -27,11 +33,13 @@ public final class BaseOptions {
             api.terminal().err().println("roster: " + document.newer() + "; --force replaces that.");
             return;
         }
-        throw new Refused(ExitCode.CONFLICT, document.newer() + ", but " + document.file() + " is based on "
-                + Optional.ofNullable(baseVersion).or(() -> base.map(BaseRecord.Base::version))
-                        .map(number -> number == document.version() ? "another cluster's" : "version " + number)
-                        .orElse("an unknown version")
-                + ". Nothing was published. Compare them with 'config diff', then add --base-version="
-                + document.version() + ".");
+        throw new Refused(ExitCode.CONFLICT,
+                "In " + api.namespace() + " at " + api.address() + ", " + document.newer() + ", but " + document.file()
+                        + " is based on "
+                        + Optional.ofNullable(baseVersion).or(() -> base.map(BaseRecord.Base::version))
+                                .map(number -> number == document.version() ? "another cluster's" : "version " + number)
+                                .orElse("an unknown version")
+                        + ". Nothing was published. Compare them with 'config diff', then add --base-version="
+                        + document.version() + ".");
     }
 }

@@ -78,6 +78,10 @@ record BaseRecord(int format, Map<String, Base> bases) {
         return bases.keySet().stream().map(key -> key.substring(key.indexOf('/') + 1)).distinct().toList();
     }
 
+    List<String> namespaces() {
+        return bases.keySet().stream().map(key -> key.split("/", 2)[0]).distinct().toList();
+    }
+
     void writeWith(Path document, String namespace, String item, Base base) throws IOException, Refused {
         BaseRecord next = new BaseRecord(FORMAT, bases);
         next.bases.put(namespace + "/" + item, base);

@@ -15,6 +15,7 @@ import dev.roster.client.RosterRejectedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,15 @@ public record Document(String file, String item, ConfigFormat format, String tex
 
     Optional<BaseRecord.Base> base(NamespaceApi api) {
         return file.equals("-") ? Optional.empty() : BaseRecord.read(Path.of(file)).find(api.namespace(), item);
+    }
+
+    /** Says where the file comes from, if that is only other namespaces. */
+    Optional<String> foreignOrigin(NamespaceApi api) {
+        List<String> known = file.equals("-") ? List.of() : BaseRecord.read(Path.of(file)).namespaces();
+        return known.isEmpty() || known.contains(api.namespace())
+                ? Optional.empty()
+                : Optional
+                        .of(file + " belongs to namespace " + String.join(", ", known) + ", not to " + api.namespace());
     }
 
     /** Returns the version that a running gray release rolls out. */

@@ -49,7 +49,8 @@ public final class WaitOptions {
                             + api.link(changeSet))
                     .with(ExitCode.IN_REVIEW);
         }
-        String made = published.versions().stream().map(Published.Version::line).collect(Collectors.joining("\n"));
+        String made = published.versions().stream().map(one -> one.line() + " in namespace " + api.namespace())
+                .collect(Collectors.joining("\n"));
         if (!wait) {
             return Result.of(new Report(published.versions(), null, null, List.of()), made);
         }
