@@ -12,7 +12,6 @@ import dev.roster.api.config.PublishRequest;
 import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.Failures;
 import dev.roster.cli.connection.NamespaceApi;
-import dev.roster.cli.publish.TextDiff;
 import dev.roster.client.RosterRejectedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +39,11 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
     /** Returns all that the server's check says of a document. */
     public static List<Diagnostic> check(NamespaceApi api, Document document) {
         String file = document.file();
+        Optional<Diagnostic> marker = ExposedSecrets.misspelledMarker(document);
+        if (marker.isPresent()) {
+            // Further remarks could quote the value.
+            return List.of(marker.get());
+        }
         ConfigCheck check;
         try {
             check = request(api, document);
@@ -79,7 +83,10 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
                                         + (one.detail() == null ? "" : " (" + one.detail() + ")"))));
         rejections.forEach(one -> all.add(of(file, Severity.ERROR, describe(one))));
         repeatsAFailure(api, document).ifPresent(all::add);
-        Optional.ofNullable(check.comparison()).ifPresent(comparison -> all.addAll(losses(file, comparison)));
+        Optional.ofNullable(check.comparison()).ifPresent(comparison -> {
+            all.addAll(losses(file, comparison));
+            all.addAll(ExposedSecrets.renamed(document, comparison));
+        });
         return all;
     }
 
@@ -98,20 +105,12 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
         if (!removed.isEmpty()) {
             all.add(of(file, Severity.NOTE, "This removes " + String.join(", ", removed) + "."));
         }
-        if (comparison.differences().stream()
-                .anyMatch(
-                        one -> one.to() == null && one.from() != null && one.from().value().contains(TextDiff.MASK))) {
-            comparison.differences().stream()
-                    .filter(one -> one.from() == null && one.to() != null && !one.to().value().contains(TextDiff.MASK))
-                    .forEach(one -> all.add(of(file, Severity.WARNING, "This removes a secret and adds " + one.name()
-                            + " as plain text. If you have renamed it, write {secret} before the value.")));
-        }
         return all;
     }
 
     private static String syntaxError(Problem problem, Document document, int line) {
         boolean invisible = document.text().lines().limit(line).anyMatch(text -> text.contains("\u00A0"));
-        return problem.detail().replaceFirst("^Line \\d+(, column \\d+)?: ", "")
+        return Failures.detail(problem).replaceFirst("^Line \\d+(, column \\d+)?: ", "")
                 + (invisible ? "; this line or an earlier one has a no-break space (U+00A0)" : "");
     }
 

@@ -126,6 +126,9 @@ final class EditCommands {
             List<PropertyEditRequest> edits = new ArrayList<>();
             for (String property : properties) {
                 String[] parts = property.split("=", 2);
+                if (secret && parts[0].matches("[^\\[]*:.*")) {
+                    throw new Refused(ExitCode.USAGE, "A name has a colon, and would not be secret. Write NAME=VALUE.");
+                }
                 String value = parts[1];
                 if (value.equals("-")) {
                     value = DocumentOptions.decode("-", DocumentOptions.bytes(terminal, "-"), null)
@@ -176,7 +179,8 @@ final class EditCommands {
                 published = publishing.replace(api, current, text);
             } catch (Refused | RosterException e) {
                 BaseRecord.empty().writeWith(file, api.namespace(), item, BaseRecord.Base.of(current, null));
-                api.terminal().err().println("roster: Your text is kept in " + file + ", for 'config publish'.");
+                api.terminal().err().println(
+                        "roster: Your text is kept in " + file + ", for '" + api.here("config publish " + file) + "'.");
                 throw e;
             }
             Files.delete(file);

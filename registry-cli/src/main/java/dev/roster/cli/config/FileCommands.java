@@ -139,6 +139,10 @@ final class FileCommands {
             String before = document.current() == null ? "" : document.current().content();
             String name = document.item()
                     + (document.current() == null ? " (new)" : " (version " + document.version() + ")");
+            Optional<Diagnostic> marker = ExposedSecrets.misspelledMarker(document);
+            if (marker.isPresent()) {
+                return List.of(marker.get().toString());
+            }
             boolean plain = document.mayHavePlainSecrets(api);
             if (!plain && !TextDiff.hasSecrets(before) && !TextDiff.hasSecrets(document.text())) {
                 return TextDiff.unified(name, before, document.file(), document.text());

@@ -47,7 +47,7 @@ public final class Failures {
 
     /** Describes a server's problem, with the violations that its detail does not name. */
     public static String describe(Problem problem) {
-        StringBuilder text = new StringBuilder(sentence(problem.detail()));
+        StringBuilder text = new StringBuilder(sentence(detail(problem)));
         problem.violations().stream()
                 .filter(one -> problem.detail().contains(one.expected()) && showsValue(one) && one.value() != null
                         && !problem.detail().contains(one.value()))
@@ -66,6 +66,11 @@ public final class Failures {
                 " This answer is not from Roster's API: check --url, and whether it begins with https.";
             default -> "";
         };
+    }
+
+    /** Returns the detail without the name of a YAML alias, which may be a password that begins with an asterisk. */
+    public static String detail(Problem problem) {
+        return problem.detail().replaceFirst("(undefined alias) \\S+", "$1 (quote a value that begins with *)");
     }
 
     /** A document's line may hold a secret without a marker, and its number is enough to find it. */

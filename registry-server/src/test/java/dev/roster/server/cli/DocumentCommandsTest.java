@@ -129,7 +129,7 @@ class DocumentCommandsTest extends CommandTest {
     @Test
     void noCommandQuotesAMalformedLine() throws Exception {
         admin().publish("db", "yaml", "password: '{secret}hunter22'");
-        for (String text : List.of("db:\n\tpassword: hunter22", "password: 'hunter22")) {
+        for (String text : List.of("db:\n\tpassword: hunter22", "password: 'hunter22", "password: *hunter22")) {
             write("db.yaml", text);
             for (String command : List.of("config check", "config diff", "config diff --output=json",
                     "config publish --force --no-check", "rollout start --force --no-check")) {
@@ -146,6 +146,32 @@ class DocumentCommandsTest extends CommandTest {
 
         assertThat(roster(0, "config diff ./db.yaml")).contains("+passwd=(not shown)");
         assertThat(roster(1, "config check ./db.yaml --strict")).contains("adds passwd as plain text");
+    }
+
+    @Test
+    void aMistypedSecretIsNeitherShownNorPublished() throws Exception {
+        admin().publish("db", "yaml", "db:\n  password: '{secret}hunter22'");
+        become(user("eve", "editor", false));
+        for (String text : List.of("key: '{Secret}hunter33'", "key: {secret hunter33}", "db:\npassword: hunter22")) {
+            write("db.yaml", text);
+            assertThat(roster(0, "config diff ./db.yaml") + roster(1, "config publish ./db.yaml --force"))
+                    .contains("plain text").doesNotContain("hunter");
+        }
+        assertThat(roster(2, "config set db key:hunter33== --secret")).doesNotContain("hunter");
+
+        write("db.yaml", "password: ${SECRET}x\na: {secret : 1}\nb: '{SECRET}'\nc: '{{ secret x }}'");
+        roster(0, "config publish ./db.yaml --force");
+    }
+
+    @Test
+    void aFileGoesToAnotherNamespaceOnlyOnPurpose() {
+        admin().publish("web", "yaml", "a: 1");
+        roster(0, "config get web --file=./web.yaml");
+        String other = namespace + "-other";
+        variables.put("ROSTER_CLI_NAMESPACE", other);
+
+        assertThat(roster(3, "config publish ./web.yaml")).contains("namespace " + namespace + ", not to " + other);
+        assertThat(roster(0, "config publish ./web.yaml --base-version=0")).contains("published in namespace " + other);
     }
 
     @Test

@@ -1,0 +1,56 @@
+package dev.roster.cli.config;
+
+import dev.roster.api.config.ConfigComparison;
+import dev.roster.cli.config.Diagnostic.Severity;
+import dev.roster.cli.publish.TextDiff;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Finds values that were probably meant to be secrets, and that the server would store as plain text. */
+final class ExposedSecrets {
+    private static final Pattern ALMOST_A_MARKER = Pattern
+            .compile("[:=] *[\"']?\\{(?!secret})(?i: ?secrets? ?}|secret )[^\\s\"':=]");
+
+    private ExposedSecrets() {}
+
+    /** Ignores a line that is published already, so that an intended one needs {@code --no-check} only once. */
+    static Optional<Diagnostic> misspelledMarker(Document document) {
+        String published = document.current() == null ? "" : document.current().content();
+        List<String> lines = document.text().lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(at -> ALMOST_A_MARKER.matcher(lines.get(at)).find() && !published.contains(lines.get(at)))
+                .mapToObj(at -> new Diagnostic(document.file(), at + 1, 1, Severity.ERROR,
+                        "This value would be plain text. Write exactly {secret} before a secret; --no-check publishes it as it is."))
+                .findFirst();
+    }
+
+    /** It is an error if the name ends as a removed secret's did, as after a lost indent. */
+    static List<Diagnostic> renamed(Document document, ConfigComparison comparison) {
+        Set<String> removed = comparison.differences().stream()
+                .filter(one -> one.to() == null && one.from() != null && one.from().value().contains(TextDiff.MASK))
+                .map(one -> lastPart(one.name())).collect(Collectors.toSet());
+        if (removed.isEmpty()) {
+            return List.of();
+        }
+        boolean declared = document.text().contains("{not-secret}");
+        return comparison.differences().stream()
+                .filter(one -> one.from() == null && one.to() != null && isPlain(one.to().value()))
+                .map(one -> Diagnostic.of(document.file(),
+                        removed.contains(lastPart(one.name())) && !declared ? Severity.ERROR : Severity.WARNING,
+                        "This removes a secret and adds " + one.name()
+                                + " as plain text. If you have renamed it, write {secret} or {not-secret} before the value."))
+                .toList();
+    }
+
+    private static boolean isPlain(String value) {
+        return !value.isEmpty() && !value.startsWith("${") && !value.contains(TextDiff.MASK);
+    }
+
+    private static String lastPart(String name) {
+        return name.substring(name.lastIndexOf('.') + 1);
+    }
+}
