@@ -1953,6 +1953,7 @@ paths:
         Role editor.
       parameters:
         - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/compareSecrets'
       requestBody:
         required: true
         content:
@@ -2736,6 +2737,7 @@ paths:
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/item'
+        - $ref: '#/components/parameters/compareSecrets'
       requestBody:
         required: true
         content:
@@ -3780,6 +3782,7 @@ paths:
         - $ref: '#/components/parameters/changeSet'
         - $ref: '#/components/parameters/item'
         - $ref: '#/components/parameters/ifMatch'
+        - $ref: '#/components/parameters/compareSecrets'
       requestBody:
         required: true
         content:
@@ -8418,6 +8421,12 @@ components:
     password: {type: http, scheme: basic, description: 'Name and password of a user, in UTF-8'}
 
   parameters:
+    compareSecrets:
+      name: compareSecrets
+      in: query
+      description: With false, the caller is treated as one who may not read secrets, so the result cannot confirm a guessed value
+      schema: {type: boolean, default: true}
+      example: false
     consoleSession:
       name: Roster-Session
       in: header

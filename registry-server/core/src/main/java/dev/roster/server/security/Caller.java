@@ -56,6 +56,11 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         return secrets.includes(namespace);
     }
 
+    /** Returns this caller without the right to read secrets. */
+    public Caller withoutSecrets() {
+        return new Caller(name, rights, means, address, token, SecretsRight.NONE, userRevision, voucher);
+    }
+
     /** Returns whether the caller may do everything that another may. */
     boolean mayDoAllOf(Caller other) {
         return rights.include(other.rights) && secrets.includes(other.secrets);

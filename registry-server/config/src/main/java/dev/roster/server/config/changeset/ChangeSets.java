@@ -244,7 +244,7 @@ public final class ChangeSets {
         requireEditable(caller, key.namespace(), change);
         return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
             requireOpen(set);
-            return withDraft(view, set.with(Status.OPEN, caller.name(), clock.instant()), change);
+            return withDraft(view, set.with(Status.OPEN, caller.name(), clock.instant()), change, caller);
         });
     }
 
@@ -257,7 +257,11 @@ public final class ChangeSets {
 
     /** Adds a draft, attributed to the user who last updated the change set. */
     ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change) {
-        SecretVault.Sealed sealed = sealed(view, set, change, rules.judge(view, AuditContext.current().map(AuditContext.Act::caller).orElse(null)));
+        return withDraft(view, set, change, AuditContext.current().map(AuditContext.Act::caller).orElse(null));
+    }
+
+    private ChangeSetUpdate withDraft(ReadView view, ChangeSet set, ItemChange change, @Nullable Caller caller) {
+        SecretVault.Sealed sealed = sealed(view, set, change, rules.judge(view, caller));
         Draft draft = Drafts.of(change, sealed.content(), set.updatedBy(), set.updatedAt());
         List<DraftEntry> drafts = new ArrayList<>(set.drafts());
         drafts.removeIf(known -> known.item().equals(draft.entry().item()));

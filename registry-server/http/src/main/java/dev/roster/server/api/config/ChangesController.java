@@ -24,6 +24,7 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Changes several items atomically. */
@@ -56,7 +57,9 @@ final class ChangesController {
     @RequiresRole(Role.EDITOR)
     @Heavy
     @NotAudited(because = "nothing is published")
-    ConfigPreview preview(Caller caller, @PathVariable String namespace, @RequestBody ConfigChangesRequest request) {
+    ConfigPreview preview(Caller authenticated, @PathVariable String namespace,
+            @RequestParam(defaultValue = "true") boolean compareSecrets, @RequestBody ConfigChangesRequest request) {
+        Caller caller = compareSecrets ? authenticated : authenticated.withoutSecrets();
         NamespaceName where = new NamespaceName(namespace);
         List<ItemDifference> changes = releases
                 .preview(caller, PublicationReader.changes(where, request.changes()),

@@ -43,6 +43,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /** Supports editors: lists the properties that an item may set, and checks a document without publishing it. */
@@ -80,8 +81,9 @@ final class DocumentCheckController {
     @RequiresRole(Role.READER)
     @Heavy
     @NotAudited(because = "nothing is published")
-    ConfigCheck check(Caller caller, @PathVariable String namespace, @PathVariable String item,
-            @RequestBody PublishRequest request) {
+    ConfigCheck check(Caller authenticated, @PathVariable String namespace, @PathVariable String item,
+            @RequestParam(defaultValue = "true") boolean compareSecrets, @RequestBody PublishRequest request) {
+        Caller caller = compareSecrets ? authenticated : authenticated.withoutSecrets();
         ItemKey key = ConfigController.key(namespace, item);
         Publication document = PublicationReader.publication("", request.format(), request.content(),
                 request.comment());

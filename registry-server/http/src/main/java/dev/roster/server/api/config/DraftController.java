@@ -54,10 +54,11 @@ final class DraftController {
     @RequiresRole(Role.EDITOR)
     @Heavy
     @Audited("config.save-draft")
-    ResponseEntity<ChangeSet> save(Caller caller, @PathVariable String namespace, @PathVariable long changeSet,
+    ResponseEntity<ChangeSet> save(Caller authenticated, @PathVariable String namespace, @PathVariable long changeSet,
             @PathVariable String item,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
-            @RequestBody DraftRequest request) {
+            @RequestParam(defaultValue = "true") boolean compareSecrets, @RequestBody DraftRequest request) {
+        Caller caller = compareSecrets ? authenticated : authenticated.withoutSecrets();
         ChangeSetKey key = ChangeSetController.key(namespace, changeSet);
         ItemName name = new ItemName(item);
         ConfigChangeRequest change = new ConfigChangeRequest(name.value(), request.action(), request.baseVersion(),
