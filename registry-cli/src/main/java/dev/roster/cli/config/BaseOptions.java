@@ -27,6 +27,9 @@ public final class BaseOptions {
         if (baseVersion != null
                 ? baseVersion == document.version()
                 : base.map(one -> one.is(document.current())).orElse(document.current() == null)) {
+            if (baseVersion == null) {
+                checkContent(api, document);
+            }
             return;
         }
         if (force && baseVersion == null) {
@@ -41,5 +44,18 @@ public final class BaseOptions {
                                 .orElse("an unknown version")
                         + ". Nothing was published. Compare them with 'config diff', then add --base-version="
                         + document.version() + ".");
+    }
+
+    private void checkContent(NamespaceApi api, Document document) throws Refused {
+        OlderCopy older = document.olderCopy(api).orElse(null);
+        if (older == null) {
+            return;
+        }
+        if (older.refused() && !force) {
+            throw new Refused(ExitCode.CONFLICT, document.file() + ": " + older.message()
+                    + " Nothing was published. Compare them with 'config diff'. If that is intended, add --base-version="
+                    + document.version() + " or --force.");
+        }
+        api.terminal().err().println(Diagnostic.of(document.file(), Diagnostic.Severity.WARNING, older.message()));
     }
 }

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -22,21 +23,53 @@ import tools.jackson.core.JacksonException;
 /**
  * The hidden file beside a document that says which version of an item it is based on.
  *
- * @param format {@value #FORMAT}
+ * @param format {@value #FORMAT}; format 1 has no {@code ownAfter} and no {@code hashes}
  * @param bases by {@code namespace/item}
  */
 record BaseRecord(int format, Map<String, Base> bases) {
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
+    private static final int MAX_HASHES = 10;
 
     /**
      * @param version 0 if there was no item
      * @param publishedAt tells versions of the same number in different clusters apart
      * @param proposed the SHA-256 of a text from this file that is staged or in review, and has no final number yet
+     * @param ownAfter all later versions were published from this file
+     * @param hashes the SHA-256 of the last versions that the file has had, with their secrets encrypted
      */
-    record Base(long version, @Nullable Instant publishedAt, @Nullable String proposed) {
+    record Base(long version, @Nullable Instant publishedAt, @Nullable String proposed, @Nullable Long ownAfter,
+            Map<Long, String> hashes) {
+        Base {
+            hashes = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(hashes, Map.of())));
+        }
+
         static Base of(@Nullable ConfigItem item, @Nullable String proposedText) {
             return new Base(item == null ? 0 : item.version(), item == null ? null : item.publishedAt(),
-                    proposedText == null ? null : hash(proposedText));
+                    proposedText == null ? null : hash(proposedText), null,
+                    item == null ? Map.of() : Map.of(item.version(), item.contentHash()));
+        }
+
+        /**
+         * Adds what the file's previous note knows.
+         *
+         * @param seen the version that was fetched, or that the file has replaced
+         */
+        Base after(Optional<Base> previous, @Nullable ConfigItem seen) {
+            TreeMap<Long, String> all = new TreeMap<>(previous.map(Base::hashes).orElse(Map.of()));
+            all.putAll(hashes);
+            while (all.size() > MAX_HASHES) {
+                all.pollFirstEntry();
+            }
+            return new Base(version, publishedAt, proposed, previous.filter(one -> one.is(seen)).map(Base::lastForeign)
+                    .orElse(seen == null ? 0 : seen.version()), all);
+        }
+
+        private long lastForeign() {
+            return Objects.requireNonNullElse(ownAfter, version);
+        }
+
+        boolean isOwn(long number) {
+            return number > lastForeign();
         }
 
         boolean is(@Nullable ConfigItem current) {
@@ -63,7 +96,7 @@ record BaseRecord(int format, Map<String, Base> bases) {
     static BaseRecord read(Path document) {
         try {
             BaseRecord found = Json.MAPPER.readValue(Files.readAllBytes(beside(document)), BaseRecord.class);
-            return found != null && found.format == FORMAT ? found : empty();
+            return found != null && found.format >= 1 && found.format <= FORMAT ? found : empty();
         } catch (IOException | JacksonException e) {
             return empty();
         }
@@ -88,7 +121,7 @@ record BaseRecord(int format, Map<String, Base> bases) {
         PrivateFile.write(beside(document), out -> out.write(Json.MAPPER.writeValueAsBytes(next)));
     }
 
-    private static String hash(String text) {
+    static String hash(String text) {
         try {
             return HexFormat.of()
                     .formatHex(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));

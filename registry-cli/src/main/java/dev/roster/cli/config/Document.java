@@ -40,6 +40,11 @@ public record Document(String file, String item, ConfigFormat format, String tex
         return file.equals("-") ? Optional.empty() : BaseRecord.read(Path.of(file)).find(api.namespace(), item);
     }
 
+    /** Returns the signs that the file is older than its note, if that names the current version. */
+    Optional<OlderCopy> olderCopy(NamespaceApi api) {
+        return base(api).filter(one -> one.is(current)).flatMap(one -> OlderCopy.find(api, this, one));
+    }
+
     /** Says where the file comes from, if that is only other namespaces. */
     Optional<String> foreignOrigin(NamespaceApi api) {
         List<String> known = file.equals("-") ? List.of() : BaseRecord.read(Path.of(file)).namespaces();
@@ -61,7 +66,7 @@ public record Document(String file, String item, ConfigFormat format, String tex
      *
      * @throws Refused if that is the current one, and a gray release is about to replace it
      */
-    Optional<Published.Version> present(NamespaceApi api) throws Refused {
+    public Optional<Published.Version> present(NamespaceApi api) throws Refused {
         ConfigItem staged = rollingOut(api).orElse(null);
         if (staged != null && staged.content().equals(text)) {
             return Optional.of(new Published.Version(item, staged.version(), Published.Status.STAGED));
@@ -122,7 +127,8 @@ public record Document(String file, String item, ConfigFormat format, String tex
                         ? BaseRecord.Base.of(current, stored.content())
                         : BaseRecord.Base.of(stored, null);
             }
-            BaseRecord.read(Path.of(file)).writeWith(Path.of(file), api.namespace(), item, base);
+            BaseRecord.read(Path.of(file)).writeWith(Path.of(file), api.namespace(), item,
+                    base.after(base(api), current));
         } catch (IOException | Refused | RosterException e) {
             api.terminal().err().println("roster: warning: The version could not be noted beside " + file
                     + ", so its next publication needs --base-version.");

@@ -58,6 +58,8 @@ final class FileCommands {
                         document.base(api).filter(base -> !base.is(document.current())).ifPresent(
                                 base -> all.add(Diagnostic.of(file, Severity.WARNING, "It is based on version "
                                         + base.version() + ", but " + document.newer() + ".")));
+                        document.olderCopy(api).ifPresent(older -> all.add(Diagnostic.of(file,
+                                older.refused() ? Severity.WARNING : Severity.NOTE, older.message())));
                     }
                 } catch (UnreadableFile e) {
                     all.add(e.diagnostic());
@@ -88,7 +90,7 @@ final class FileCommands {
         private static Optional<Diagnostic> preview(NamespaceApi api, List<Document> changed) {
             String names = changed.stream().map(Document::file).collect(Collectors.joining(", "));
             try {
-                api.client().api().tell(api.post("/config-changes/preview").readOnly()
+                api.client().api().tell(api.withText(api.post("/config-changes/preview")).readOnly()
                         .body(new ConfigChangesRequest(changes(new PublishOptions(), changed))));
                 return Optional.empty();
             } catch (RosterRejectedException e) {

@@ -88,7 +88,8 @@ final class ReadCommands {
             } else {
                 Files.write(file, content);
             }
-            BaseRecord.empty().writeWith(file, api.namespace(), item, BaseRecord.Base.of(found, null));
+            BaseRecord.empty().writeWith(file, api.namespace(), item,
+                    BaseRecord.Base.of(found, null).after(BaseRecord.read(file).find(api.namespace(), item), found));
             return Result.of(Map.of("name", item, "version", found.version()),
                     file + ": version " + found.version() + " of " + item);
         }

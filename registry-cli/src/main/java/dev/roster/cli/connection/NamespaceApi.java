@@ -23,6 +23,8 @@ import java.util.stream.Stream;
 public record NamespaceApi(RosterClient client, String address, String serverOptions, Terminal terminal) {
     /** The most entries that a page of any list has. */
     public static final int PAGE = 100;
+    /** The variable that {@code mcp} sets for its tools, so that an assistant cannot confirm a guessed secret. */
+    public static final String HIDE_SECRETS = "ROSTER_CLI_HIDE_SECRETS";
     /** Beyond the timeout of a request: a publication may have to push to Git. */
     private static final Duration PATIENCE = Duration.ofSeconds(30);
     private static final String ROOT = "/namespaces/{namespace}";
@@ -99,6 +101,22 @@ public record NamespaceApi(RosterClient client, String address, String serverOpt
     public ConfigItem version(String item, long version) {
         return ask(get("/configs/{item}/versions/{version}", item, version).query("secrets", "cipher"),
                 ConfigItem.class);
+    }
+
+    /** Returns a version of an item with its secrets in a form; empty if the history does not have it. */
+    public Optional<ConfigItem> findVersion(String item, long version, String secrets) {
+        return find(get("/configs/{item}/versions/{version}", item, version).query("secrets", secrets),
+                ConfigItem.class);
+    }
+
+    /** Returns whether a result may depend on the value of a secret. */
+    public boolean comparesSecrets() {
+        return terminal.variable(HIDE_SECRETS).isEmpty();
+    }
+
+    /** Completes a request in which the server would recognize the value of a secret. */
+    public ApiCall withText(ApiCall call) {
+        return comparesSecrets() ? call : call.query("compareSecrets", false);
     }
 
     /** Returns the item's gray release that has not ended. */
