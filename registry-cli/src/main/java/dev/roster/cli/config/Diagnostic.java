@@ -135,7 +135,7 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
     }
 
     static ConfigCheck request(NamespaceApi api, Document document) {
-        return api.ask(api.post("/configs/{item}/check", document.item()).readOnly()
+        return api.ask(api.withText(api.post("/configs/{item}/check", document.item())).readOnly()
                 .body(new PublishRequest(document.format(), document.text(), null, null)), ConfigCheck.class);
     }
 

@@ -12,7 +12,10 @@ import io.modelcontextprotocol.spec.McpServerSession;
 import io.modelcontextprotocol.spec.McpServerTransport;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicReference;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -26,7 +29,11 @@ final class SessionServer {
         StdioServerTransportProvider stdio = new StdioServerTransportProvider(json, in, out) {
             @Override
             public void setSessionFactory(McpServerSession.Factory factory) {
-                super.setSessionFactory(transport -> factory.create(new ObservedTransport(transport, closed)));
+                super.setSessionFactory(transport -> {
+                    AtomicReference<McpServerSession> session = new AtomicReference<>();
+                    session.set(factory.create(new ObservedTransport(transport, session, closed)));
+                    return session.get();
+                });
             }
         };
         var builder = McpServer.sync(stdio).jsonMapper(json)
@@ -48,9 +55,18 @@ final class SessionServer {
     }
 
     /** The SDK has no other report of the end of a session, whether by end of input or by a malformed message. */
-    private record ObservedTransport(McpServerTransport target, CountDownLatch closed) implements McpServerTransport {
+    private record ObservedTransport(McpServerTransport target, AtomicReference<McpServerSession> session,
+            CountDownLatch closed) implements McpServerTransport {
         @Override
         public Mono<Void> sendMessage(McpSchema.JSONRPCMessage message) {
+            if (message instanceof McpSchema.JSONRPCResponse response
+                    && response.result() instanceof McpSchema.InitializeResult) {
+                // A client may send requests once it has this response, but the SDK holds them until it is notified.
+                return Objects.requireNonNull(session.get())
+                        .handle(new McpSchema.JSONRPCNotification(McpSchema.JSONRPC_VERSION,
+                                McpSchema.METHOD_NOTIFICATION_INITIALIZED, Map.of()))
+                        .then(Mono.defer(() -> target.sendMessage(message)));
+            }
             return target.sendMessage(message);
         }
 

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.roster.cli.command.CommandRunner;
 import dev.roster.cli.command.Terminal;
+import dev.roster.cli.connection.NamespaceApi;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -51,7 +52,9 @@ record ToolRunner(Function<Terminal, Map<String, Supplier<Object>>> commands, Li
     private Output run(List<String> line, String input) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(printed, true, UTF_8);
-        Terminal terminal = new Terminal(new ByteArrayInputStream(input.getBytes(UTF_8)), out, out, outer.variables(),
+        Map<String, String> variables = new HashMap<>(outer.variables());
+        variables.put(NamespaceApi.HIDE_SECRETS, "true");
+        Terminal terminal = new Terminal(new ByteArrayInputStream(input.getBytes(UTF_8)), out, out, variables,
                 false, outer.time());
         Map<String, Supplier<Object>> all = new HashMap<>(commands.apply(terminal));
         all.put(DraftCommand.NAME, DraftCommand::new);

@@ -37,10 +37,12 @@ public final class ChangeSets {
                 ChangeSet.class);
         try {
             for (ConfigChangeRequest one : changes) {
-                set = api.ask(api.put("/change-sets/{id}/drafts/{item}", set.id(), Objects.requireNonNull(one.name()))
-                        .replacing(set.number())
-                        .body(new DraftRequest(one.action(), one.expectedVersion(), one.format(), one.content(),
-                                one.toVersion(), one.comment())),
+                set = api.ask(
+                        api.withText(api.put("/change-sets/{id}/drafts/{item}", set.id(),
+                                Objects.requireNonNull(one.name())))
+                                .replacing(set.number())
+                                .body(new DraftRequest(one.action(), one.expectedVersion(), one.format(), one.content(),
+                                        one.toVersion(), one.comment())),
                         ChangeSet.class);
             }
         } catch (RosterRejectedException e) {

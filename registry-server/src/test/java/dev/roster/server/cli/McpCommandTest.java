@@ -27,6 +27,7 @@ class McpCommandTest extends CommandTest {
     private static final Path CLIENT = Path.of("../system-tests/mcp");
 
     private @Nullable Process client;
+    private int requestId = 1;
 
     @AfterEach
     void stop() {
@@ -114,5 +115,50 @@ class McpCommandTest extends CommandTest {
         String line = client.inputReader(UTF_8).readLine();
         assertThat(line).as(Files.readString(folder.resolve("errors"))).isNotNull();
         return JsonMapper.shared().readTree(line);
+    }
+
+    @Test
+    @Timeout(120)
+    void noToolConfirmsAGuessedSecret() throws Exception {
+        User editor = user("ada", "editor", true);
+        editor.publish("orders", "properties", "password={secret}hunter2-old\n");
+        become(editor);
+        initialize();
+        send("{'jsonrpc': '2.0', 'method': 'notifications/initialized'}");
+
+        for (String text : List.of("other=GUESS", "# GUESS", "password=GUESS")) {
+            String check = "{'item': 'orders', 'content': '" + text + "\\n'}";
+            assertThat(callDirectly("config_check", check.replace("GUESS", "hunter2-old"))).contains("1 checked")
+                    .isEqualTo(callDirectly("config_check", check.replace("GUESS", "hunter2-bad")));
+        }
+        String draft = callDirectly("config_draft", "{'item': 'orders', 'set': ['a=hunter2-old'], 'title': 'x'}");
+        assertThat(draft).startsWith("Saved as a draft in change set 1.");
+        assertThat(callDirectly("change_show", "{'id': 1}")).contains("+a=hunter2-old");
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void respondsToAClientThatDoesNotConfirmTheInitialization() throws Exception {
+        admin().publish("orders", "yaml", "a: 1");
+        initialize();
+
+        assertThat(callDirectly("config_list", "{}")).contains("orders");
+    }
+
+    private void initialize() throws IOException {
+        client = CommandProcess.of(variables, "mcp").redirectError(folder.resolve("errors").toFile()).start();
+        send("{'jsonrpc': '2.0', 'id': 1, 'method': 'initialize', 'params': {'protocolVersion': '2025-06-18',"
+                + " 'capabilities': {}, 'clientInfo': {'name': 'test', 'version': '1'}}}");
+        assertThat(next().at("/result/serverInfo/name").asString()).isEqualTo("roster");
+    }
+
+    private String callDirectly(String tool, String arguments) throws IOException {
+        send("{'jsonrpc': '2.0', 'id': %d, 'method': 'tools/call', 'params': {'name': '%s', 'arguments': %s}}"
+                .formatted(++requestId, tool, arguments));
+        return next().at("/result/content/0/text").asString();
+    }
+
+    private void send(String message) throws IOException {
+        client.outputWriter(UTF_8).append(message.replace('\'', '"')).append('\n').flush();
     }
 }
