@@ -19,14 +19,18 @@ import tools.jackson.core.JacksonException;
 /**
  * The file in which {@code login} keeps servers and tokens by name.
  *
- * @param format {@value #FORMAT}
+ * @param format {@value #FORMAT}; format 1 has no users
  * @param current the name of the one that commands use, null for none
  */
 record Contexts(int format, @Nullable String current, SortedMap<String, Context> contexts) {
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2;
 
-    /** @param issued whether {@code login} created the token, which {@code logout} then revokes */
-    record Context(List<String> urls, String token, boolean issued, @Nullable String caFile, String namespace) {
+    /**
+     * @param issued whether {@code login} created the token, which {@code logout} then revokes
+     * @param user who signed in with a password; null after a token
+     */
+    record Context(List<String> urls, String token, boolean issued, @Nullable String caFile, String namespace,
+            @Nullable String user) {
         Context {
             urls = List.copyOf(urls);
             Objects.requireNonNull(token);
@@ -53,7 +57,7 @@ record Contexts(int format, @Nullable String current, SortedMap<String, Context>
         }
         try {
             Contexts found = Json.MAPPER.readValue(Files.readAllBytes(file), Contexts.class);
-            if (found != null && found.format == FORMAT) {
+            if (found != null && found.format >= 1 && found.format <= FORMAT) {
                 return found;
             }
         } catch (IOException | JacksonException e) {

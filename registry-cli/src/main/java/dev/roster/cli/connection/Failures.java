@@ -11,18 +11,26 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
+import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
 
 /** Turns failed requests into sentences. */
 public final class Failures {
+    /** The code {@code follows-git} also stands for edits that are never possible. */
+    private static final Pattern NEWER_COMMIT = Pattern
+            .compile("commit \\w+ is not published|has changes that are held back");
+
     private Failures() {}
 
-    /** Describes a failure of a request to some servers. */
-    static Refused of(RosterException e, String servers) {
+    /**
+     * Describes a failure of a request to some servers.
+     *
+     * @param fromLogin whether {@code login} has created the request's token
+     */
+    static Refused of(RosterException e, String servers, boolean fromLogin) {
         if (e instanceof RosterRejectedException rejected) {
-            boolean conflict = rejected.problem().status() == 412 || rejected.problem().status() == 428;
-            return new Refused(conflict ? ExitCode.CONFLICT : ExitCode.FAILED, describe(rejected.problem()),
-                    rejected.problem());
+            return new Refused(isConflict(rejected.problem()) ? ExitCode.CONFLICT : ExitCode.FAILED,
+                    describe(rejected.problem(), fromLogin), rejected.problem());
         }
         Throwable cause = e.getCause();
         if (cause instanceof SSLHandshakeException) {
@@ -45,6 +53,25 @@ public final class Failures {
         return new Refused(sentence("The request failed: " + e.getMessage()) + unknown);
     }
 
+    private static boolean isConflict(Problem problem) {
+        return problem.status() == 412 || problem.status() == 428 || "gray-release-running".equals(problem.code())
+                || ("follows-git".equals(problem.code()) && NEWER_COMMIT.matcher(problem.detail()).find());
+    }
+
+    static String describe(Problem problem, boolean fromLogin) {
+        return describe(problem) + switch (String.valueOf(problem.code())) {
+            case "unauthenticated" -> fromLogin ? " Sign in again with 'roster login'." : " Check the credentials.";
+            case "forbidden" -> fromLogin ? loginHint(problem) : "";
+            default -> "";
+        };
+    }
+
+    private static String loginHint(Problem denial) {
+        return denial.detail().contains("secrets")
+                ? " A token from 'login' reads secrets only after 'login --secrets --namespace=…'."
+                : " If that was granted after your 'roster login', sign in again.";
+    }
+
     /** Describes a server's problem, with the violations that its detail does not name. */
     public static String describe(Problem problem) {
         StringBuilder text = new StringBuilder(sentence(detail(problem)));
@@ -57,15 +84,9 @@ public final class Failures {
                         .append(one.line() == null ? "" : ":" + one.line())
                         .append(one.value() != null && showsValue(one) ? ": " + one.value() : "").append(": expected ")
                         .append(one.expected()));
-        return text + switch (String.valueOf(problem.code())) {
-            case "unauthenticated" -> " Check the credentials, or sign in again with 'roster login'.";
-            case "forbidden" -> problem.detail().contains("secrets")
-                    ? " A token from 'login' reads secrets only after 'login --secrets --namespace=…'."
-                    : " If that was granted after your 'roster login', sign in again.";
-            case "unexpected-answer" ->
-                " This answer is not from Roster's API: check --url, and whether it begins with https.";
-            default -> "";
-        };
+        return text + ("unexpected-answer".equals(problem.code())
+                ? " This answer is not from Roster's API: check --url, and whether it begins with https."
+                : "");
     }
 
     /** Returns the detail without the name of a YAML alias, which may be a password that begins with an asterisk. */

@@ -42,6 +42,7 @@ public final class LoginCommand extends NamespaceOptions implements Callable<Str
             throw new Refused("The context " + name + " is for " + known.urls()
                     + ". Name the context to create or replace: 'roster login NAME …'.");
         }
+        server.assumeLastUser();
         Credentials credentials = server.hasCredentials() ? server.credentials() : prompt();
         try {
             ApiOperations api = server.connect(credentials).api();
@@ -49,25 +50,25 @@ public final class LoginCommand extends NamespaceOptions implements Callable<Str
             String signedIn = "Signed in as " + user + ". The current context is " + name + ", with namespace "
                     + namespace() + ".";
             if (credentials instanceof Credentials.Token token && ttl == null && !secrets) {
-                save(name, token.secret(), false);
+                save(name, token.secret(), false, null);
                 return signedIn;
             }
             IssuedToken issued = api.ask(ApiCall.post("/tokens").body(
                     new TokenRequest("Command line", null, ttl, null, secrets ? List.of(namespace()) : null, null)),
                     IssuedToken.class);
-            save(name, issued.secret(), true);
+            save(name, issued.secret(), true, credentials instanceof Credentials.Token ? null : user);
             return signedIn + " Its token expires at " + Table.cell(issued.token().expiresAt()) + ".";
         } catch (RosterException e) {
             throw server.failure(e);
         }
     }
 
-    private void save(String name, String token, boolean issued) throws IOException, Refused {
+    private void save(String name, String token, boolean issued, @Nullable String user) throws IOException, Refused {
         String caFile = server.caFile();
         Contexts.read(server.terminal())
                 .with(name,
                         new Contexts.Context(server.urls(), token, issued,
-                                caFile == null ? null : Path.of(caFile).toAbsolutePath().toString(), namespace()))
+                                caFile == null ? null : Path.of(caFile).toAbsolutePath().toString(), namespace(), user))
                 .write(server.terminal());
     }
 
@@ -79,7 +80,7 @@ public final class LoginCommand extends NamespaceOptions implements Callable<Str
                     "There is no terminal to ask for a password. Give --password-file=… or --token-file=…; - is standard input.");
         }
         String user = server.user() == null ? console.readLine("User: ") : server.user();
-        char[] password = console.readPassword("Password: ");
+        char[] password = console.readPassword("Password for %s: ", user);
         if (user == null || user.isBlank() || user.contains(":") || password == null || password.length == 0) {
             throw new Refused("Give a user name without a colon, and a password.");
         }

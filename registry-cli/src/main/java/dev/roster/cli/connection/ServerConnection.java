@@ -74,6 +74,7 @@ public final class ServerConnection {
     private @Nullable Contexts saved;
     private Optional<Contexts.Context> selected = Optional.empty();
     private boolean resolved;
+    private volatile boolean fromLogin;
     private volatile @Nullable RosterClient client;
 
     /** In a mixin of a mixin, picocli injects the outer mixin and not the command. */
@@ -253,7 +254,7 @@ public final class ServerConnection {
 
     /** Describes a failure of a request. */
     public Refused failure(RosterException e) throws Refused {
-        return Failures.of(e, addresses());
+        return Failures.of(e, addresses(), fromLogin);
     }
 
     /** Returns the JSON at a path. */
@@ -325,7 +326,7 @@ public final class ServerConnection {
 
     private Refused rejected(Problem problem) throws Refused {
         return new Refused(ExitCode.FAILED, addresses() + " answered " + problem.status() + ": " + problem.code() + ": "
-                + Failures.describe(problem), problem);
+                + Failures.describe(problem, fromLogin), problem);
     }
 
     /** Returns a new HTTP client that trusts the CA file. */
@@ -342,6 +343,13 @@ public final class ServerConnection {
         return passwordFile != null || setting(tokenFile, "TOKEN").isPresent();
     }
 
+    /** Makes the user of the selected context the default. */
+    synchronized void assumeLastUser() {
+        if (user == null && (passwordFile != null || !hasCredentials())) {
+            user = selected.map(Contexts.Context::user).orElse(null);
+        }
+    }
+
     @Nullable
     String user() {
         return user;
@@ -355,6 +363,7 @@ public final class ServerConnection {
             String token = passwordFile != null || user != null
                     ? null
                     : setting(null, "TOKEN").orElse(context().map(Contexts.Context::token).orElse(null));
+            fromLogin = context().filter(one -> one.issued() && one.token().equals(token)).isPresent();
             // The launchers name the file of the member on this machine.
             return token != null
                     ? Credentials.token(token.strip())

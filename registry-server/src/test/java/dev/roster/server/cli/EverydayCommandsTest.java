@@ -145,4 +145,43 @@ class EverydayCommandsTest extends CommandTest {
         assertThat(roster(1, "key put a -")).contains("empty");
         assertThat(roster(0, "key get a")).isEqualTo("b");
     }
+
+    @Test
+    void loginRemembersTheUser() {
+        String eve = user("eve", "editor", false).name;
+        variables.remove("ROSTER_CLI_TOKEN");
+        input = "correct horse battery".getBytes(StandardCharsets.UTF_8);
+        roster(0, "login prod --password-file=- --user=" + eve);
+
+        assertThat(roster(0, "login --password-file=-")).contains("Signed in as " + eve);
+    }
+
+    @Test
+    void readsTheSecondFormatOfContexts() throws Exception {
+        String eve = user("eve", "editor", false).name;
+        Files.createDirectory(folder.resolve("home"));
+        write("home/contexts.json",
+                "{'format':2,'contexts':{'a':{'urls':['%s'],'token':'x','issued':true,'namespace':'n','user':'%s'}}}"
+                        .formatted(variables.get("ROSTER_CLI_URL"), eve).replace('\'', '"'));
+        variables.keySet().retainAll(Set.of("ROSTER_CLI_HOME"));
+        input = "correct horse battery".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(roster(0, "login a --password-file=-")).contains("Signed in as " + eve);
+    }
+
+    @Test
+    void onlyATokenFromLoginGetsTheHintToSignInAgain() {
+        admin().publish("orders", "yaml", "a: '{secret}hunter22'");
+        User reader = user("rita", "reader", false);
+        become(reader);
+        assertThat(roster(1, "config set orders b=1") + roster(1, "config get orders --secrets=plain"))
+                .doesNotContain("login");
+        reader.call("DELETE", "/api/v1/tokens/current", "");
+        assertThat(roster(1, "config list")).contains("Check the credentials").doesNotContain("login");
+
+        variables.remove("ROSTER_CLI_TOKEN");
+        input = "correct horse battery".getBytes(StandardCharsets.UTF_8);
+        roster(0, "login --password-file=- --user=" + reader.name);
+        assertThat(roster(1, "config set orders b=1")).contains("sign in again");
+    }
 }
