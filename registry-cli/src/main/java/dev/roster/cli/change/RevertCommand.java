@@ -1,5 +1,8 @@
 package dev.roster.cli.change;
 
+import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.ConfigVersion;
+import dev.roster.api.config.PublishedDraft;
 import dev.roster.api.config.UndoNote;
 import dev.roster.api.config.UndoRequest;
 import dev.roster.api.config.UndoResolution;
@@ -17,8 +20,10 @@ import dev.roster.cli.publish.TextDiff;
 import dev.roster.cli.publish.WaitOptions;
 import dev.roster.client.ApiCall;
 import java.io.PrintStream;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -76,9 +81,7 @@ final class RevertCommand extends ApiCommand {
                     "Nothing was undone. Choose --conflicts=keep or --conflicts=overwrite.");
         }
         if (planned.changes().isEmpty()) {
-            throw new Refused("There is nothing to undo." + (planned.kept().isEmpty()
-                    ? ""
-                    : " To undo what is kept, add --restore-secrets or --enable-flags."));
+            return waiting.report(api, undoneEarlier(api, planned));
         }
         UndoResult done = undo(api, planned.revision());
         List<Published.Version> versions = done.changes().stream()
@@ -89,13 +92,52 @@ final class RevertCommand extends ApiCommand {
                 done.review() ? new Published(List.of(), done.changeSet()) : new Published(versions, null));
     }
 
-    /** @param revision that of the preview; null for the preview itself */
-    private UndoResult undo(NamespaceApi api, @Nullable Long revision) throws Refused {
+    /** Returns the current versions if nothing of the change is left, or this command has undone all that it can. */
+    private Published undoneEarlier(NamespaceApi api, UndoResult planned) throws Refused {
+        Matcher named = named();
+        long number = Long.parseLong(named.group(2));
+        String item = named.group(1);
+        List<PublishedDraft> changed = item == null
+                ? api.ask(api.get("/change-sets/{id}", number), ChangeSet.class).published()
+                : List.of(new PublishedDraft(item, number));
+        // The server's comment for an undo that has none.
+        String comment = Objects.requireNonNullElse(publishing.comment(),
+                item == null ? "Revert change set " + number : "Undo version " + number + " of " + item);
+        boolean undone = planned.kept().isEmpty() && planned.conflicts().isEmpty();
+        Map<String, Published.Version> versions = new LinkedHashMap<>();
+        for (PublishedDraft one : changed) {
+            List<ConfigVersion> history = api
+                    .list(api.get("/configs/{item}/versions", one.name()), ConfigVersion.class, NamespaceApi.PAGE)
+                    .stream().filter(version -> version.action() != ConfigVersion.Action.STAGED).toList();
+            undone |= history.stream()
+                    .anyMatch(later -> later.version() > one.version() && comment.equals(later.comment()));
+            history.stream().findFirst()
+                    .ifPresent(last -> versions.put(one.name(), new Published.Version(one.name(), last.version(),
+                            last.action() == ConfigVersion.Action.DELETED
+                                    ? Published.Status.DELETED
+                                    : Published.Status.UNCHANGED)));
+        }
+        if (!undone) {
+            throw new Refused("There is nothing to undo." + (planned.kept().isEmpty()
+                    ? ""
+                    : " To undo what is kept, add --restore-secrets or --enable-flags."));
+        }
+        api.terminal().err().println("roster: Nothing is left to undo.");
+        return new Published(List.copyOf(versions.values()), null);
+    }
+
+    private Matcher named() throws Refused {
         Matcher named = CHANGE.matcher(change);
         if (!named.matches()) {
             throw new Refused(ExitCode.USAGE,
                     "'" + change + "' is neither a change set such as 12, nor a version such as orders@7.");
         }
+        return named;
+    }
+
+    /** @param revision that of the preview; null for the preview itself */
+    private UndoResult undo(NamespaceApi api, @Nullable Long revision) throws Refused {
+        Matcher named = named();
         Long number = Long.valueOf(named.group(2));
         String item = named.group(1);
         ApiCall call = api.post("/config-undos");

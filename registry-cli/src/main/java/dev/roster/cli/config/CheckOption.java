@@ -10,6 +10,10 @@ public final class CheckOption {
     @Option(names = "--no-check", description = "Publish even what running clients are expected to reject.")
     private boolean skip;
 
+    public boolean isSkipped() {
+        return skip;
+    }
+
     /** Prints the remarks on documents, and refuses them if there is an error. */
     public void requireNoError(NamespaceApi api, List<Document> documents) throws Refused {
         List<Diagnostic> all = skip

@@ -4,6 +4,7 @@ import dev.roster.api.config.ConfigChangeRequest;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
+import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.ItemProperties;
 import dev.roster.api.config.PropertyEditRequest;
 import dev.roster.api.config.PropertyEditsRequest;
@@ -18,6 +19,7 @@ import dev.roster.cli.publish.PublishOptions;
 import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.WaitOptions;
 import dev.roster.client.RosterException;
+import dev.roster.client.flags.FlagSet;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -163,7 +165,10 @@ final class EditCommands {
         @Override
         protected Result run(NamespaceApi api) throws IOException, InterruptedException, Refused {
             ConfigItem current = api.ask(api.item(item), ConfigItem.class);
-            Path file = Files.createTempFile("roster-" + item + "-", DocumentOptions.extension(current.format()));
+            Path temporary = Path.of(api.terminal().variable("TMPDIR").filter(one -> Files.isDirectory(Path.of(one)))
+                    .orElse(System.getProperty("java.io.tmpdir")));
+            Path file = Files.createTempFile(temporary, "roster-" + item + "-",
+                    DocumentOptions.extension(current.format()));
             Files.writeString(file, current.content());
             Published published;
             try {
@@ -222,12 +227,18 @@ final class EditCommands {
                     .filter(one -> one.action() != ConfigVersion.Action.STAGED).toList();
             ConfigVersion current = versions.get(0);
             if (current.action() == ConfigVersion.Action.DELETED && to == null) {
+                versions.stream().skip(1).findFirst().ifPresent(last -> noteFlags(api, current, last.version()));
                 return waiting.report(api,
                         publishing.publish(api,
                                 List.of(new ConfigChangeRequest(item, ConfigChangeRequest.Action.UNDELETE,
                                         current.version(), null, null, null, publishing.comment()))));
             }
             long target = to == null ? previous(api, versions) : to;
+            Optional<Published.Version> present = present(api, current, target);
+            if (present.isPresent()) {
+                return waiting.report(api, Published.of(present.get()));
+            }
+            noteFlags(api, current, target);
             Published published = publishing
                     .publish(api,
                             () -> Published
@@ -242,6 +253,39 @@ final class EditCommands {
                             () -> List.of(new ConfigChangeRequest(item, ConfigChangeRequest.Action.ROLL_BACK,
                                     current.version(), null, null, target, publishing.comment())));
             return waiting.report(api, published);
+        }
+
+        /** Returns the version that restores the target already, as when a pipeline is run again. */
+        private Optional<Published.Version> present(NamespaceApi api, ConfigVersion current, long target) {
+            if (current.action() == ConfigVersion.Action.DELETED) {
+                return Optional.empty();
+            }
+            Optional<ConfigItem> wanted = api.findVersion(item, target, "cipher");
+            Optional<GrayRelease> running = api.runningRelease(item);
+            if (running.isPresent()) {
+                ConfigItem staged = api.version(item, running.get().version());
+                return wanted.filter(one -> one.content().equals(staged.content()))
+                        .map(one -> new Published.Version(item, staged.version(), Published.Status.STAGED));
+            }
+            boolean restored = Long.valueOf(target).equals(current.restoredVersion()) || wanted
+                    .filter(one -> one.format() == current.format() && one.contentHash().equals(current.contentHash()))
+                    .isPresent();
+            return restored
+                    ? Optional.of(new Published.Version(item, current.version(), Published.Status.UNCHANGED))
+                    : Optional.empty();
+        }
+
+        /** Unlike an undo, a rollback also takes back a kill switch. */
+        private void noteFlags(NamespaceApi api, ConfigVersion current, long target) {
+            if (item.startsWith(FlagSet.ITEM_PREFIX)) {
+                String before = current.action() == ConfigVersion.Action.DELETED
+                        ? null
+                        : api.version(item, current.version()).content();
+                api.findVersion(item, target, "cipher").stream()
+                        .flatMap(wanted -> FlagChanges.describe(before, wanted.content()).stream())
+                        .forEach(one -> api.terminal().err()
+                                .println(Diagnostic.of(item, Diagnostic.Severity.NOTE, one)));
+            }
         }
 
         /** Refuses to guess if the last change has been taken back already: the version before it may be the bad one. */

@@ -9,6 +9,7 @@ import dev.roster.client.RosterUnavailableException;
 import dev.roster.routing.RoutingRules;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -60,11 +61,20 @@ public final class WaitOptions {
 
     /** Reports a publication of an earlier run, which may have been undone since. */
     public Result reportEarlier(NamespaceApi api, Published published) throws InterruptedException {
-        List<Delivery> failed = published.versions().stream()
-                .map(one -> Delivery.observe(api, one.item(), one.version(), 0))
-                .filter(one -> one.state() == Delivery.State.FAILED).toList();
+        List<Published.Version> versions = new ArrayList<>();
+        List<Delivery> failed = new ArrayList<>();
+        for (Published.Version one : published.versions()) {
+            Delivery delivery = Delivery.observe(api, one.item(), one.version(), 0);
+            // A gray release that has been promoted since has another version.
+            versions.add(delivery.version() == one.version()
+                    ? one
+                    : new Published.Version(one.item(), delivery.version(), Published.Status.PUBLISHED));
+            if (delivery.state() == Delivery.State.FAILED) {
+                failed.add(delivery);
+            }
+        }
         return failed.isEmpty()
-                ? report(api, published)
+                ? report(api, new Published(versions, null))
                 : Result.of(new Report(published.versions(), null, null, failed),
                         failed.stream().flatMap(Delivery::lines).collect(Collectors.joining("\n")))
                         .with(ExitCode.NOT_APPLIED);

@@ -1,10 +1,12 @@
 package dev.roster.cli.rollout;
 
+import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.config.GrayReleaseRequest;
 import dev.roster.api.config.GrayStep;
+import dev.roster.api.config.PublishedDraft;
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Refused;
@@ -23,6 +25,7 @@ import dev.roster.routing.KnownVersions;
 import dev.roster.routing.RoutingRules;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -80,13 +83,23 @@ final class StartCommand extends ApiCommand {
             return startCanary(api, version);
         }
         if (changeSet != null) {
-            return waiting.report(api,
-                    startGray(api, target, api.ask(api.item(target), ConfigItem.class).version(), null, null));
+            return startChangeSet(api, changeSet);
         }
         Document document = documents.read(api, target);
-        if (document.current() == null || document.isUnchanged() || document.text().isBlank()) {
+        if (document.current() == null || document.text().isBlank()) {
             throw new Refused("A gray release needs a new text for an existing item. " + target
-                    + " is empty or unchanged, or " + document.item() + " does not exist.");
+                    + " is empty, or " + document.item() + " does not exist.");
+        }
+        Optional<Published.Version> present = document.present(api);
+        if (present.isPresent()) {
+            Published earlier = Published.of(present.get());
+            document.remember(api, earlier);
+            return waiting.report(api, earlier);
+        }
+        Optional<GrayRelease> failed = check.isSkipped() ? Optional.empty() : failedRelease(api, document);
+        if (failed.isPresent()) {
+            api.terminal().err().println("roster: This text had a gray release already. --no-check starts another.");
+            return waiting.reportEarlier(api, staged(document.item(), failed.get().version()));
         }
         base.check(api, document);
         check.requireNoError(api, List.of(document));
@@ -102,6 +115,33 @@ final class StartCommand extends ApiCommand {
         return waiting.report(api, published);
     }
 
+    /** A job that is run again must not restart what was stopped. */
+    private static Optional<GrayRelease> failedRelease(NamespaceApi api, Document document) {
+        return api.client().api().list(api.get("/configs/{item}/gray-releases", document.item()), GrayRelease.class)
+                .items().stream().max(Comparator.comparingLong(GrayRelease::version))
+                .filter(one -> one.status() == GrayRelease.Status.ABORTED
+                        || one.status() == GrayRelease.Status.ROLLED_BACK)
+                .filter(one -> api.findVersion(document.item(), one.version(), "cipher")
+                        .filter(staged -> staged.content().equals(document.text())).isPresent());
+    }
+
+    private Result startChangeSet(NamespaceApi api, long id) throws InterruptedException {
+        ChangeSet set = api.ask(api.get("/change-sets/{id}", id), ChangeSet.class);
+        PublishedDraft earlier = set.published().stream().filter(one -> one.name().equals(target))
+                .max(Comparator.comparingLong(PublishedDraft::version)).orElse(null);
+        if (earlier == null || (set.status() != ChangeSet.Status.PUBLISHED
+                && set.drafts().stream().anyMatch(one -> one.name().equals(target)))) {
+            return waiting.report(api,
+                    startGray(api, target, api.ask(api.item(target), ConfigItem.class).version(), null, null));
+        }
+        api.terminal().err().println("roster: The draft of change set " + id + " was released earlier.");
+        return waiting.reportEarlier(api, Published.of(Published.Version.find(api, target, earlier.version())));
+    }
+
+    private static Published staged(String item, long version) {
+        return Published.of(new Published.Version(item, version, Published.Status.STAGED));
+    }
+
     private Published startGray(NamespaceApi api, String item, long current, @Nullable ConfigFormat format,
             @Nullable String text) {
         List<GrayStep> plan = Objects.requireNonNullElse(steps, List.of(5, 25, 50)).stream()
@@ -112,7 +152,7 @@ final class StartCommand extends ApiCommand {
                 GrayRelease.class);
         Optional.ofNullable(release.warnings()).stream().flatMap(List::stream)
                 .forEach(one -> api.terminal().err().println("warning: " + one.message()));
-        return Published.of(new Published.Version(item, release.version(), Published.Status.STAGED));
+        return staged(item, release.version());
     }
 
     private Result startCanary(NamespaceApi api, String candidate) throws InterruptedException, Refused {
@@ -123,7 +163,7 @@ final class StartCommand extends ApiCommand {
                     .println("warning: There is no service " + target + " in namespace " + api.namespace() + " yet.");
         } else if (KnownVersions.of(service).rejected()
                 .contains(candidate)) {
-            throw new Refused("Version " + candidate + " of " + target
+            throw new Refused(ExitCode.NOT_APPLIED, "Version " + candidate + " of " + target
                     + " was rolled back. Deploy another version, or restart its canary in the console.");
         }
         String item = RoutingRules.itemName(target);
