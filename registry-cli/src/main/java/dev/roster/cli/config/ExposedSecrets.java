@@ -36,18 +36,18 @@ final class ExposedSecrets {
         if (removed.isEmpty()) {
             return List.of();
         }
-        boolean declared = document.text().contains("{not-secret}");
         return comparison.differences().stream()
                 .filter(one -> one.from() == null && one.to() != null && isPlain(one.to().value()))
                 .map(one -> Diagnostic.of(document.file(),
-                        removed.contains(lastPart(one.name())) && !declared ? Severity.ERROR : Severity.WARNING,
+                        removed.contains(lastPart(one.name())) ? Severity.ERROR : Severity.WARNING,
                         "This removes a secret and adds " + one.name()
                                 + " as plain text. If you have renamed it, write {secret} or {not-secret} before the value."))
                 .toList();
     }
 
     private static boolean isPlain(String value) {
-        return !value.isEmpty() && !value.startsWith("${") && !value.contains(TextDiff.MASK);
+        return !value.isEmpty() && !value.startsWith("${") && !value.startsWith("{not-secret}")
+                && !value.contains(TextDiff.MASK);
     }
 
     private static String lastPart(String name) {

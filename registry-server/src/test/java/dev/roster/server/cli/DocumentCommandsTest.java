@@ -255,4 +255,41 @@ class DocumentCommandsTest extends CommandTest {
         assertThat(roster(0, "config publish ./roster.flags.db.yaml --force"))
                 .contains("This enables the disabled flag fast.");
     }
+
+    @Test
+    void aNotSecretMarkerCoversOnlyItsOwnProperty() throws Exception {
+        admin().publish("db", "yaml", "db:\n  password: '{secret}hunter22'");
+        become(user("eve", "editor", false));
+
+        write("db.yaml", "other: '{not-secret}x'\npassword: hunter22");
+        assertThat(roster(1, "config check ./db.yaml")).contains("error: This removes a secret and adds password");
+        write("db.yaml", "password: '{not-secret}hunter22'");
+        assertThat(roster(0, "config check ./db.yaml")).doesNotContain("as plain text");
+    }
+
+    @Test
+    void aFileWithTheSameSecretsInPlainTextIsUnchanged() throws Exception {
+        become(user("eve", "editor", true));
+        write("db.yaml", "a: 1\nkey: '{secret}hunter22'\n");
+        roster(0, "config publish ./db.yaml");
+        assertThat(roster(0, "config publish ./db.yaml")).contains("version 1: unchanged");
+        roster(0, "config get db --file=./plain.yaml --secrets=plain");
+        roster(0, "config diff ./plain.yaml --exit-code");
+
+        for (String text : List.of("a: 1\nkey: '{secret}hunter33'\n", "a: '{secret}1'\nkey: '{secret}hunter22'\n")) {
+            write("db.yaml", text);
+            roster(3, "config diff ./db.yaml --exit-code");
+        }
+        become(user("rita", "editor", false));
+        roster(3, "config diff ./plain.yaml --exit-code");
+    }
+
+    @Test
+    void editKeepsItsFileInTmpdir() throws Exception {
+        admin().publish("orders", "yaml", "a: 1");
+        variables.put("TMPDIR", Files.createDirectory(folder.resolve("private")).toString());
+        variables.put("EDITOR", "false");
+
+        assertThat(roster(1, "config edit orders")).contains("kept in private/roster-orders-");
+    }
 }
