@@ -213,4 +213,19 @@ class PublishAndWaitTest extends CommandTest {
         assertThat(roster(0, promote)).contains("Created change set 1 ");
         assertThat(roster(0, promote)).contains("Found change set 1 ");
     }
+
+    @Test
+    void aNarrowGrantIsEnoughToSeeAndApproveAChangeSet() throws Exception {
+        requireReview();
+        write("billing.yaml", "a: 1");
+        roster(4, "config publish ./orders.yaml");
+        roster(4, "config publish ./orders.yaml ./billing.yaml");
+        User rita = user("rita", "none", false, "{'role': 'editor', 'kind': 'items', 'name': 'orders'}");
+        become(rita);
+
+        roster(0, "change show 1");
+        roster(0, "change approve 1");
+        assertThat(roster(1, "change show 2")).contains("reader");
+        roster(0, "change publish 1");
+    }
 }
