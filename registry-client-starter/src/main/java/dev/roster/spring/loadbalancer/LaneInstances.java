@@ -1,7 +1,6 @@
 package dev.roster.spring.loadbalancer;
 
 import dev.roster.routing.Lanes;
-import dev.roster.spring.discovery.InstanceMetadata;
 import dev.roster.spring.discovery.ServiceView;
 import dev.roster.spring.lane.Lane;
 import dev.roster.spring.lane.MarkedInstance;
@@ -56,8 +55,7 @@ final class LaneInstances extends DelegatingServiceInstanceListSupplier {
                 return baseline;
             }
             return Mono.fromFuture(view.instancesLater(companion), true)
-                    .map(all -> all.stream().filter(one -> lane.equals(InstanceMetadata.find(one, Lanes.METADATA))
-                            && InstanceWeights.declared(one) > 0).toList())
+                    .map(all -> InstanceChooser.inLane(all, lane))
                     .flatMapMany(found -> found.isEmpty() ? baseline : Flux.just(found))
                     .map(all -> all.stream().<ServiceInstance>map(one -> new MarkedInstance(one, lane)).toList());
         });

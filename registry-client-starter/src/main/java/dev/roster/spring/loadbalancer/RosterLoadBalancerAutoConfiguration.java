@@ -14,6 +14,7 @@ import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 
 /** Spring Cloud LoadBalancer with Roster: the eviction of its cache, and the choice by zone, tags and weight. */
 @AutoConfiguration(after = RosterDiscoveryAutoConfiguration.class, before = LoadBalancerAutoConfiguration.class)
@@ -30,10 +31,6 @@ public final class RosterLoadBalancerAutoConfiguration {
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnBooleanProperty(name = "roster.load-balancer.enabled", matchIfMissing = true)
     @LoadBalancerClients(defaultConfiguration = RosterLoadBalancerClientConfiguration.class)
-    static class Choice {
-        @Bean
-        RuleDeliveries rosterRuleDeliveries() {
-            return new RuleDeliveries();
-        }
-    }
+    @Import(InstanceChoiceConfiguration.class)
+    static class Choice {}
 }

@@ -12,7 +12,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 /**
  * Choice among the instances of a service.
  *
- * @param enabled Whether Spring Cloud LoadBalancer chooses by routing rules, lane, zone, tags and weight. Without effect on services for which
+ * @param enabled Whether Spring Cloud LoadBalancer and gRPC channels choose by routing rules, lane, zone, tags and weight. Without effect on services for which
  *     "spring.cloud.loadbalancer.configurations" asks for something else.
  * @param preferZone Whether to choose instances of the own zone as long as there are any. The own zone is
  *     "roster.discovery.zone", or "spring.cloud.loadbalancer.zone" if that is set.

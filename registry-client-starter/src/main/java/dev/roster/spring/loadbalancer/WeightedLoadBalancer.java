@@ -2,8 +2,6 @@ package dev.roster.spring.loadbalancer;
 
 import dev.roster.spring.lane.Lane;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.DoubleSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,18 +18,13 @@ import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.util.function.SingletonSupplier;
 import reactor.core.publisher.Mono;
 
-/**
- * Chooses among the instances of a service: in turn while all have the same weight, else at random in proportion to the weights.
- * Instances of weight 0 are chosen only if there are no others. Safe for use by several threads.
- */
+/** Spring Cloud LoadBalancer's way to the {@link WeightedChoice} among the instances of a service. Thread-safe. */
 final class WeightedLoadBalancer implements ReactorServiceInstanceLoadBalancer {
     private static final Logger LOG = LoggerFactory.getLogger(WeightedLoadBalancer.class);
 
     private final SingletonSupplier<ServiceInstanceListSupplier> instances;
     private final String service;
-    private final InstanceWeights weights;
-    private final DoubleSupplier random;
-    private final AtomicInteger turn = new AtomicInteger(ThreadLocalRandom.current().nextInt());
+    private final WeightedChoice choice;
 
     /**
      * Makes a load balancer.
@@ -42,8 +35,7 @@ final class WeightedLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             DoubleSupplier random) {
         this.instances = SingletonSupplier.of(() -> suppliers.getIfAvailable(NoopServiceInstanceListSupplier::new));
         this.service = service;
-        this.weights = weights;
-        this.random = random;
+        this.choice = new WeightedChoice(weights, random);
     }
 
     @Override
@@ -80,35 +72,6 @@ final class WeightedLoadBalancer implements ReactorServiceInstanceLoadBalancer {
             LOG.warn("There is no instance of {} to choose", service);
             return new EmptyResponse();
         }
-        if (all.size() == 1) {
-            return new DefaultResponse(all.get(0));
-        }
-        return new DefaultResponse(all.get(all instanceof InstancePool pool
-                ? index(pool.weights(weights), pool.size(), pool.turn())
-                : index(weights.of(all), all.size(), turn)));
-    }
-
-    private int index(double[] all, int size, AtomicInteger turn) {
-        double total = 0;
-        boolean equal = true;
-        for (double weight : all) {
-            total += weight;
-            equal &= weight == all[0];
-        }
-        if (equal) {
-            return (turn.incrementAndGet() & Integer.MAX_VALUE) % size;
-        }
-        double left = random.getAsDouble() * total;
-        int last = 0;
-        for (int i = 0; i < all.length; i++) {
-            if (all[i] > 0) {
-                last = i;
-                left -= all[i];
-                if (left < 0) {
-                    break;
-                }
-            }
-        }
-        return last;
+        return new DefaultResponse(choice.among(all));
     }
 }

@@ -2,7 +2,7 @@
  * Choosing among the instances of a service, in Spring Cloud LoadBalancer: by lane, tags, rules, zone, weight and age; and the eviction of its
  * cache when a service changes. Settings are {@code roster.load-balancer.*}.
  *
- * <p>Offers nothing to other packages.
+ * <p>Offers the same choice to gRPC channels, as {@link dev.roster.spring.loadbalancer.InstanceChooser}.
  *
  * <p>An operator's weight takes precedence over the metadata's, and that over the registration's. The caller's zone is
  * {@code roster.discovery.zone} or {@code spring.cloud.loadbalancer.zone}. LoadBalancer's cache stays in use for other

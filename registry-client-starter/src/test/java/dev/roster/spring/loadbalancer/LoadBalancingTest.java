@@ -64,9 +64,10 @@ class LoadBalancingTest {
     private static List<String> preferred(List<ServiceInstance> all, Set<String> tags, String zone) {
         ServiceRules none = new ServiceRules("stock", new RuleDeliveries());
         none.loaded().complete(true);
-        RoutedInstances preferred = new RoutedInstances(supplier(all), null, new PreferredInstances(tags, zone), none,
-                () -> KnownVersions.NONE, subset -> subset, true, "shop",
-                drawing());
+        RoutedInstances preferred = new RoutedInstances(supplier(all), null,
+                new InstanceRouter("stock", new PreferredInstances(tags, zone), none, () -> KnownVersions.NONE,
+                        subset -> subset, "shop", drawing()),
+                none, true);
         List<String> ids = ids(preferred.get());
         assertThat(ids(preferred.get(new DefaultRequest<>(new DefaultRequestContext())))).isEqualTo(ids);
         return ids;
