@@ -60,6 +60,7 @@ nav:
           - guides/canary.md
           - guides/canary-on-kubernetes.md
           - guides/lanes.md
+          - guides/grpc.md
           - guides/log-levels.md
       - Configuration:
           - guides/configuration.md

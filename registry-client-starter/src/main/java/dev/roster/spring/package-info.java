@@ -6,6 +6,7 @@
  * <li>{@link dev.roster.spring.client}: the connection
  * <li>{@link dev.roster.spring.discovery}: finding services
  * <li>{@link dev.roster.spring.loadbalancer}: choosing among the instances of a service
+ * <li>{@link dev.roster.spring.grpc}: gRPC channels to a service
  * <li>{@link dev.roster.spring.health}: what the application says of itself
  * <li>{@link dev.roster.spring.registration}: being found
  * <li>{@link dev.roster.spring.config}: being configured

@@ -11,7 +11,8 @@ enum Library {
             "spring-boot-(starter-)?(actuator|health|micrometer)|micrometer-(core|jakarta)"), GATEWAY(
                     "spring-cloud(-starter)?-gateway"), INTEGRATION("spring-integration"), SERVLET(
                             "tomcat|webmvc|servlet|websocket"), WEBFLUX(
-                                    "webflux|netty"), REACTOR("reactor|reactive-streams"), OPEN_FEATURE("^sdk-");
+                                    "webflux|netty"), REACTOR(
+                                            "reactor|reactive-streams"), OPEN_FEATURE("^sdk-"), GRPC("grpc");
 
     private final String jars;
 

@@ -153,6 +153,36 @@ final class CallRecorder implements LoadBalancerLifecycle<Object, Object, Servic
         }
     }
 
+    /**
+     * Starts to time an attempt that does not pass through Spring Cloud LoadBalancer.
+     *
+     * @param request identifies the attempt
+     * @param timed false counts only its status, as for a stream
+     */
+    void begin(Object request, CallTarget target, boolean timed) {
+        if (open.size() < MAX_OPEN) {
+            open.put(new Attempt(request), new OpenCall(target, nanoTime.getAsLong(), null, timed ? null : 0L));
+        }
+    }
+
+    /** Ends an attempt that {@link #begin} has started. One that is overdue counts only for ejection. */
+    void end(Object request, CallTarget target, int status) {
+        Attempt attempt = new Attempt(request);
+        OpenCall call = open.get(attempt);
+        if (call == null) {
+            outliers.record(target, status >= FAILED);
+        } else {
+            finish(attempt, call, status);
+        }
+    }
+
+    /** Ends an attempt that its caller has cancelled. */
+    void abandon(Object request) {
+        Attempt attempt = new Attempt(request);
+        cancel(attempt);
+        open.remove(attempt);
+    }
+
     void recordWithoutInstance(String service) {
         reporter.recordWithoutInstance(service);
     }

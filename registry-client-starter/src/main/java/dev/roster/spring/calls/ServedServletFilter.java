@@ -1,5 +1,6 @@
 package dev.roster.spring.calls;
 
+import dev.roster.spring.lane.GrpcServlet;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 import jakarta.servlet.DispatcherType;
@@ -25,7 +26,7 @@ final class ServedServletFilter implements Filter, Ordered {
     public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         ServedCounter.Open open = request.getDispatcherType() == DispatcherType.REQUEST
-                && request instanceof HttpServletRequest http
+                && request instanceof HttpServletRequest http && !GrpcServlet.serves(http)
                         ? counter.begin(http.getRequestURI(), http.getHeader("User-Agent"))
                         : null;
         if (open == null) {

@@ -21,6 +21,8 @@ public final class InstanceMetadata {
     public static final String TAGS = "tags";
     /** What the names of further ports begin with. */
     public static final String PORT_PREFIX = "port.";
+    /** Port of the gRPC server, under the name that the grpc-spring starters publish and look for. */
+    public static final String GRPC_PORT = "gRPC_port";
     /** Path below which the instance serves: the context path of a servlet application, the base path of WebFlux. */
     public static final String CONTEXT_PATH = "context-path";
 
@@ -47,6 +49,8 @@ public final class InstanceMetadata {
     public static final String JAVA = "java.version";
 
     private static final Pattern TAG = Pattern.compile("[^,\\s]{1,63}");
+    private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
+    private static final int GREATEST_PORT = 65_535;
 
     private InstanceMetadata() {}
 
@@ -83,6 +87,13 @@ public final class InstanceMetadata {
         } catch (NumberFormatException e) {
             return null;
         }
+    }
+
+    /** Returns the port in a value of metadata; null if it is missing, or no number from 1 to 65535. */
+    public static @Nullable Integer port(@Nullable String value) {
+        return value != null && PORT.matcher(value).matches() && Integer.parseInt(value) <= GREATEST_PORT
+                ? Integer.valueOf(value)
+                : null;
     }
 
     /** Returns the tags of an instance; empty if it has none. */

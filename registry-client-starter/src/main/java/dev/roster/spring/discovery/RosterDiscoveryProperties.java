@@ -19,11 +19,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     interfaces (see "spring.cloud.inetutils").
  * @param preferHostname Whether to register the host name found, rather than the IP address.
  * @param networkInterface Network interface whose address is registered, such as "eth1". Excludes host.
- * @param port Port under which others reach the application; by default that of its web server. An application without web
- *     server is registered only if this is set.
+ * @param port Port under which others reach the application; by default that of its web server, or else of its gRPC server.
+ *     An application with neither is registered only if this is set.
  * @param managementPort Port under which others reach Actuator, published in the metadata; by default that of the
  *     management server, if the application has one of its own.
- * @param ports Further ports by name, such as "grpc", published in the metadata.
+ * @param ports Further ports by name, published in the metadata. "grpc" defaults to the port of Spring gRPC's server.
  * @param secure Whether others reach the application by TLS; by default "server.ssl.enabled".
  * @param ttl Time after which the instance is gone when no heartbeat arrives; heartbeats are sent three times as often.
  * @param zone Failure domain of the instance.

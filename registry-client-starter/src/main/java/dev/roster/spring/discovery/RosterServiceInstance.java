@@ -49,6 +49,13 @@ public final class RosterServiceInstance implements ServiceInstance {
         return instance.weight();
     }
 
+    /** Returns the port for gRPC: the one named {@code grpc}, else that in the metadata, else the main port. */
+    public int grpcPort() {
+        Integer port = instance.ports().getOrDefault("grpc",
+                InstanceMetadata.port(metadata.get(InstanceMetadata.GRPC_PORT)));
+        return port == null ? instance.port() : port;
+    }
+
     /** Returns what routing rules select it by. */
     public InstanceLabels labels() {
         return InstanceLabels.of(instance);

@@ -142,6 +142,11 @@ public final class ServiceView implements AutoCloseable {
         return Optional.ofNullable(watched.get(service)).flatMap(Watched::current);
     }
 
+    /** Returns the known instances of a service that may be called. Never blocks. */
+    public List<ServiceInstance> callable(String service) {
+        return convert(known(service));
+    }
+
     /** Returns the ids of the known instances of a service that may be called. Never blocks. */
     public Set<String> callableIds(String service) {
         return known(service).stream()

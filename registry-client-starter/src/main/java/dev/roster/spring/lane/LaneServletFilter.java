@@ -47,6 +47,11 @@ final class LaneServletFilter extends OncePerRequestFilter implements Ordered {
     }
 
     @Override
+    protected boolean shouldNotFilter(HttpServletRequest request) {
+        return GrpcServlet.serves(request);
+    }
+
+    @Override
     protected boolean shouldNotFilterAsyncDispatch() {
         return false;
     }

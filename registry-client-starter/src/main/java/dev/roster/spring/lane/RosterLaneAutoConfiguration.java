@@ -3,6 +3,7 @@ package dev.roster.spring.lane;
 import dev.roster.client.RosterClient;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
 import dev.roster.spring.client.RosterSetupException;
+import io.grpc.ServerBuilder;
 import io.micrometer.context.ContextRegistry;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -23,6 +24,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.core.type.AnnotatedTypeMetadata;
+import org.springframework.grpc.server.ServerBuilderCustomizer;
 import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Hooks;
@@ -77,6 +79,16 @@ public final class RosterLaneAutoConfiguration {
         @Bean
         HttpHandlerDecoratorFactory rosterLaneHandlerDecorator(IncomingMarks marks) {
             return handler -> new LaneHttpHandler(marks, handler);
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass({ServerBuilder.class, ServerBuilderCustomizer.class})
+    static class Grpc {
+        /** The server's own interceptors run before those of a service, where tracers read baggage. */
+        @Bean
+        <T extends ServerBuilder<T>> ServerBuilderCustomizer<T> rosterLaneGrpcCustomizer(IncomingMarks marks) {
+            return builder -> builder.intercept(new GrpcMarks(marks));
         }
     }
 

@@ -25,7 +25,6 @@ import org.springframework.core.env.Environment;
 record InstanceHost(String name, String origin, boolean askedFor) {
 
     private static final String PREFIX = "roster.discovery.";
-    private static final String SERVER_ADDRESS = "server.address";
     private static final String CURE = "Set roster.discovery.host to a name or address under which callers reach the application.";
 
     // By their text: asking the name service could hold up the start.
@@ -33,8 +32,9 @@ record InstanceHost(String name, String origin, boolean askedFor) {
     private static final Pattern LOOPBACK = Pattern.compile("(?i)(.+\\.)?localhost|127(\\.\\d+){3}|\\[?[0:]+:0*1]?");
     private static final Pattern LINK_LOCAL = Pattern.compile("(?i)\\[?fe[89ab]\\p{XDigit}:.*");
 
-    /** Returns the host that is given, else that to which the web server is bound, else the one that Spring Cloud finds. */
-    static InstanceHost find(RosterDiscoveryProperties properties, Environment environment, InetUtils network) {
+    /** Returns the host that is given, else that to which the server is bound, else the one that Spring Cloud finds. */
+    static InstanceHost find(RosterDiscoveryProperties properties, Environment environment, InetUtils network,
+            MainServer server) {
         String given = properties.host();
         String interfaceName = properties.networkInterface();
         MutuallyExclusiveConfigurationPropertiesException.throwIfMultipleNonNullValuesIn(entries -> {
@@ -48,11 +48,12 @@ record InstanceHost(String name, String origin, boolean askedFor) {
             return new InstanceHost(nameOf(network.convertAddress(addressOf(interfaceName)), properties),
                     PREFIX + "network-interface", true);
         }
-        String bound = environment.getProperty(SERVER_ADDRESS, "").strip();
+        String property = server.addressProperty(environment);
+        String bound = server.hostOf(environment.getProperty(property, "").strip());
         return isWildcard(bound)
                 ? new InstanceHost(nameOf(network.findFirstNonLoopbackHostInfo(), properties),
                         "the network of this machine", false)
-                : new InstanceHost(bound, SERVER_ADDRESS, false);
+                : new InstanceHost(bound, property, false);
     }
 
     /**

@@ -25,8 +25,6 @@ record MetadataFields(@Nullable Double weight, List<String> tags, Map<String, In
     private static final int LONGEST_VERSION = 63;
     private static final Pattern COMMA = Pattern.compile(",");
     private static final Pattern PORT_NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9._-]{0,61}[A-Za-z0-9])?");
-    private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
-    private static final int GREATEST_PORT = 65_535;
 
     static MetadataFields of(Map<String, String> metadata) {
         Double weight = InstanceMetadata.weight(metadata);
@@ -48,11 +46,10 @@ record MetadataFields(@Nullable Double weight, List<String> tags, Map<String, In
     private static Map<String, Integer> ports(Map<String, String> metadata) {
         Map<String, Integer> ports = new TreeMap<>();
         new TreeMap<>(metadata).forEach((name, value) -> {
-            if (name.startsWith(InstanceMetadata.PORT_PREFIX) && ports.size() < MOST_PORTS
-                    && PORT.matcher(value).matches()) {
+            if (name.startsWith(InstanceMetadata.PORT_PREFIX) && ports.size() < MOST_PORTS) {
                 String port = name.substring(InstanceMetadata.PORT_PREFIX.length());
-                int number = Integer.parseInt(value);
-                if (PORT_NAME.matcher(port).matches() && number <= GREATEST_PORT) {
+                Integer number = InstanceMetadata.port(value);
+                if (number != null && PORT_NAME.matcher(port).matches()) {
                     ports.put(port, number);
                 }
             }

@@ -42,16 +42,15 @@ final class RegistrationFactory {
     }
 
     /**
-     * Returns the registration; its port is 0 if that is to be the web server's. One that will never have a port is not checked.
+     * Returns the registration; its port is 0 if that is to be the server's. One that will never have a port is not checked.
      *
      * @param servers the addresses of Roster
-     * @param webServer whether the application has one
      */
-    RosterRegistration create(List<URI> servers, boolean webServer) {
+    RosterRegistration create(List<URI> servers, MainServer server) {
         Integer port = properties.port();
         String service = Objects.requireNonNullElse(properties.serviceName(), ApplicationName.of(environment));
-        InstanceHost host = InstanceHost.find(properties, environment, network);
-        if (webServer || port != null) {
+        InstanceHost host = InstanceHost.find(properties, environment, network, server);
+        if (server != MainServer.NONE || port != null) {
             host.requireReachable(servers);
             if (properties.serviceName() == null && !ApplicationName.isGiven(environment)) {
                 LOG.warn("spring.application.name is not set: the application registers as service '{}', "
@@ -64,19 +63,9 @@ final class RegistrationFactory {
             service = Lanes.companionOf(service);
             metadata.put(Lanes.METADATA, lane);
         }
-        return new RosterRegistration(service, properties.instanceId(), host.name(), port == null ? 0 : port, secure(),
-                properties.ttl(), properties.zone(), metadata);
-    }
-
-    private boolean secure() {
-        Boolean given = properties.secure();
-        if (given != null) {
-            return given;
-        }
-        return environment.getProperty("server.ssl.enabled", Boolean.class,
-                environment.containsProperty("server.ssl.bundle")
-                        || environment.containsProperty("server.ssl.key-store")
-                        || environment.containsProperty("server.ssl.certificate"));
+        return new RosterRegistration(service, properties.instanceId(), host.name(), port == null ? 0 : port,
+                Objects.requireNonNullElseGet(properties.secure(), () -> server.usesTls(environment)), properties.ttl(),
+                properties.zone(), metadata);
     }
 
     private Map<String, String> metadata() {

@@ -66,7 +66,7 @@ final class RosterAutoServiceRegistration extends AbstractAutoServiceRegistratio
         }
         if (registration.getPort() <= 0) {
             LOG.atLevel(SpringTests.routineLevel()).log(
-                    "The application is not registered: it has no web server, and roster.discovery.port is not set");
+                    "The application is not registered: it has no web or gRPC server, and roster.discovery.port is not set");
             return;
         }
         super.start();

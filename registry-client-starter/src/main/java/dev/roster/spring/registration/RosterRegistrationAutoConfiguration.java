@@ -43,6 +43,7 @@ import org.springframework.cloud.client.serviceregistry.ServiceRegistryAutoConfi
 import org.springframework.cloud.commons.util.InetUtils;
 import org.springframework.cloud.commons.util.UtilAutoConfiguration;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
@@ -65,6 +66,7 @@ import org.springframework.util.ClassUtils;
 @EnableConfigurationProperties({RosterDiscoveryProperties.class, RosterInstanceReportProperties.class})
 public final class RosterRegistrationAutoConfiguration {
     private static final String ACTUATOR = "org.springframework.boot.actuate.endpoint.annotation.Endpoint";
+    private static final String GRPC = "org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent";
 
     @Bean
     @Fallback
@@ -76,6 +78,15 @@ public final class RosterRegistrationAutoConfiguration {
                 && !environment.containsProperty("roster.discovery.register") && SpringTests.isStartingContext();
         return new RosterServiceRegistry(client, properties.drainTimeout(), InstantSource.system(),
                 ReadOnlyMode.isOn(environment) || testWithoutDiscovery);
+    }
+
+    private static MainServer serverOf(ApplicationContext context) {
+        if (context instanceof ConfigurableWebServerApplicationContext) {
+            return MainServer.WEB;
+        }
+        return ClassUtils.isPresent(GRPC, context.getClassLoader()) && GrpcPort.isServed(context)
+                ? MainServer.GRPC
+                : MainServer.NONE;
     }
 
     @Configuration(proxyBeanMethods = false)
@@ -95,7 +106,7 @@ public final class RosterRegistrationAutoConfiguration {
                     : client.addresses().stream().map(AddressStatus::address).toList();
             return new RegistrationFactory(properties, context.getEnvironment(), network, BuildFacts.of(context),
                     customizers.orderedStream().toList())
-                    .create(servers, context instanceof ConfigurableWebServerApplicationContext);
+                    .create(servers, serverOf(context));
         }
 
         @Bean
@@ -115,6 +126,16 @@ public final class RosterRegistrationAutoConfiguration {
         @ConditionalOnClass(name = ACTUATOR)
         static BeanPostProcessor rosterRegistryEndpointPostProcessor(ApplicationContext context) {
             return new RegistryEndpointPostProcessor(context);
+        }
+
+        @Configuration(proxyBeanMethods = false)
+        @ConditionalOnClass(name = {GRPC, "io.grpc.Server"})
+        static class Grpc {
+            @Bean
+            GrpcPort rosterGrpcPort(ConfigurableApplicationContext context, RosterRegistration registration,
+                    RosterDiscoveryProperties properties) {
+                return new GrpcPort(context, registration, properties);
+            }
         }
     }
 
@@ -137,7 +158,7 @@ public final class RosterRegistrationAutoConfiguration {
                 RosterInstanceReportProperties report, ConfigurableEnvironment environment,
                 @Qualifier("rosterHealthExecutor") ScheduledExecutorService thread, ApplicationContext context) {
             ApplicationAvailability readiness = availability.getIfAvailable();
-            boolean registers = properties.port() != null || context instanceof ConfigurableWebServerApplicationContext;
+            boolean registers = properties.port() != null || serverOf(context) != MainServer.NONE;
             if (registers && health.getIfAvailable() == null
                     && ClassUtils.isPresent(ACTUATOR, context.getClassLoader())) {
                 LoggerFactory.getLogger(HealthDrivenStatus.class).warn(

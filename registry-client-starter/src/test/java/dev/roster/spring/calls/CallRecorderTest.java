@@ -5,16 +5,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.api.Problem;
 import dev.roster.api.canary.CallReportRequest;
 import dev.roster.api.canary.CallReportRequest.CallCountRequest;
+import dev.roster.api.registry.Instance;
 import dev.roster.client.RosterRejectedException;
 import dev.roster.routing.LatencyBuckets;
+import dev.roster.spring.discovery.RosterServiceInstance;
+import dev.roster.spring.testing.TextCalls;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.springframework.cloud.client.DefaultServiceInstance;
@@ -41,6 +49,34 @@ class CallRecorderTest {
             service -> Set.of("a", "b"), nanos::get);
     private final CallRecorder recorder = new CallRecorder(instance -> new CallTarget("orders", "a", "2"),
             new CallReporter(service -> canary, this::receive), outliers, nanos::get);
+
+    @Test
+    void countsAGrpcCallThatItsCallerEndsOnlyIfItWaitedForIt() {
+        GrpcCalls calls = new GrpcCalls(recorder);
+        RosterServiceInstance instance = new RosterServiceInstance(
+                new Instance("default", "orders", "a", "127.0.0.1", 1, false,
+                        Duration.ofSeconds(30), null, Map.of(), Instant.EPOCH, 1));
+        MethodDescriptor<?, ?> watch = TextCalls.method("test.Stock/Watch",
+                MethodDescriptor.MethodType.SERVER_STREAMING);
+        calls.begin(instance, TextCalls.GET).accept(Status.CANCELLED);
+        List<Consumer<Status>> late = Stream.of(TextCalls.GET, TextCalls.GET, watch, watch, watch)
+                .map(method -> calls.begin(instance, method)).toList();
+
+        nanos.set(1_000_000_000);
+        late.get(0).accept(Status.CANCELLED);
+        late.get(1).accept(Status.DEADLINE_EXCEEDED);
+        late.get(2).accept(Status.CANCELLED);
+        late.get(3).accept(Status.DEADLINE_EXCEEDED);
+        late.get(4).accept(Status.NOT_FOUND);
+        nanos.addAndGet(CallRecorder.OVERDUE.toNanos());
+        recorder.tick();
+
+        assertThat(sent).singleElement().satisfies(count -> {
+            assertThat(count.errors()).isEqualTo(2);
+            assertThat(count.clientErrors()).isEqualTo(1);
+            assertThat(count.latencies()).startsWith(1).endsWith(2).filteredOn(one -> one > 0).hasSize(2);
+        });
+    }
 
     @Test
     void serverErrorsAndExceptionsAreFailures() {

@@ -30,14 +30,14 @@ class RegistrationFactoryTest {
     private final MockEnvironment environment = new MockEnvironment().withProperty("spring.application.name", "orders");
 
     private String roster = "http://roster.example.org:7400";
-    private boolean webServer = true;
+    private MainServer server = MainServer.WEB;
     private Map<String, String> facts = Map.of();
 
     private RosterRegistration create(RosterRegistrationCustomizer... customizers) {
         try (InetUtils network = new FoundNetwork()) {
             return new RegistrationFactory(
                     Binder.get(environment).bindOrCreate("roster.discovery", RosterDiscoveryProperties.class),
-                    environment, network, facts, List.of(customizers)).create(List.of(URI.create(roster)), webServer);
+                    environment, network, facts, List.of(customizers)).create(List.of(URI.create(roster)), server);
         }
     }
 
@@ -126,7 +126,7 @@ class RegistrationFactoryTest {
         assertThatThrownBy(() -> with("host", host).create())
                 .hasMessageContainingAll("'" + host + "' from roster.discovery.host", reason);
 
-        webServer = false;
+        server = MainServer.NONE;
         assertThat(create().getPort()).isZero();
     }
 
