@@ -230,6 +230,32 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>grpc-applications-3.5</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>grpc-applications-4.2</artifactId>
+            <version>${project.version}</version>
+            <type>pom</type>
+            <scope>test</scope>
+            <exclusions>
+                <exclusion>
+                    <groupId>*</groupId>
+                    <artifactId>*</artifactId>
+                </exclusion>
+            </exclusions>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>boot-3.5</artifactId>
             <version>${project.version}</version>
             <type>pom</type>

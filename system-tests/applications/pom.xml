@@ -17,6 +17,8 @@
         <module>kotlin</module>
         <module>cloud-3.5</module>
         <module>cloud-4.2</module>
+        <module>grpc-3.5</module>
+        <module>grpc-4.2</module>
         <module>migrated-3.5</module>
         <module>migrated-4.2</module>
         <module>jpa-3.5</module>
