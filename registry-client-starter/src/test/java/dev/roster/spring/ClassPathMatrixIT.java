@@ -89,7 +89,8 @@ class ClassPathMatrixIT {
                 EnumSet.of(GATEWAY, WEBFLUX, INTEGRATION), "AnnotationConfigServletWebServerApplicationContext",
                 List.of("rosterLoadBalancerCacheEviction", "rosterMetrics", "rosterHealthIndicator"),
                 List.of("rosterReactiveDiscoveryClient"));
-        Combination gateway = new Combination("gateway with LoadBalancer and Actuator", EnumSet.of(SERVLET),
+        Combination gateway = new Combination("gateway with LoadBalancer and Actuator",
+                EnumSet.of(SERVLET, Library.GRPC),
                 "AnnotationConfigReactiveWebServerApplicationContext",
                 List.of("rosterLoadBalancerCacheEviction", "rosterMetrics", "rosterHealthIndicator",
                         "rosterReactiveDiscoveryClient"),
