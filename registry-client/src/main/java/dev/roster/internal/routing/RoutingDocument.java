@@ -28,7 +28,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Changes one rule or the canary plan of a routing item. In YAML, all other lines stay as they are. An edit throws
- * {@link InvalidRulesException} if the result is invalid, and is empty if it would lose other lines' comments.
+ * {@code InvalidRulesException} if the result is invalid, and is empty if it would lose other lines' comments.
  */
 public record RoutingDocument(ConfigFormat format, String text, Map<?, ?> fields) {
     private static final String RULES = "rules";
