@@ -73,7 +73,8 @@ class ReadReplicaIT {
         await().atMost(PATIENCE).until(() -> replicas().isEmpty());
         replica.start().awaitReady();
         replica.kill();
-        assertThat(admin.registry().drain("orders", "a", Duration.ofSeconds(25)).outcome())
+        // Less than the 16 s for which a silent replica may still have clients.
+        assertThat(admin.registry().drain("orders", "a", Duration.ofSeconds(12)).outcome())
                 .isEqualTo(DrainResult.Outcome.ACKNOWLEDGED);
 
         returnsEmptyAtAnotherAddress();

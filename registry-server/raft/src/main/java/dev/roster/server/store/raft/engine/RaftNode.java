@@ -129,7 +129,7 @@ public final class RaftNode implements AutoCloseable {
                 ? new ReplicaJoin(raft, list, identity, transport.getCommunicationService(), fatal)
                 : null;
         this.membership = new Membership(raft, member -> list.isReachable(member) && raft.peers().counts(member));
-        this.deadReplicas = new DeadReplicas(raft, membership);
+        this.deadReplicas = new DeadReplicas(raft, membership, transport::isRefusing);
         this.admission = new AutoJoin(config.joinsByItself(), transport.getCommunicationService(), raft.localMemberId(),
                 System::nanoTime);
         this.outsiders = new OutsiderWatch(inquiry, list::contacts, identity::id, identity.left(),

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,17 +24,23 @@ public final class DeadReplicas {
 
     /** Longer than {@code ReplicaGate} lets a replica keep its streams without contact with the leader. */
     static final Duration SILENT_AFTER = Duration.ofSeconds(16);
+
+    /** A replica whose process has ended has no streams. This leaves its clients time to reconnect elsewhere. */
+    private static final Duration STOPPED_AFTER = Duration.ofSeconds(2);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
     private final DurableRaftContext raft;
     private final Membership membership;
+    private final Predicate<String> refusing;
     private final Map<RaftMemberContext, Silence> silences = new HashMap<>();
     private volatile Set<String> silent = Set.of();
 
     /** Counted in checks, so that neither a pause of the leader nor a change of its clock drops a replica. */
-    private record Silence(long lastResponse, int checks) {}
+    private record Silence(long lastResponse, int checks, boolean refused) {}
 
-    public DeadReplicas(DurableRaftContext raft, Membership membership) {
+    /** @param refusing whether the host of a member refuses connections to its port */
+    public DeadReplicas(DurableRaftContext raft, Membership membership, Predicate<String> refusing) {
+        this.refusing = refusing;
         this.raft = raft;
         this.membership = membership;
     }
@@ -42,7 +49,10 @@ public final class DeadReplicas {
         raft.getThreadContext().schedule(INTERVAL, this::check);
     }
 
-    /** Returns the replicas that have not responded to this leader for {@link #SILENT_AFTER}. For any thread. */
+    /**
+     * Returns the replicas that have not responded to this leader for {@link #SILENT_AFTER}, or whose process has
+     * ended. For any thread.
+     */
     public Set<String> silent() {
         return silent;
     }
@@ -58,12 +68,12 @@ public final class DeadReplicas {
         silences.keySet().retainAll(replicas);
         Set<String> found = new HashSet<>();
         for (RaftMemberContext replica : replicas) {
-            Silence silence = silences.merge(replica, new Silence(replica.getResponseTime(), 0),
-                    (old, now) -> old.lastResponse == now.lastResponse
-                            ? new Silence(old.lastResponse, old.checks + 1)
-                            : now);
             String name = replica.getMember().memberId().id();
-            if (silence.checks >= SILENT_AFTER.dividedBy(INTERVAL)) {
+            Silence silence = silences.merge(replica, new Silence(replica.getResponseTime(), 0, refusing.test(name)),
+                    (old, now) -> old.lastResponse == now.lastResponse
+                            ? new Silence(old.lastResponse, old.checks + 1, old.refused || now.refused)
+                            : now);
+            if (silence.checks >= (silence.refused ? STOPPED_AFTER : SILENT_AFTER).dividedBy(INTERVAL)) {
                 found.add(name);
             }
             // One that has diverged stays listed, so that it is reported until it is rebuilt or removed.

@@ -12,6 +12,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoopGroup;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.EventExecutorChooserFactory.EventExecutorChooser;
@@ -23,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -72,6 +74,7 @@ public final class GuardedMessaging extends NettyMessagingService {
     private final Duration handshakeTimeout;
     private final Duration idleTimeout;
     private final Map<Address, Integer> slowHandshakes = new ConcurrentHashMap<>();
+    private final Set<Address> refusing = ConcurrentHashMap.newKeySet();
     private volatile Consumer<MemberIdentity> callers = _ -> {};
     private volatile @Nullable String sharedName;
 
@@ -194,6 +197,12 @@ public final class GuardedMessaging extends NettyMessagingService {
         ChannelFuture connecting = bootstrap(atomixHandshake(to, handshake)).connect(endpoint);
         Channel channel = connecting.channel();
         var _ = connecting.addListener(connected -> {
+            if (connected.cause() instanceof ConnectException
+                    && !(connected.cause() instanceof ConnectTimeoutException)) {
+                refusing.add(to);
+            } else {
+                refusing.remove(to);
+            }
             if (connected.isSuccess()) {
                 var _ = channel.closeFuture().addListener(_ -> usable
                         .completeExceptionally(new ConnectException(to + " closed the connection in its handshake")));
@@ -229,6 +238,11 @@ public final class GuardedMessaging extends NettyMessagingService {
                         TlsHandshakes.offload(channel.pipeline());
                     }
                 });
+    }
+
+    /** Returns whether the last attempt to connect found the host up, and nothing on the port. */
+    boolean isRefusing(Address to) {
+        return refusing.contains(to) && connections.responsive(to).isEmpty();
     }
 
     /** Sets the name to verify in certificates instead of the dialed host. */

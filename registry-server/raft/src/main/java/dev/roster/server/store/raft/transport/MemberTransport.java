@@ -159,6 +159,12 @@ public final class MemberTransport extends AtomixCluster {
                 : Set.of();
     }
 
+    /** Returns whether a member's host refuses connections to its port, so that its process has ended. */
+    public boolean isRefusing(String member) {
+        Member known = membershipService.getMember(MemberId.from(member));
+        return known != null && messagingService instanceof GuardedMessaging tcp && tcp.isRefusing(known.address());
+    }
+
     private static NodeConfig nodeOf(MemberAddress member) {
         return new NodeConfig().setId(member.id()).setHost(member.host()).setPort(member.port());
     }
