@@ -1194,6 +1194,50 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/services/{service}/instances/{id}/connection/heartbeat:
+    put:
+      operationId: reportReconnecting
+      tags: [registry]
+      summary: Report that an instance runs while it has no stream
+      description: |
+        For a client that has closed a stream with `Roster-Instance`, and needs longer than a moment for the next. It does not renew the TTL.
+        Does nothing if the instance is not registered. Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+        - $ref: '#/components/parameters/id'
+      responses:
+        '204':
+          description: Noted
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/services/{service}/instances/{id}/connection:
+    delete:
+      operationId: reportConnectionClosed
+      tags: [registry]
+      summary: Report that the stream of an instance has closed
+      description: |
+        Agents send it. Unless the instance reconnects within a second, it is no longer offered.
+        Does nothing if the instance is not registered. Role application.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/service'
+        - $ref: '#/components/parameters/id'
+      responses:
+        '204':
+          description: Noted
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/services/{service}/instances/{id}/report:
     put:
       operationId: putInstanceReport
@@ -5434,6 +5478,7 @@ paths:
         - {name: Roster-Movable, in: header, description: 'With `true`, the stream may have events `move` (WatchMove, without `id`), which ask the client to resume at another member. The stream stays open. Agents send `agent`.', schema: {type: string}, example: 'true'}
         - {name: Roster-Move-To, in: header, description: 'The `member` of a `move` event. Any other member responds with 409 and closes the connection.', schema: {type: string}, example: member-1}
         - {name: Roster-Log-Levels-For, in: header, description: 'An instance, as `namespace/service/id`. If the caller may register it, the stream also has events `log-levels` (InstanceLogLevels, without `id`): one at the start and one after each change. The body may then be empty.', schema: {type: string}, example: default/inventory/inventory-0:8081}
+        - {name: Roster-Instance, in: header, description: 'The instance of the caller, as `namespace/service/id`. If the caller may register it, closes the stream and does not reconnect within a second, it is no longer offered until its next stream or heartbeat.', schema: {type: string}, example: default/inventory/inventory-0:8081}
         - {name: Roster-Merged-For, in: header, description: 'For a request with `since`: up to 32 clients that share this stream, separated by commas, each as `subscriber;acknowledged revision;instance for log levels`. The stream ends before a gray release step or a change of their log levels. Agents send it.', schema: {type: string}}
         - {name: Roster-Unlisted, in: header, description: 'For a request without `subscriber`: `true` leaves the stream out of subscriber lists and the dependency graph. Read-only clients send it.', schema: {type: string}, example: 'true'}
         - {name: Roster-Snapshot-For, in: header, description: 'For a request without `subscriber`: get the gray versions of this subscriber, without replacing its stream. Agents send it.', schema: {type: string}}

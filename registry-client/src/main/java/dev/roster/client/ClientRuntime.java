@@ -122,7 +122,7 @@ final class ClientRuntime {
             throw new IllegalStateException("the client is closed");
         }
         InstanceKeeper keeper = new InstanceKeeper(session, service, id, registration, clock, random, scheduler,
-                leaseGroups, keepers::remove);
+                leaseGroups, stream::announce, keepers::remove);
         keepers.add(keeper);
         keeper.start();
         return keeper;

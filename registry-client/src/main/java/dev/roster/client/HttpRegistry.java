@@ -51,6 +51,10 @@ record HttpRegistry(Session session) implements RegistryOperations {
         session.tell(Call.idempotent("PUT", instance(service, id).literal("/heartbeat"), null));
     }
 
+    void reportAlive(String service, String id) {
+        session.tell(Call.idempotent("PUT", instance(service, id).literal("/connection/heartbeat"), null));
+    }
+
     void reportUnhealthy(String service, String id, UnhealthyRequest request) {
         session.tell(Call.idempotent("PUT", instance(service, id).literal("/unhealthy"), request));
     }

@@ -49,6 +49,7 @@ public final class InstanceKeeper implements AutoCloseable {
     private final InstantSource clock;
     private final RandomGenerator random;
     private final ScheduledExecutorService scheduler;
+    private final Consumer<InstanceKeeper> announce;
     private final Consumer<InstanceKeeper> onClose;
     private final Backoff backoff;
     private final CompletableFuture<Instance> first = new CompletableFuture<>();
@@ -78,7 +79,8 @@ public final class InstanceKeeper implements AutoCloseable {
 
     InstanceKeeper(Session session, String service, String id, InstanceRegistration registration, InstantSource clock,
             RandomGenerator random, ScheduledExecutorService scheduler, LeaseGroups groups,
-            Consumer<InstanceKeeper> onClose) {
+            Consumer<InstanceKeeper> announce, Consumer<InstanceKeeper> onClose) {
+        this.announce = announce;
         this.session = session;
         this.service = service;
         this.id = id;
@@ -135,6 +137,23 @@ public final class InstanceKeeper implements AutoCloseable {
         }
         registration = changed;
         updated.set(true);
+    }
+
+    /**
+     * Lets the server notice a crash of this process within about a second, by the client's watch stream. That needs an
+     * open stream, so the client must watch something. It applies to one instance of a client at a time, the first for
+     * which it is called, and not to one that shares its lease.
+     */
+    public void enableCrashDetection() {
+        announce.accept(this);
+    }
+
+    String qualifiedName() {
+        return session.namespace() + "/" + service + "/" + id;
+    }
+
+    void reportAlive() {
+        new HttpRegistry(session.retryingFor(LEAVE_FOR)).reportAlive(service, id);
     }
 
     void start() {

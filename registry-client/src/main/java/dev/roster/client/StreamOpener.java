@@ -37,12 +37,14 @@ final class StreamOpener {
     private final Supplier<Credentials> credentials;
     private final InstantSource clock;
     private final boolean anonymous;
+    private final AnnouncedInstance instance;
 
     /** Used by the stream's thread only. */
     private final Map<URI, Instant> skippedUntil = new HashMap<>();
 
     StreamOpener(Transport transport, AddressBook addresses, RevisionFloor floor, Supplier<Credentials> credentials,
-            InstantSource clock, boolean anonymous) {
+            InstantSource clock, boolean anonymous, AnnouncedInstance instance) {
+        this.instance = instance;
         this.transport = transport;
         this.addresses = addresses;
         this.floor = floor;
@@ -74,6 +76,10 @@ final class StreamOpener {
         Call call = Call.watch(request).withHeader(WatchMove.HEADER, "true");
         if (anonymous) {
             call = call.withHeader("Roster-Unlisted", "true");
+        }
+        String own = instance.header();
+        if (own != null) {
+            call = call.withHeader(WatchRequest.INSTANCE_HEADER, own);
         }
         return logLevels == null ? call : call.withHeader("Roster-Log-Levels-For", logLevels.instance());
     }

@@ -54,6 +54,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     static final Duration SILENCE = Duration.ofSeconds(30);
 
     private final StreamOpener opener;
+    private final AnnouncedInstance instance;
     private final AddressBook addresses;
     private final RevisionFloor floor;
     private final InstantSource clock;
@@ -90,7 +91,9 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     WatchStream(RosterClientBuilder settings, Supplier<Credentials> credentials, Transport transport,
             AddressBook addresses, RevisionFloor floor, ScheduledExecutorService scheduler, Dispatcher dispatcher,
             Function<Subscriptions.Listener, F> followed, Runnable onConnection) {
-        this.opener = new StreamOpener(transport, addresses, floor, credentials, settings.clock, settings.anonymous);
+        this.instance = new AnnouncedInstance(scheduler);
+        this.opener = new StreamOpener(transport, addresses, floor, credentials, settings.clock, settings.anonymous,
+                instance);
         this.addresses = addresses;
         this.floor = floor;
         this.clock = settings.clock;
@@ -128,6 +131,11 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
             subscriber = name;
             reopenIfOutdated();
         }
+    }
+
+    void announce(InstanceKeeper keeper) {
+        instance.set(keeper);
+        reopenIfOutdated();
     }
 
     @Override
@@ -199,6 +207,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
                 followed.forgetRevision();
                 streamSubscriber = name;
             }
+            instance.beforeOpening();
             int restores = floor.restores();
             if (restores != knownRestores) {
                 followed.forgetRevision();
@@ -292,6 +301,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
         acknowledgements.begin(opening.address(), anonymous ? null : opening.response().watch());
         var stream = new WatchConnection(opening.address(), opening.response().body(), clock, silence, scheduler);
         connection = stream;
+        instance.opened();
         boolean told = false;
         try (stream) {
             reopenIfOutdated();
@@ -317,14 +327,17 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
                 }
                 dispatcher.awaitRoom();
             }
+            instance.closed();
             ended(stream, told);
         } catch (IOException e) {
+            instance.closed();
             broken(stream, String.valueOf(e.getMessage()), stream.wasSilent() || !told, false);
         } catch (JacksonException e) {
             followed.forgetRevision();
             broken(stream, "an event cannot be read: " + e.getOriginalMessage(), false, false);
         } finally {
             connection = null;
+            instance.closed();
         }
         return null;
     }
@@ -359,7 +372,8 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
 
     /** Tells whether the stream was hung up on purpose. */
     private boolean isOutdated() {
-        return closed || streamVersion != followed.version() || !streamSubscriber.equals(subscriber);
+        return closed || streamVersion != followed.version() || !streamSubscriber.equals(subscriber)
+                || instance.isMissing();
     }
 
     private void connected(URI address) {
@@ -442,6 +456,7 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
     private void hangUp() {
         WatchConnection stream = connection;
         if (stream != null) {
+            instance.closed();
             stream.hangUp();
         }
     }

@@ -54,6 +54,20 @@ class InstanceKeeperTest {
     }
 
     @Test
+    void announcesItselfOnTheStreamAndReportsWhenItCannotReconnect() {
+        client.watch().service("stock");
+        assertThat(server.stream().header("Roster-Instance")).isNull();
+
+        keep().enableCrashDetection();
+        StubServer.Stream stream = server.stream();
+        assertThat(stream.header("Roster-Instance")).isEqualTo("default/orders/a");
+
+        server.watchAnswer(Answer.problem(503, "overloaded", ""));
+        stream.end();
+        await().atMost(SOON).until(() -> lines().contains("PUT " + PATH + "/connection/heartbeat"));
+    }
+
+    @Test
     void registersAndSendsHeartbeats() {
         InstanceKeeper keeper = keep();
 

@@ -21,6 +21,12 @@ import org.jspecify.annotations.Nullable;
 public record WatchRequest(@Nullable List<Target> services, @Nullable List<Target> configs, @Nullable Long since,
         @Nullable ConfigClient client, @Nullable String subscriber, @Nullable List<KeyTarget> keys) {
 
+    /**
+     * The request header that names the caller's own instance, as {@code namespace/service/id}. The server stops
+     * offering it if the caller closes the stream and does not come back.
+     */
+    public static final String INSTANCE_HEADER = "Roster-Instance";
+
     /** Makes a request for no keys. */
     public WatchRequest(@Nullable List<Target> services, @Nullable List<Target> configs, @Nullable Long since,
             @Nullable ConfigClient client, @Nullable String subscriber) {

@@ -19,6 +19,7 @@ final class ManagedInstance {
     private final RosterClient client;
     private final RosterRegistration registration;
     private final Duration drainTimeout;
+    private final boolean crashDetection;
     private final InstantSource clock;
     private boolean serving;
     private List<FailingIndicator> failing = List.of();
@@ -34,9 +35,11 @@ final class ManagedInstance {
      *
      * @param serving whether the application is well, as far as is known
      * @param drainTimeout how long to wait for its callers when it is taken away; zero does not wait
+     * @param crashDetection whether the client's stream stands for this instance
      */
     ManagedInstance(RosterClient client, RosterRegistration registration, boolean serving, Duration drainTimeout,
-            InstantSource clock) {
+            boolean crashDetection, InstantSource clock) {
+        this.crashDetection = crashDetection;
         this.client = client;
         this.registration = registration;
         this.drainTimeout = drainTimeout;
@@ -130,7 +133,12 @@ final class ManagedInstance {
         InstanceKeeper kept = keeper;
         if (wanted && kept == null) {
             goneAt = null;
-            keeper = client.keep(registration.getServiceId(), registration.getInstanceId(), registration.toRequest());
+            InstanceKeeper next = client.keep(registration.getServiceId(), registration.getInstanceId(),
+                    registration.toRequest());
+            if (crashDetection) {
+                next.enableCrashDetection();
+            }
+            keeper = next;
         } else if (!wanted && kept != null) {
             keeper = null;
             boolean known = kept.state() == InstanceKeeper.State.REGISTERED;

@@ -15,6 +15,7 @@ import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationP
 import org.springframework.cloud.client.serviceregistry.RegistrationLifecycle;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.core.env.Environment;
 
 /**
  * Registers the application while it runs. It starts last and stops first of all that has a lifecycle: the application is
@@ -33,6 +34,7 @@ final class RosterAutoServiceRegistration extends AbstractAutoServiceRegistratio
     private final RosterServiceRegistry registry;
     private final RosterRegistration registration;
     private final RosterDiscoveryProperties discoveryProperties;
+    private final Environment environment;
     private final Pause pause;
 
     RosterAutoServiceRegistration(ApplicationContext context, RosterServiceRegistry registry,
@@ -42,6 +44,7 @@ final class RosterAutoServiceRegistration extends AbstractAutoServiceRegistratio
         this.registry = registry;
         this.discoveryProperties = discoveryProperties;
         this.registration = registration;
+        this.environment = context.getEnvironment();
         this.pause = pause;
     }
 
@@ -76,6 +79,9 @@ final class RosterAutoServiceRegistration extends AbstractAutoServiceRegistratio
     @Override
     protected void register() {
         registry.subscribeAs(registration);
+        if (environment.getProperty("roster.discovery.crash-detection", Boolean.class, true)) {
+            registry.detectCrashOf(registration);
+        }
         registry.register(registration, !discoveryProperties.health().enabled());
     }
 

@@ -30,6 +30,7 @@ public final class RosterServiceRegistry implements ServiceRegistry<RosterRegist
     private final InstantSource clock;
     private final boolean readOnly;
     private final Map<Key, ManagedInstance> instances = new ConcurrentHashMap<>();
+    private volatile @Nullable Key observed;
 
     RosterServiceRegistry(RosterClient client, Duration drainTimeout, InstantSource clock, boolean readOnly) {
         this.client = client;
@@ -64,7 +65,7 @@ public final class RosterServiceRegistry implements ServiceRegistry<RosterRegist
         // Its metadata may have changed since.
         find(registration).ifPresent(ManagedInstance::registrationChanged);
         instances.computeIfAbsent(Key.of(registration),
-                key -> new ManagedInstance(client, registration, serving, drainTimeout, clock));
+                key -> new ManagedInstance(client, registration, serving, drainTimeout, key.equals(observed), clock));
     }
 
     @Override
@@ -86,6 +87,11 @@ public final class RosterServiceRegistry implements ServiceRegistry<RosterRegist
     void subscribeAs(RosterRegistration own) {
         client.suggestSubscriber(
                 SubscriberName.of(own.getServiceId(), own.getInstanceId(), own.getHost(), own.getPort()));
+    }
+
+    /** Lets Roster notice a crash of the application's own instance by its stream. Call it before registering. */
+    void detectCrashOf(RosterRegistration own) {
+        observed = Key.of(own);
     }
 
     /** Says whether the application behind a registration is well. Does nothing if it is not registered here. */

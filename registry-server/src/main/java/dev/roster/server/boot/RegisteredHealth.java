@@ -49,8 +49,9 @@ final class RegisteredHealth implements ClientHealth {
         return RegistryView.withUnhealthy(store.view()).findInstance(key);
     }
 
+    /** A single crash says nothing about a configuration. Crash loops are judged with the requests. */
     private static boolean isWell(RegisteredInstance instance) {
-        return !instance.isUnhealthy()
-                && (instance.status() != InstanceStatus.DOWN || BY_PEOPLE.contains(instance.statusSource()));
+        return instance.isSuspected() || (!instance.isUnhealthy()
+                && (instance.status() != InstanceStatus.DOWN || BY_PEOPLE.contains(instance.statusSource())));
     }
 }

@@ -23,6 +23,7 @@ import dev.roster.server.registry.RegistryRules;
 import dev.roster.server.registry.SelfReports;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceDefinitions;
+import dev.roster.server.registry.SuspectedInstances;
 import dev.roster.server.registry.UnhealthyInstances;
 import dev.roster.server.registry.check.CheckEvaluator;
 import dev.roster.server.rollout.routing.RoutingReports;
@@ -32,6 +33,7 @@ import dev.roster.server.settings.MemberCapacity;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.subscriber.ClusterSubscribers;
+import dev.roster.server.subscriber.CrashDetector;
 import dev.roster.server.subscriber.Dependencies;
 import dev.roster.server.subscriber.SubscriberCounts;
 import dev.roster.server.subscriber.Subscribers;
@@ -103,6 +105,19 @@ class RegistryConfiguration {
             ClientGate gate) {
         return new ClusterSubscribers(subscribers, peers, store, reauthorization, System::nanoTime, Thread::sleep,
                 gate::catchesUpFirst);
+    }
+
+    @Bean
+    CrashDetector crashDetector(RosterProperties properties, Peers peers, ClusterView cluster, Store store,
+            InstantSource clock, MeterRegistry meters) {
+        return new CrashDetector(properties.registry().crashDetection(), new SuspectedInstances(store, clock), peers,
+                cluster, store, System::nanoTime, meters);
+    }
+
+    @Bean
+    Job crashDetectionJob(CrashDetector detector) {
+        return Job.every("crash-detection", CrashDetector.INTERVAL, detector::tick)
+                .onlyIf(detector::hasWork).shutdown(Job.Shutdown.INTERRUPT);
     }
 
     /** Its job closes it. */

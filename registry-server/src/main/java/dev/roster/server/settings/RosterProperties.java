@@ -308,10 +308,13 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * @param maxInstancesPerNamespace Maximum number of instances of a namespace; further ones are rejected with status
      *     409. By default one for each 2 KB of heap, and at least 200,000.
      * @param keepEmptyServices How long a service that is defined, and not persistent, stays without an instance.
+     * @param crashDetection Whether to stop offering a starter's instance when its connection closes, instead of when
+     *     its TTL ends.
      */
     public record Registry(
             @Min(1) @Nullable Integer maxInstancesPerNamespace,
-            @DefaultValue("3d") @DurationMin(seconds = 1) Duration keepEmptyServices) {}
+            @DefaultValue("3d") @DurationMin(seconds = 1) Duration keepEmptyServices,
+            @DefaultValue("true") boolean crashDetection) {}
 
     /**
      * Certificates of your own for the members, instead of a token.

@@ -11,14 +11,21 @@ import java.time.Duration;
 import java.util.List;
 
 /** A real nginx in front of three members, with the configuration of the manual: only the addresses differ. */
-final class Nginx implements AutoCloseable {
+public final class Nginx implements AutoCloseable {
     private static final Path MANUAL = Path.of("../docs/operating/load-balancer.md");
 
     private final int port = FreePorts.next();
     private final Path directory;
-    private final Process process;
+    private final Path program;
+    private Process process;
 
     Nginx(Path program, Path directory, List<URI> members) throws IOException {
+        this(program, directory, members, "", "");
+    }
+
+    /** Starts it with further directives for the main and the HTTP context. */
+    public Nginx(Path program, Path directory, List<URI> members, String main, String http) throws IOException {
+        this.program = program;
         this.directory = directory;
         String site = Files.readString(MANUAL).split("```nginx\n", 2)[1].split("```", 2)[0].replace("listen 80;",
                 "listen 127.0.0.1:" + port + ";");
@@ -28,6 +35,7 @@ final class Nginx implements AutoCloseable {
         Files.writeString(directory.resolve("nginx.conf"), """
                 daemon off;
                 pid nginx.pid;
+                %s
                 events {}
                 http {
                     log_format members '$request_method $uri $status $upstream_addr';
@@ -39,14 +47,23 @@ final class Nginx implements AutoCloseable {
                     scgi_temp_path temp;
                     %s
                 }
-                """.formatted(site));
+                """.formatted(main, http + site));
+        start();
+    }
+
+    /** Starts it again after {@link #close}. */
+    public void start() throws IOException {
         process = new ProcessBuilder(program.toString(), "-e", "stderr", "-p", directory + "/", "-c", "nginx.conf")
                 .redirectErrorStream(true).redirectOutput(directory.resolve("nginx.log").toFile()).start();
         await().atMost(Duration.ofSeconds(60)).failFast(() -> !process.isAlive())
                 .until(() -> Files.exists(directory.resolve("nginx.pid")));
     }
 
-    URI address() {
+    public long pid() {
+        return process.pid();
+    }
+
+    public URI address() {
         return URI.create("http://127.0.0.1:" + port);
     }
 

@@ -2,6 +2,7 @@ package dev.roster.server.jetty;
 
 import dev.roster.server.web.ResponseStream;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -52,6 +53,13 @@ final class StreamConnection extends AbstractConnection implements ResponseStrea
     @Override
     public boolean isReady() {
         return ready;
+    }
+
+    @Override
+    public String peerAddress() {
+        return getEndPoint().getRemoteSocketAddress() instanceof InetSocketAddress peer
+                ? peer.getAddress().getHostAddress()
+                : "";
     }
 
     @Override

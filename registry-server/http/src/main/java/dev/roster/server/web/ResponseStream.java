@@ -13,6 +13,11 @@ public interface ResponseStream {
     /** Sends bytes, which must not change afterwards. The stream must be ready. */
     void write(byte[] bytes);
 
+    /** Returns the IP address at the other end of the connection, which may be a proxy's; empty if it has none. */
+    default String peerAddress() {
+        return "";
+    }
+
     /** Ends the response and closes its connection. Unsent bytes are discarded. */
     void end();
 

@@ -46,6 +46,11 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
         return !failing.isEmpty();
     }
 
+    /** Returns whether it is unhealthy only because it {@linkplain SuspectedInstances seems to have crashed}. */
+    public boolean isSuspected() {
+        return failing.size() == 1 && failing.getFirst().name().equals(SuspectedInstances.CONNECTION.name());
+    }
+
     /** Returns a copy with other failing indicators. */
     RegisteredInstance failing(List<FailingIndicator> other) {
         return new RegisteredInstance(key, registration, checks, interventions, registeredAt, statusSince, healthySince,

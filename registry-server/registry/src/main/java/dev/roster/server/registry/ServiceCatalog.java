@@ -86,6 +86,7 @@ public final class ServiceCatalog {
     private final RegistrationLimits limits;
     private final Heartbeats heartbeats;
     private final InstanceUpdates updates;
+    private final SuspectedInstances suspected;
 
     /** Creates a catalog with {@link RegistryRules#DEFAULT}. */
     public ServiceCatalog(Store store, InstantSource clock, RandomGenerator random) {
@@ -107,6 +108,7 @@ public final class ServiceCatalog {
         this.leases = new InstanceLeases(store, clock, random);
         this.heartbeats = new Heartbeats(store, leases, RegistryKeys::of);
         this.updates = new InstanceUpdates(store);
+        this.suspected = new SuspectedInstances(store, clock);
     }
 
     /** Registers an instance with a lease of its own. */
@@ -250,13 +252,13 @@ public final class ServiceCatalog {
     }
 
     /**
-     * Renews the TTL of an instance.
+     * Renews the TTL of an instance, and offers it again if it was suspected.
      *
      * @throws InstanceNotFoundException if it is not registered; it has to register again
      */
     public void renew(Caller caller, InstanceKey instance) {
         caller.require(Role.APPLICATION, instance.service().place());
-        if (!heartbeats.renew(instance)) {
+        if (!heartbeats.renew(instance) && !(suspected.restore(instance) && heartbeats.renew(instance))) {
             throw new InstanceNotFoundException(instance);
         }
     }

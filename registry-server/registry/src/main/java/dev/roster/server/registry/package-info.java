@@ -16,7 +16,8 @@
  * </ul> and beside it {@code registry-hosts/<namespace>/<host>} as long as a host is in maintenance, and
  * {@code registry-reports/<namespace>/<service>!<id>!<check>}, empty and attached to a lease, while a check's report is
  * valid. {@code registry-unhealthy/<namespace>/<service>!<id>} takes the place of an
- * {@linkplain dev.roster.server.registry.UnhealthyInstances unhealthy instance},
+ * {@linkplain dev.roster.server.registry.UnhealthyInstances unhealthy} or
+ * {@linkplain dev.roster.server.registry.SuspectedInstances suspected} instance,
  * {@code registry-details/<namespace>/<service>!<id>} holds {@linkplain dev.roster.server.registry.SelfReports what
  * an instance reports about itself},
  * {@code registry-deferred/<namespace>/<service>!<id>} an {@linkplain dev.roster.server.registry.DeferredUpdates update

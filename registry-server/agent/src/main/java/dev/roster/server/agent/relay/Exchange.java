@@ -23,8 +23,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.eclipse.jetty.io.Content;
+import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
+import org.eclipse.jetty.util.BufferUtil;
 
 /** A request to the agent and its response. Writes block on the client. Not thread-safe. */
 final class Exchange {
@@ -115,6 +117,27 @@ final class Exchange {
     boolean isFromThisHost() {
         return request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress from
                 && from.getAddress().isLoopbackAddress();
+    }
+
+    /** Makes this the last request of its connection, as {@link #isClosedByClient} needs. */
+    void closeAfterResponse() {
+        setHeader("Connection", "close");
+    }
+
+    /**
+     * Returns whether the client has closed the connection, which Jetty notices only when it writes. Discards what the
+     * client has sent after its request. Any thread may call this while the request is being served.
+     */
+    boolean isClosedByClient() {
+        ConnectionMetaData connection = request.getConnectionMetaData();
+        boolean closed;
+        try {
+            closed = connection.getConnection().getEndPoint().fill(BufferUtil.allocate(16)) < 0;
+        } catch (IOException e) {
+            closed = true;
+        }
+        // An agent that stops closes all connections itself.
+        return closed && connection.getConnector().isRunning();
     }
 
     /** The agent serves no pages, so any origin is foreign. A host name other than localhost may be DNS rebinding. */

@@ -43,6 +43,7 @@ public final class Relay {
     private final Semaphore room;
     private final Lookups lookups;
     private final Streams streams;
+    private final CrashReports crashes;
     private final Map<Outcome, Counter> counters = new EnumMap<>(Outcome.class);
 
     /** Creates the relay; {@code anonymous} gives the Authorization header (or "") for local callers without one. */
@@ -58,6 +59,7 @@ public final class Relay {
         this.anonymous = anonymous;
         this.lookups = new Lookups(servers, cache, callers, room);
         this.streams = new Streams(servers, cache, callers, room, groups);
+        this.crashes = new CrashReports(servers, executor);
         for (Outcome outcome : Outcome.values()) {
             counters.put(outcome,
                     Counter.builder("roster.agent.requests").tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
@@ -74,7 +76,13 @@ public final class Relay {
                         "This is an agent. It serves /api/v1, /actuator/health and /actuator/prometheus; the console is at the servers");
             }
             String authorization = authorization(exchange);
-            serve(exchange, authorization, body(exchange, buffer));
+            byte[] body = body(exchange, buffer);
+            Runnable served = crashes.observe(exchange, authorization);
+            try {
+                serve(exchange, authorization, body);
+            } finally {
+                served.run();
+            }
         } catch (RelayError refusal) {
             count(Outcome.REFUSED);
             exchange.refuse(refusal);

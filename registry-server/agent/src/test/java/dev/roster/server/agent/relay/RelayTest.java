@@ -118,6 +118,41 @@ class RelayTest {
         }
     }
 
+    @Test
+    void reportsAStreamThatItsInstanceHasClosedButNoneThatItEndsItself() throws Exception {
+        List<String> reports = new CopyOnWriteArrayList<>();
+        answer = exchange -> {
+            if (exchange.getRequestMethod().equals("DELETE")) {
+                reports.add(exchange.getRequestURI() + " " + exchange.getRequestHeaders().getFirst("Authorization"));
+                reply(exchange, 200, "");
+            } else {
+                exchange.sendResponseHeaders(200, 0);
+                exchange.getResponseBody().write(":\n\n".getBytes(UTF_8));
+                exchange.getResponseBody().flush();
+            }
+        };
+        try (Socket _ = streamOf("stays"); Socket _ = streamOf("reconnected")) {
+            streamOf("reconnected").close();
+            streamOf("crashed").close();
+            await().atMost(Duration.ofSeconds(30)).until(() -> !reports.isEmpty());
+
+            listener.close();
+
+            await().during(Duration.ofMillis(600)).untilAsserted(() -> assertThat(reports).containsExactly(
+                    "/api/v1/namespaces/default/services/orders/instances/crashed/connection Bearer own"));
+        }
+    }
+
+    private Socket streamOf(String instance) throws IOException {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener.port());
+        socket.getOutputStream()
+                .write(("POST /api/v1/watch HTTP/1.1\r\nHost: localhost\r\nAuthorization: Bearer own\r\n"
+                        + "Roster-Instance: default/orders/" + instance + "\r\nContent-Length: 2\r\n\r\n{}")
+                        .getBytes(UTF_8));
+        assertThat(socket.getInputStream().readNBytes(12)).asString(UTF_8).isEqualTo("HTTP/1.1 200");
+        return socket;
+    }
+
     private void loseLeader() {
         answer = exchange -> reply(exchange, 503, NO_LEADER);
     }

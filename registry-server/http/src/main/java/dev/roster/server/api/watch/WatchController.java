@@ -20,6 +20,7 @@ import dev.roster.server.rollout.routing.RoutingItems;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Role;
+import dev.roster.server.subscriber.CrashDetector;
 import dev.roster.server.subscriber.SubscriberName;
 import dev.roster.server.subscriber.Subscribers;
 import dev.roster.server.web.NotAudited;
@@ -68,10 +69,12 @@ final class WatchController {
     private final ResponseBudget budget;
     private final LogLevels logLevels;
     private final StreamBalancer balancer;
+    private final CrashDetector crashes;
 
     WatchController(ChangeFeed feed, ReadFence fence, WatchStreams streams, EventEncoder encoder, WatchLimits limits,
             Subscribers subscribers, Reauthorization reauthorization, ConcurrencyLimits concurrency,
-            ResponseBudget budget, LogLevels logLevels, StreamBalancer balancer) {
+            ResponseBudget budget, LogLevels logLevels, StreamBalancer balancer, CrashDetector crashes) {
+        this.crashes = crashes;
         this.balancer = balancer;
         this.logLevels = logLevels;
         this.budget = budget;
@@ -95,6 +98,7 @@ final class WatchController {
             @RequestHeader(name = MergedClient.HEADER, required = false) @Nullable String mergedFor,
             @RequestHeader(name = WatchMove.TARGET_HEADER, required = false) @Nullable String moveTo,
             @RequestHeader(name = "Roster-Unlisted", required = false) @Nullable String unlisted,
+            @RequestHeader(name = WatchRequest.INSTANCE_HEADER, required = false) @Nullable String instance,
             @RequestBody WatchRequest body, HttpServletRequest request,
             HttpServletResponse response) {
         balancer.requireTarget(moveTo);
@@ -105,6 +109,11 @@ final class WatchController {
         Long since = WatchRequestReader.since(body);
         SubscriberName name = WatchRequestReader.subscriber(body);
         List<MergedClient> merged = MergedClient.read(caller, mergedFor, body);
+        InstanceKey announced = WatchRequestReader.announced(caller, instance);
+        // An agent closes streams to merge them. It reports those that their application has closed.
+        if (announced != null && isFromAgent(request)) {
+            crashes.reportAlive(caller, announced);
+        }
         long revision = fence.await(options.linearizable(),
                 Math.max(since == null ? 0 : since, options.minRevision()));
         Runnable taken = load.take(Stream.of(interest.services().stream().map(ServiceKey::namespace),
@@ -139,6 +148,9 @@ final class WatchController {
             if (isMovable(movable, request)) {
                 streams.allowMove(stream);
             }
+            if (announced != null && !isFromAgent(request)) {
+                stream.standFor(address -> crashes.opened(announced, address));
+            }
             connect(stream, request, response);
             begun = true;
         } finally {
@@ -151,8 +163,11 @@ final class WatchController {
 
     /** An older agent forwards the header of its application, which must not be sent past the agent. */
     private static boolean isMovable(@Nullable String header, HttpServletRequest request) {
-        return "agent".equals(header) || ("true".equals(header)
-                && Collections.list(request.getHeaders("Via")).stream().noneMatch(via -> via.contains("roster-agent")));
+        return "agent".equals(header) || ("true".equals(header) && !isFromAgent(request));
+    }
+
+    private static boolean isFromAgent(HttpServletRequest request) {
+        return Collections.list(request.getHeaders("Via")).stream().anyMatch(via -> via.contains("roster-agent"));
     }
 
     private WatchStream open(Caller caller, SecretsAccess access, WatchSelection interest, Runnable taken) {

@@ -24,6 +24,7 @@ import dev.roster.server.registry.RegisteredService;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
+import dev.roster.server.subscriber.CrashDetector;
 import dev.roster.server.subscriber.SubscriberName;
 import java.lang.annotation.Target;
 import java.util.ArrayList;
@@ -70,19 +71,26 @@ final class WatchRequestReader {
 
     /** Reads the header that asks for log levels. Returns null if the caller may not have them: the stream goes on without. */
     static @Nullable InstanceKey logLevels(Caller caller, @Nullable String header) {
-        if (header == null) {
-            return null;
-        }
+        InstanceKey instance = header == null ? null : instance(LOG_LEVELS_HEADER, header);
+        return instance != null && LogLevels.mayReceive(caller, instance) ? instance : null;
+    }
+
+    /** Reads the header that names the caller's instance. Returns null if the caller may not register it. */
+    static @Nullable InstanceKey announced(Caller caller, @Nullable String header) {
+        InstanceKey instance = header == null ? null : instance(WatchRequest.INSTANCE_HEADER, header);
+        return instance != null && CrashDetector.mayAnnounce(caller, instance) ? instance : null;
+    }
+
+    private static InstanceKey instance(String name, String header) {
         String[] parts = header.split("/", -1);
         if (parts.length != 3) {
-            throw ProblemException.invalidArgument(LOG_LEVELS_HEADER, header, "namespace/service/id");
+            throw ProblemException.invalidArgument(name, header, "namespace/service/id");
         }
         try {
-            InstanceKey instance = new InstanceKey(
-                    new ServiceKey(new NamespaceName(parts[0]), new ServiceName(parts[1])), new InstanceId(parts[2]));
-            return LogLevels.mayReceive(caller, instance) ? instance : null;
+            return new InstanceKey(new ServiceKey(new NamespaceName(parts[0]), new ServiceName(parts[1])),
+                    new InstanceId(parts[2]));
         } catch (InvalidArgumentException e) {
-            throw ProblemException.invalidArgument(LOG_LEVELS_HEADER, header,
+            throw ProblemException.invalidArgument(name, header,
                     "namespace/service/id, whose " + e.field() + " is " + e.expected());
         }
     }

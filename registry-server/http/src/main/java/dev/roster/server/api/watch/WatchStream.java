@@ -6,6 +6,7 @@ import dev.roster.server.config.ItemStatus;
 import dev.roster.server.feed.ChangeFeed.Change;
 import dev.roster.server.feed.ChangeFeed.ChangeListener;
 import dev.roster.server.feed.ChangeFeed.Subscription;
+import dev.roster.server.subscriber.CrashDetector;
 import dev.roster.server.web.ResponseStream;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,6 +18,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -58,9 +60,12 @@ final class WatchStream implements ChangeListener, ResponseStream.Listener {
     private volatile @Nullable Runnable atEnd;
     private volatile @Nullable Supplier<byte[]> logLevels;
     private volatile @Nullable ResponseStream connection;
+    private volatile @Nullable Function<String, CrashDetector.Connection> instance;
+    private volatile boolean closedByClient;
 
-    /** This field and the next are confined to the pump. */
+    /** This field and the next two are confined to the pump. */
     private boolean completed;
+    private CrashDetector.@Nullable Connection observed;
     private @Nullable Pending writing;
 
     /** A queued event. */
@@ -134,6 +139,11 @@ final class WatchStream implements ChangeListener, ResponseStream.Listener {
         if (current != null) {
             add(current.get());
         }
+    }
+
+    /** Makes this the stream of an instance. Once it is connected, the function gets the address of its other end. */
+    void standFor(Function<String, CrashDetector.Connection> opened) {
+        instance = opened;
     }
 
     /** Sets the cleanup task; it may run twice. */
@@ -294,6 +304,9 @@ final class WatchStream implements ChangeListener, ResponseStream.Listener {
 
     @Override
     public void onClosed() {
+        if (!ended.get()) {
+            closedByClient = true;
+        }
         end();
     }
 
@@ -365,6 +378,10 @@ final class WatchStream implements ChangeListener, ResponseStream.Listener {
 
     /** Writes while the connection is ready; {@link #onReady} is called when it is again. */
     private void pump(ResponseStream to) {
+        Function<String, CrashDetector.Connection> opened = instance;
+        if (opened != null && observed == null) {
+            observed = opened.apply(to.peerAddress());
+        }
         if (ended.get()) {
             complete(to);
             return;
@@ -398,6 +415,9 @@ final class WatchStream implements ChangeListener, ResponseStream.Listener {
         if (!completed) {
             completed = true;
             written();
+            if (observed != null) {
+                observed.ended(closedByClient);
+            }
             to.end();
         }
     }

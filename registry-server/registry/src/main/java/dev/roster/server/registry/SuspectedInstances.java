@@ -1,0 +1,134 @@
+package dev.roster.server.registry;
+
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.OptimisticChange;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Takes instances that seem to have crashed out of lookups, and brings them back. Thread-safe; writes block on the store.
+ *
+ * <p>A suspected instance is an {@linkplain UnhealthyInstances unhealthy record} with the lease of the instance, so it
+ * is offered on no protocol and still ends with its TTL. An older member rejects its heartbeat, upon which it registers
+ * again. Like expiry, neither direction is audited.
+ */
+public final class SuspectedInstances {
+
+    /** The only failing indicator of a suspected instance. Its name is stored, and marks the record. */
+    static final FailingIndicator CONNECTION = new FailingIndicator("roster-connection",
+            "Its connection to Roster closed and it has not reconnected, so it has probably crashed");
+
+    /** At most one in this many of a service's instances is suspected, rounded up. */
+    private static final int ONE_IN = 3;
+
+    private final Store store;
+    private final InstantSource clock;
+
+    public SuspectedInstances(Store store, InstantSource clock) {
+        this.store = store;
+        this.clock = clock;
+    }
+
+    /** Returns whether the local replica has the instance, suspected or not. */
+    public boolean isRegistered(InstanceKey instance) {
+        return store.view().find(RegistryKeys.of(instance)).isPresent() || isSuspected(instance);
+    }
+
+    /** Returns whether the local replica has the instance as suspected. */
+    public boolean isSuspected(InstanceKey instance) {
+        return findSuspected(store.view(), instance).isPresent();
+    }
+
+    /**
+     * Stops offering an instance, unless that would take too much of its service out.
+     *
+     * @param seenAt the revision at which it was last known to run; a later change of it is a sign of life
+     * @return the revision of the change, empty if there was none
+     */
+    public OptionalLong suspect(InstanceKey instance, long seenAt) {
+        return OptimisticChange.<OptionalLong>byThePresent(store, view -> {
+            Optional<Txn> change = suspicion(view, instance, seenAt);
+            if (change.isEmpty()) {
+                return Optional.of(OptionalLong.empty());
+            }
+            var result = Outcome.await(store.commit(change.get()));
+            return result.succeeded() ? Optional.of(OptionalLong.of(result.revision().value())) : Optional.empty();
+        }).orElse(OptionalLong.empty());
+    }
+
+    private Optional<Txn> suspicion(ReadView view, InstanceKey key, long seenAt) {
+        KeyValue stored = view.find(RegistryKeys.of(key)).orElse(null);
+        if (stored == null || stored.modified().value() > seenAt || stored.lease().isNone()
+                || SharedLease.isShared(view, stored.lease())) {
+            return Optional.empty();
+        }
+        RegisteredInstance instance = InstanceRecord.read(stored);
+        if (instance.registration().status() != InstanceStatus.UP || !instance.status().isHealthy()) {
+            return Optional.empty();
+        }
+        List<RegisteredInstance> all = RegistryView.withUnhealthy(view).service(key.service()).instances();
+        List<RegisteredInstance> others = all.stream().filter(one -> !one.key().equals(key) && one.status().isHealthy()
+                && one.weight() > 0 && !FailoverInstances.isStandIn(one)).toList();
+        long suspected = all.stream().filter(RegisteredInstance::isSuspected).count() + 1;
+        if (others.isEmpty() || suspected > Math.ceilDiv(others.size() + suspected, ONE_IN)) {
+            return Optional.empty();
+        }
+        // Both bounds hold against other members: one instance must stay, and no other may have been suspected since.
+        Key stays = RegistryKeys.of(others.getFirst().key());
+        List<Compare> bounds = List.of(GuardedWrite.unchanged(stays, view.find(stays).orElseThrow()),
+                new Compare(RegistryKeys.unhealthy(key.service()), Compare.Field.MODIFIED, Compare.Relation.LESS,
+                        view.revision().value() + 1, null));
+        return Optional.of(move(stored, with(instance, InstanceStatus.DOWN, List.of(CONNECTION)), bounds));
+    }
+
+    /** Offers an instance again if the local replica has it as suspected, and returns whether it did. */
+    public boolean restore(InstanceKey instance) {
+        return isSuspected(instance) && OptimisticChange.<Boolean>byThePresent(store, view -> {
+            KeyValue stored = findSuspected(view, instance).orElse(null);
+            Key live = RegistryKeys.of(instance);
+            if (stored == null || view.find(live).isPresent()) {
+                return Optional.of(false);
+            }
+            Txn txn = move(stored, with(InstanceRecord.read(stored), InstanceStatus.UP, List.of()),
+                    List.of(Compare.absent(live)));
+            return Outcome.await(AuditContext.outside(() -> store.commit(txn))).succeeded()
+                    ? Optional.of(true)
+                    : Optional.empty();
+        }).orElse(false);
+    }
+
+    private static Optional<KeyValue> findSuspected(ReadView view, InstanceKey instance) {
+        return view.find(RegistryKeys.unhealthy(instance)).filter(stored -> InstanceRecord.read(stored).isSuspected());
+    }
+
+    /** A false suspicion neither counts as flapping nor starts a slow start again. */
+    private RegisteredInstance with(RegisteredInstance instance, InstanceStatus status,
+            List<FailingIndicator> failing) {
+        Instant now = clock.instant();
+        return new RegisteredInstance(instance.key(), instance.registration().withStatus(status), instance.checks(),
+                instance.interventions(), instance.registeredAt(), now, instance.healthySince(), instance.stability(),
+                0, failing);
+    }
+
+    private static Txn move(KeyValue from, RegisteredInstance to, List<Compare> conditions) {
+        List<Compare> compares = new ArrayList<>(conditions);
+        compares.add(GuardedWrite.unchanged(from.key(), from));
+        return new Txn(compares,
+                List.of(new PutKey(RegistryKeys.of(to), InstanceRecord.write(to), from.lease()).withoutPrevious(),
+                        new DeleteKeys(from.key()).withoutPrevious()),
+                List.of());
+    }
+}

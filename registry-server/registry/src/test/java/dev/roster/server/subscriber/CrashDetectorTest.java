@@ -1,0 +1,278 @@
+package dev.roster.server.subscriber;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.cluster.ClusterView.ClusterMember;
+import dev.roster.server.cluster.ClusterView.ClusterState;
+import dev.roster.server.cluster.FakePeers;
+import dev.roster.server.cluster.Peers;
+import dev.roster.server.fixture.Callers;
+import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.registry.InstanceId;
+import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.InstanceStates;
+import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.Registration;
+import dev.roster.server.registry.RegistryView;
+import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.SuspectedInstances;
+import dev.roster.server.security.AccessException;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import dev.roster.server.subscriber.CrashDetector.Connection;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+
+/** Two members that share one store, so neither is ever behind, unlike real replicas. */
+class CrashDetectorTest {
+    private static final Caller APPLICATION = Callers.of(Role.APPLICATION);
+    private static final ServiceKey ORDERS = new ServiceKey(new NamespaceName("shop"), new ServiceName("orders"));
+    private static final Duration TTL = Duration.ofSeconds(30);
+    private static final Duration GRACE = CrashDetector.INTERVAL.multipliedBy(CrashDetector.GRACE_TICKS);
+    private static final String PROXY = "127.0.0.100";
+
+    private final LocalStore local = new LocalStore();
+    private final ServiceCatalog catalog = new ServiceCatalog(local.store, local.clock, new Random(1));
+    private final FakePeers peers = new FakePeers();
+    private final Set<String> unreachable = new HashSet<>();
+    private final CrashDetector one = member(peers.join("m1"));
+    private final CrashDetector two = member(peers.join("m2"));
+
+    @AfterEach
+    void close() {
+        local.close();
+    }
+
+    @Test
+    void aCrashedInstanceIsNotOfferedAfterASecondAndEndsWithItsTtl() {
+        register(2);
+        connect(one, 0).ended(true);
+
+        pass(GRACE.minus(CrashDetector.INTERVAL));
+        assertThat(offered()).containsExactly("0", "1");
+        pass(CrashDetector.INTERVAL);
+        assertThat(offered()).containsExactly("1");
+
+        pass(TTL.minusSeconds(2));
+        catalog.renew(APPLICATION, key(1));
+        assertThat(listed()).extracting(RegisteredInstance::status).containsExactly(InstanceStatus.DOWN,
+                InstanceStatus.UP);
+        pass(Duration.ofSeconds(3));
+        assertThat(listed()).extracting(RegisteredInstance::key).containsExactly(key(1));
+    }
+
+    @Test
+    void everySignOfLifeBringsItBackAsItWas() {
+        register(2);
+        RegisteredInstance before = listed().getFirst();
+        List<Runnable> signs = List.of(() -> catalog.renew(APPLICATION, key(0)),
+                () -> two.reportAlive(APPLICATION, key(0)), () -> connect(two, 0));
+        for (Runnable sign : signs) {
+            pass(GRACE.multipliedBy(2));
+            connect(one, 0).ended(true);
+            pass(GRACE);
+            assertThat(offered()).containsExactly("1");
+
+            sign.run();
+            pass(CrashDetector.INTERVAL);
+
+            assertThat(listed().getFirst()).usingRecursiveComparison().ignoringFields("revision", "statusSince")
+                    .isEqualTo(before);
+        }
+        assertThat(local.leases()).isEqualTo(2);
+    }
+
+    @Test
+    void anInstanceThatComesBackAtAnyMemberInTimeIsNeverTakenOut() {
+        register(9);
+        IntStream.range(0, 4).forEach(id -> connect(one, id).ended(true));
+        pass(GRACE.dividedBy(2));
+        connect(one, 0);
+        connect(two, 1);
+        two.reportAlive(APPLICATION, key(2));
+        register(key(3));
+        long revision = local.revision();
+
+        pass(GRACE.multipliedBy(3));
+
+        assertThat(local.revision()).isEqualTo(revision);
+    }
+
+    @Test
+    void aStreamThatTheMemberEndsOrThatFollowsADrainIsNoCrash() {
+        register(9);
+        connect(one, 0).ended(false);
+        new InstanceStates(local.store, local.clock).say(APPLICATION, key(1), InstanceStatus.DRAINING);
+        connect(one, 1).ended(true);
+
+        pass(GRACE.multipliedBy(2));
+
+        assertThat(listed()).noneMatch(RegisteredInstance::isSuspected);
+    }
+
+    @Test
+    void aProxyThatClosesAllItsStreamsTakesNoInstanceOut() {
+        register(9);
+        List.of(one.opened(key(0), PROXY), two.opened(key(1), PROXY), two.opened(key(2), PROXY))
+                .forEach(stream -> stream.ended(true));
+        pass(GRACE.dividedBy(2));
+        two.opened(key(2), PROXY);
+
+        pass(GRACE.multipliedBy(2));
+
+        assertThat(offered()).hasSize(9);
+    }
+
+    @Test
+    void crashesBehindAProxyCountWhileItKeepsAnotherStream() {
+        register(9);
+        two.opened(key(2), PROXY);
+        List.of(one.opened(key(0), PROXY), one.opened(key(1), PROXY)).forEach(stream -> stream.ended(true));
+
+        pass(GRACE);
+
+        assertThat(offered()).hasSize(7).doesNotContain("0", "1");
+    }
+
+    @Test
+    void atMostAThirdIsSuspected() {
+        register(7);
+        IntStream.range(0, 7).forEach(id -> connect(id % 2 == 0 ? one : two, id).ended(true));
+
+        pass(GRACE);
+
+        assertThat(offered()).hasSize(4);
+    }
+
+    @Test
+    void theLastInstanceThatServesIsNeverSuspected() {
+        register(2);
+        new InstanceStates(local.store, local.clock).say(APPLICATION, key(1), InstanceStatus.DRAINING);
+        connect(one, 0).ended(true);
+
+        pass(GRACE);
+
+        assertThat(offered()).containsExactly("0");
+    }
+
+    @Test
+    void aMemberThatDoesNotRespondPreventsTheVerdictUntilItIsKnownToBeDown() {
+        register(2);
+        peers.silent.add("m2");
+        connect(one, 0).ended(true);
+        pass(GRACE.multipliedBy(3));
+        assertThat(offered()).hasSize(2);
+
+        unreachable.add("m2");
+        pass(CrashDetector.INTERVAL);
+
+        assertThat(offered()).containsExactly("1");
+    }
+
+    @Test
+    void anAgentReportsACrashWithTheRightsOfTheInstance() {
+        register(2);
+        assertThatThrownBy(() -> one.reportClosed(Callers.of(Role.READER), key(1)))
+                .isInstanceOf(AccessException.class);
+        one.reportClosed(APPLICATION, key(0));
+
+        pass(GRACE);
+
+        assertThat(offered()).containsExactly("1");
+    }
+
+    @Test
+    void streamsOfUnknownInstancesLeaveNothingBehind() {
+        connect(one, 0).ended(true);
+        one.reportAlive(APPLICATION, key(1));
+        one.reportClosed(APPLICATION, key(2));
+
+        assertThat(one.hasWork()).isFalse();
+    }
+
+    @RepeatedTest(5)
+    void connectedInstancesAreOfferedAndTheBoundsHoldInRandomSequences() {
+        long seed = Long.getLong("roster.seed", new Random().nextLong());
+        System.out.println("Seed (-Droster.seed): " + seed);
+        Random random = new Random(seed);
+        int size = 1 + random.nextInt(9);
+        register(size);
+        Map<Integer, Connection> open = new HashMap<>();
+        for (int step = 0; step < 300; step++) {
+            int id = random.nextInt(size);
+            Connection stream = open.remove(id);
+            if (stream == null) {
+                open.put(id, (random.nextBoolean() ? one : two).opened(key(id), "127.0.0." + random.nextInt(4)));
+            } else {
+                stream.ended(random.nextInt(4) > 0);
+            }
+            if (step % 10 == 0) {
+                IntStream.range(0, size).forEach(all -> catalog.renew(APPLICATION, key(all)));
+            }
+            pass(CrashDetector.INTERVAL.multipliedBy(1 + random.nextInt(8)));
+
+            assertThat(listed()).as("seed %d", seed).hasSize(size);
+            assertThat(offered()).as("seed %d", seed).isNotEmpty()
+                    .containsAll(open.keySet().stream().map(String::valueOf).toList())
+                    .hasSizeGreaterThanOrEqualTo(size - Math.ceilDiv(size, 3));
+        }
+    }
+
+    private CrashDetector member(Peers own) {
+        return new CrashDetector(true, new SuspectedInstances(local.store, local.clock), own,
+                () -> new ClusterState("c", own.self(), "m1", 1, 1, Stream.of("m1", "m2")
+                        .map(id -> new ClusterMember(id, null, true, !unreachable.contains(id), null, null, false,
+                                false))
+                        .toList(), 1, true),
+                local.store, () -> Duration.ofMillis(local.clock.millis()).toNanos(), new SimpleMeterRegistry());
+    }
+
+    private void pass(Duration time) {
+        for (long left = time.dividedBy(CrashDetector.INTERVAL); left > 0; left--) {
+            local.pass(CrashDetector.INTERVAL);
+            Stream.of(one, two).filter(CrashDetector::hasWork).forEach(CrashDetector::tick);
+        }
+    }
+
+    private void register(int count) {
+        IntStream.range(0, count).forEach(id -> register(key(id)));
+    }
+
+    private void register(InstanceKey key) {
+        catalog.register(APPLICATION, key, new Registration("127.0.0.1", 80, false, TTL, null, Map.of()));
+    }
+
+    private static Connection connect(CrashDetector member, int id) {
+        return member.opened(key(id), "127.0.0." + id);
+    }
+
+    private static InstanceKey key(int id) {
+        return new InstanceKey(ORDERS, new InstanceId(String.valueOf(id)));
+    }
+
+    private List<String> offered() {
+        return new RegistryView(local.store.view()).service(ORDERS).instances().stream()
+                .filter(instance -> instance.status().isHealthy()).map(instance -> instance.key().id().value())
+                .toList();
+    }
+
+    private List<RegisteredInstance> listed() {
+        return RegistryView.withUnhealthy(local.store.view()).service(ORDERS).instances();
+    }
+}
