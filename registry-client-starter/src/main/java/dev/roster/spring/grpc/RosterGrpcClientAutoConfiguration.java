@@ -19,7 +19,8 @@ import org.springframework.context.annotation.Import;
  * Lets Spring gRPC's channels resolve {@code roster:///service}. With discovery disabled, as in many tests, such a channel
  * can still be created, and its calls fail.
  */
-@AutoConfiguration(after = RosterDiscoveryAutoConfiguration.class)
+// Before Spring gRPC 1.1, a customizer bean sets the policy of every channel, and the last one wins.
+@AutoConfiguration(after = RosterDiscoveryAutoConfiguration.class, afterName = "org.springframework.boot.grpc.client.autoconfigure.GrpcClientAutoConfiguration")
 @ConditionalOnClass(name = {"org.springframework.grpc.client.GrpcChannelBuilderCustomizer",
         "io.grpc.NameResolver$Args$Key"})
 public final class RosterGrpcClientAutoConfiguration {

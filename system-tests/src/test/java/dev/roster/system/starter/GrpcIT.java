@@ -63,6 +63,7 @@ class GrpcIT {
             List<Application> instances = List.of(shop.rates("a1"), shop.rates("b1"));
             Application desk = shop.desk(false);
             SOON.until(() -> shop.quotes(desk, 10, "plain").counts(), Map.of("rates:a1", 5, "rates:b1", 5)::equals);
+            assertThat(desk.output()).doesNotContain("ignores routing rules");
 
             checkRollingRestart(shop, desk, instances);
 
