@@ -2,8 +2,10 @@ package dev.roster.cli.change;
 
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ConfigVersion;
+import dev.roster.api.config.PreviewedChange;
 import dev.roster.api.config.PublishedDraft;
 import dev.roster.api.config.UndoNote;
+import dev.roster.api.config.UndoReason;
 import dev.roster.api.config.UndoRequest;
 import dev.roster.api.config.UndoResolution;
 import dev.roster.api.config.UndoResult;
@@ -12,6 +14,7 @@ import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Result;
 import dev.roster.cli.command.Table;
 import dev.roster.cli.config.Diagnostic;
+import dev.roster.cli.config.EarlierRuns;
 import dev.roster.cli.connection.ApiCommand;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.publish.PublishOptions;
@@ -27,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -53,6 +57,9 @@ final class RevertCommand extends ApiCommand {
     @Option(names = "--enable-flags", description = "Enable the flags that the change has disabled.")
     private boolean enableFlags;
 
+    @Option(names = "--force", description = "Undo the change even if that was done before, and a later edit has brought it back.")
+    private boolean force;
+
     @Mixin
     private final PublishOptions publishing = new PublishOptions();
 
@@ -76,6 +83,15 @@ final class RevertCommand extends ApiCommand {
                                             .stream())
                                     .toList());
         }
+        for (UndoNote one : planned.conflicts()) {
+            if (one.reason() == UndoReason.GRAY_RELEASE && (conflicts == null || planned.changes().isEmpty())) {
+                throw new Refused(ExitCode.CONFLICT, "Nothing was undone, because a gray release of " + one.item()
+                        + " is running. To stop it, run '" + api.here("rollout abort " + one.item()) + "'.");
+            }
+        }
+        if (!force) {
+            requireFirstUndo(api, planned);
+        }
         if (!planned.conflicts().isEmpty() && conflicts == null) {
             throw new Refused(ExitCode.CONFLICT,
                     "Nothing was undone. Choose --conflicts=keep or --conflicts=overwrite.");
@@ -92,20 +108,35 @@ final class RevertCommand extends ApiCommand {
                 done.review() ? new Published(List.of(), done.changeSet()) : new Published(versions, null));
     }
 
+    private void requireFirstUndo(NamespaceApi api, UndoResult planned) throws Refused {
+        Map<String, Long> last = changed(api).stream()
+                .collect(Collectors.toMap(PublishedDraft::name, PublishedDraft::version, Math::max));
+        for (PreviewedChange one : planned.changes()) {
+            EarlierRuns.requireFirstUndo(api, one, last.getOrDefault(one.name(), Long.MAX_VALUE));
+        }
+    }
+
+    /** Returns the versions that the change has published. */
+    private List<PublishedDraft> changed(NamespaceApi api) throws Refused {
+        Matcher named = named();
+        long number = Long.parseLong(named.group(2));
+        String item = named.group(1);
+        return item == null
+                ? api.ask(api.get("/change-sets/{id}", number), ChangeSet.class).published()
+                : List.of(new PublishedDraft(item, number));
+    }
+
     /** Returns the current versions if nothing of the change is left, or this command has undone all that it can. */
     private Published undoneEarlier(NamespaceApi api, UndoResult planned) throws Refused {
         Matcher named = named();
         long number = Long.parseLong(named.group(2));
         String item = named.group(1);
-        List<PublishedDraft> changed = item == null
-                ? api.ask(api.get("/change-sets/{id}", number), ChangeSet.class).published()
-                : List.of(new PublishedDraft(item, number));
         // The server's comment for an undo that has none.
         String comment = Objects.requireNonNullElse(publishing.comment(),
-                item == null ? "Revert change set " + number : "Undo version " + number + " of " + item);
+                item == null ? "Revert change set " + number : EarlierRuns.undoComment(item, number));
         boolean undone = planned.kept().isEmpty() && planned.conflicts().isEmpty();
         Map<String, Published.Version> versions = new LinkedHashMap<>();
-        for (PublishedDraft one : changed) {
+        for (PublishedDraft one : changed(api)) {
             List<ConfigVersion> history = api
                     .list(api.get("/configs/{item}/versions", one.name()), ConfigVersion.class, NamespaceApi.PAGE)
                     .stream().filter(version -> version.action() != ConfigVersion.Action.STAGED).toList();

@@ -25,8 +25,10 @@ import org.jspecify.annotations.Nullable;
 public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer column, Severity severity,
         String message) {
     /** The author of what the server does by itself. */
-    private static final String AUTOMATIC = "(automatic)";
+    static final String AUTOMATIC = "(automatic)";
     private static final Pattern FLAG_STATE = Pattern.compile("flags\\.(.+)\\.state");
+    /** A line of equals signs alone may underline a heading. */
+    private static final Pattern CONFLICT_MARKER = Pattern.compile("^(<{7}|>{7}|\\|{7})( |$)");
 
     public enum Severity {
         ERROR, WARNING, NOTE
@@ -39,7 +41,9 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
     /** Returns all that the server's check says of a document. */
     public static List<Diagnostic> check(NamespaceApi api, Document document) {
         String file = document.file();
-        Optional<Diagnostic> marker = ExposedSecrets.misspelledMarker(document);
+        Optional<Diagnostic> marker = document
+                .errorAt(CONFLICT_MARKER, "This is a Git conflict marker. Finish the merge")
+                .or(() -> ExposedSecrets.misspelledMarker(document));
         if (marker.isPresent()) {
             // Further remarks could quote the value.
             return List.of(marker.get());
@@ -123,7 +127,7 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
         return api.list(api.get("/configs/{item}/versions", document.item()), ConfigVersion.class, NamespaceApi.PAGE)
                 .stream()
                 .filter(one -> one.version() == current.version() - 1 && one.action() != ConfigVersion.Action.DELETED
-                        && api.version(document.item(), one.version()).content().equals(document.text()))
+                        && document.isTextOf(api, api.version(document.item(), one.version())))
                 .findFirst()
                 .map(one -> of(document.file(), Severity.ERROR, "This repeats version " + one.version()
                         + ", which Roster undid because requests failed. It would not be undone again; --no-check publishes it anyway."));

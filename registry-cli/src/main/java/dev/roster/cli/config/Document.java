@@ -17,6 +17,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +31,39 @@ import org.jspecify.annotations.Nullable;
  */
 public record Document(String file, String item, ConfigFormat format, String text, @Nullable ConfigItem current) {
 
+    /** Creates one that has the item's own text, if the given one differs from it only in how secrets are marked. */
+    static Document of(NamespaceApi api, String file, String item, ConfigFormat format, String text,
+            @Nullable ConfigItem current) {
+        Document given = new Document(file, item, format, text, current);
+        return current != null && given.isTextOf(api, current)
+                ? new Document(file, item, format, current.content(), current)
+                : given;
+    }
+
+    /** Returns the text as the server would store it, apart from the encryption of secrets. */
+    String storedText() {
+        return NotSecretMarkers.remove(format, text);
+    }
+
+    /** Returns whether publishing this would repeat a version. */
+    boolean isTextOf(NamespaceApi api, ConfigItem version) {
+        return version.format() == format && (version.content().equals(text) || version.content().equals(storedText())
+                || PlainSecrets.isSame(api, version, text));
+    }
+
     public boolean isUnchanged() {
         return current != null && current.format() == format && current.content().equals(text);
+    }
+
+    /** Reports the first line with a pattern. It ignores published lines, so that an intended one needs {@code --no-check} only once. */
+    Optional<Diagnostic> errorAt(Pattern pattern, String message) {
+        Set<String> published = current == null ? Set.of() : current.content().lines().collect(Collectors.toSet());
+        List<String> lines = text.lines().toList();
+        return IntStream.range(0, lines.size())
+                .filter(at -> pattern.matcher(lines.get(at)).find() && !published.contains(lines.get(at)))
+                .mapToObj(at -> new Diagnostic(file, at + 1, 1, Diagnostic.Severity.ERROR,
+                        message + "; --no-check publishes it as it is."))
+                .findFirst();
     }
 
     /** Returns the item's version, 0 if it does not exist. */
@@ -68,7 +103,7 @@ public record Document(String file, String item, ConfigFormat format, String tex
      */
     public Optional<Published.Version> present(NamespaceApi api) throws Refused {
         ConfigItem staged = rollingOut(api).orElse(null);
-        if (staged != null && staged.content().equals(text)) {
+        if (staged != null && isTextOf(api, staged)) {
             return Optional.of(new Published.Version(item, staged.version(), Published.Status.STAGED));
         }
         if (staged != null && isUnchanged()) {
@@ -120,7 +155,10 @@ public record Document(String file, String item, ConfigFormat format, String tex
             BaseRecord.Base base;
             if (made == null) {
                 base = BaseRecord.Base.of(current,
-                        changeSet == null ? null : ChangeSets.draft(api, changeSet, item).content());
+                        changeSet == null
+                                ? null
+                                : Optional.ofNullable(ChangeSets.draft(api, changeSet, item).content())
+                                        .map(draft -> NotSecretMarkers.remove(format, draft)).orElse(null));
             } else {
                 ConfigItem stored = api.version(item, made.version());
                 base = made.status() == Published.Status.STAGED

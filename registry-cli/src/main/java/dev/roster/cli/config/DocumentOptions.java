@@ -70,12 +70,7 @@ public final class DocumentOptions {
                 .or(() -> Optional.ofNullable(current).map(ConfigItem::format))
                 .orElseThrow(() -> new UnreadableFile(file,
                         "Its name does not tell its format. Give --format=yaml, properties, json, toml, xml or text."));
-        String text = decode(file, bytes, encoding);
-        return new Document(file, name, chosen,
-                current != null && current.format() == chosen && PlainSecrets.isSame(api, current, text)
-                        ? current.content()
-                        : text,
-                current);
+        return Document.of(api, file, name, chosen, decode(file, bytes, encoding), current);
     }
 
     static String decode(String file, byte[] bytes, @Nullable Charset encoding) throws Refused {

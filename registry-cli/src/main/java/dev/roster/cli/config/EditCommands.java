@@ -19,6 +19,7 @@ import dev.roster.cli.publish.PublishOptions;
 import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.WaitOptions;
 import dev.roster.client.RosterException;
+import dev.roster.client.RosterRejectedException;
 import dev.roster.client.flags.FlagSet;
 import java.io.File;
 import java.io.IOException;
@@ -84,7 +85,7 @@ final class EditCommands {
                     : api.ask(api.post("/configs/{item}/property-edits", item).readOnly()
                             .body(new PropertyEditsRequest(format, current.content(), edits)), ItemProperties.class)
                             .content();
-            Document next = new Document(item, item, format, Objects.requireNonNull(text), current);
+            Document next = Document.of(api, item, item, format, Objects.requireNonNull(text), current);
             if (current != null) {
                 edits.forEach(edit -> warnIfOverridden(api, String.valueOf(edit.name())));
             }
@@ -184,6 +185,17 @@ final class EditCommands {
                 published = publishing.replace(api, current, text);
             } catch (Refused | RosterException e) {
                 BaseRecord.empty().writeWith(file, api.namespace(), item, BaseRecord.Base.of(current, null));
+                if (e instanceof RosterRejectedException rejected && rejected.problem().status() == 412) {
+                    Document late = new Document(file.toString(), item, current.format(), "",
+                            api.find(api.item(item), ConfigItem.class).orElse(null));
+                    throw new Refused(ExitCode.CONFLICT,
+                            late.newer() + ", but you have edited version " + current.version()
+                                    + ". Your text is kept in " + file + ". Merge what '"
+                                    + api.here("config diff " + file)
+                                    + "' shows, then run '"
+                                    + api.here("config publish " + file + " --base-version=" + late.version()) + "'.",
+                            rejected.problem());
+                }
                 api.terminal().err().println(
                         "roster: Your text is kept in " + file + ", for '" + api.here("config publish " + file) + "'.");
                 throw e;
@@ -214,6 +226,9 @@ final class EditCommands {
         @Option(names = "--to", paramLabel = "VERSION", description = "Default: the one that was published before the current one.")
         private @Nullable Long to;
 
+        @Option(names = "--force", description = "Restore the version even if that was done before, and the item has changed since.")
+        private boolean force;
+
         @Mixin
         private final PublishOptions publishing = new PublishOptions();
 
@@ -237,6 +252,9 @@ final class EditCommands {
             Optional<Published.Version> present = present(api, current, target);
             if (present.isPresent()) {
                 return waiting.report(api, Published.of(present.get()));
+            }
+            if (to != null && !force) {
+                EarlierRuns.requireFirstRollback(item, versions, target);
             }
             noteFlags(api, current, target);
             Published published = publishing

@@ -8,24 +8,21 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /** Finds values that were probably meant to be secrets, and that the server would store as plain text. */
 final class ExposedSecrets {
     private static final Pattern ALMOST_A_MARKER = Pattern
             .compile("[:=] *[\"']?\\{(?!secret})(?i: ?secrets? ?}|secret )[^\\s\"':=]");
+    private static final Pattern ALMOST_NOT_SECRET = Pattern
+            .compile("[:=>-] *[\"']?\\{(?!not-secret})(?i: ?no[nt]?[-_ ]?secrets? ?})");
 
     private ExposedSecrets() {}
 
-    /** Ignores a line that is published already, so that an intended one needs {@code --no-check} only once. */
     static Optional<Diagnostic> misspelledMarker(Document document) {
-        String published = document.current() == null ? "" : document.current().content();
-        List<String> lines = document.text().lines().toList();
-        return IntStream.range(0, lines.size())
-                .filter(at -> ALMOST_A_MARKER.matcher(lines.get(at)).find() && !published.contains(lines.get(at)))
-                .mapToObj(at -> new Diagnostic(document.file(), at + 1, 1, Severity.ERROR,
-                        "This value would be plain text. Write exactly {secret} before a secret; --no-check publishes it as it is."))
-                .findFirst();
+        return document
+                .errorAt(ALMOST_A_MARKER, "This value would be plain text. Write exactly {secret} before a secret")
+                .or(() -> document.errorAt(ALMOST_NOT_SECRET,
+                        "This marker would be part of the value. Write exactly {not-secret}"));
     }
 
     /** It is an error if the name ends as a removed secret's did, as after a lost indent. */

@@ -58,8 +58,7 @@ final class FileCommands {
                         document.base(api).filter(base -> !base.is(document.current())).ifPresent(
                                 base -> all.add(Diagnostic.of(file, Severity.WARNING, "It is based on version "
                                         + base.version() + ", but " + document.newer() + ".")));
-                        document.olderCopy(api).ifPresent(older -> all.add(Diagnostic.of(file,
-                                older.refused() ? Severity.WARNING : Severity.NOTE, older.message())));
+                        document.olderCopy(api).ifPresent(older -> all.add(older.diagnostic(file)));
                     }
                 } catch (UnreadableFile e) {
                     all.add(e.diagnostic());
@@ -131,7 +130,7 @@ final class FileCommands {
             if (!one.isUnchanged()) {
                 return Optional.of(new Difference(one.file(), one.item(), one.version(), lines(api, one)));
             }
-            return one.rollingOut(api).filter(staged -> !staged.content().equals(one.text()))
+            return one.rollingOut(api).filter(staged -> !one.isTextOf(api, staged))
                     .map(staged -> new Difference(one.file(), one.item(), staged.version(),
                             TextDiff.unified(one.item() + " (version " + staged.version() + ", in a gray release)",
                                     staged.content(), one.file(), one.text())));
@@ -147,7 +146,7 @@ final class FileCommands {
             }
             boolean plain = document.mayHavePlainSecrets(api);
             if (!plain && !TextDiff.hasSecrets(before) && !TextDiff.hasSecrets(document.text())) {
-                return TextDiff.unified(name, before, document.file(), document.text());
+                return TextDiff.unified(name, before, document.file(), document.storedText());
             }
             // Only the server can tell where a secret ends, and which plain value is one.
             ConfigComparison comparison = Diagnostic.request(api, document).comparison();
@@ -206,7 +205,13 @@ final class FileCommands {
                     throw new Refused(one.file()
                             + " is empty, as after a failed command. If that is intended, add --allow-empty.");
                 } else {
-                    base.check(api, one);
+                    Optional<Published.Version> withdrawn = check.isSkipped()
+                            ? Optional.empty()
+                            : EarlierRuns.withdrawn(api, one, base.isForced());
+                    if (withdrawn.isPresent()) {
+                        return waiting.reportEarlier(api, Published.of(withdrawn.get()));
+                    }
+                    base.check(api, one, all.size() == 1);
                     changed.add(one);
                 }
             }

@@ -1,16 +1,49 @@
 package dev.roster.cli.config;
 
+import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.publish.TextDiff;
 import dev.roster.client.RosterRejectedException;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Compares a file that has secrets in plain text with its item, for a caller who may read them. */
 final class PlainSecrets {
+    private static final Pattern ENCRYPTED = Pattern.compile("\\{cipher}rs1\\.[\\w-]*(\\{/cipher})?");
+
     private PlainSecrets() {}
+
+    /**
+     * Returns a decrypted text with markers at its secrets, so that they stay secrets wherever it is published.
+     *
+     * @return empty if the two texts differ in more than their secrets
+     */
+    static Optional<String> marked(ConfigItem encrypted, String plain) {
+        boolean closed = encrypted.format() == ConfigFormat.XML || encrypted.format() == ConfigFormat.TEXT;
+        // The server puts a decrypted value in double quotes.
+        String[] between = ENCRYPTED.split(closed || encrypted.format() == ConfigFormat.PROPERTIES
+                ? encrypted.content()
+                : encrypted.content().replaceAll("'(\\{cipher}rs1\\.[\\w-]*)'", "\"$1\""), -1);
+        if (!plain.startsWith(between[0])) {
+            return Optional.empty();
+        }
+        StringBuilder text = new StringBuilder(between[0]);
+        int start = between[0].length();
+        for (int at = 1; at < between.length; at++) {
+            int end = at == between.length - 1
+                    ? plain.length() - between[at].length()
+                    : plain.indexOf(between[at], start);
+            if (end < start || !plain.startsWith(between[at], end)) {
+                return Optional.empty();
+            }
+            text.append("{secret}").append(plain, start, end).append(closed ? "{/secret}" : "").append(between[at]);
+            start = end + between[at].length();
+        }
+        return Optional.of(text.toString());
+    }
 
     /** Returns whether a text has no encrypted secret, so that those of its item could be in it as plain text. */
     static boolean mayBeIn(String text) {
@@ -39,11 +72,21 @@ final class PlainSecrets {
             return false;
         }
         List<String> stored = lines(item.content());
-        List<String> given = lines(text);
-        return stored.size() == given.size()
+        String next = NotSecretMarkers.remove(item.format(), text);
+        List<String> given = lines(next);
+        boolean sameLines = stored.size() == given.size()
                 && IntStream.range(0, stored.size()).allMatch(at -> isSameLine(stored.get(at), given.get(at)))
-                && read(api, item.name(), item.version()).filter(plain -> unquoted(plain, stored)
-                        .equals(unquoted(withoutMarkers(text), stored))).isPresent();
+                && !endsASecret(stored, lines(text));
+        return (sameLines || next.contains("{secret}")) && read(api, item.name(), item.version())
+                .filter(plain -> marked(item, plain).equals(Optional.of(next)) || (sameLines && unquoted(plain, stored)
+                        .equals(unquoted(withoutMarkers(next), stored))))
+                .isPresent();
+    }
+
+    /** A marker that declares a secret to be plain asks for a change, even if the value is the same. */
+    private static boolean endsASecret(List<String> stored, List<String> written) {
+        return IntStream.range(0, Math.min(stored.size(), written.size())).anyMatch(
+                at -> TextDiff.hasSecrets(stored.get(at)) && written.get(at).contains(NotSecretMarkers.MARKER));
     }
 
     private static List<String> lines(String text) {

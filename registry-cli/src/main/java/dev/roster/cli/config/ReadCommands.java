@@ -22,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -71,10 +72,11 @@ final class ReadCommands {
                     ? api.get("/configs/{item}", item)
                     : api.get("/configs/{item}/versions/{version}", item, version);
             ConfigItem found = api.ask(call.query("secrets", secrets), ConfigItem.class);
-            byte[] content = found.content().getBytes(StandardCharsets.UTF_8);
             if (file == null || file.toString().equals("-")) {
-                return Result.ofContent(found, content);
+                return Result.ofContent(found, found.content().getBytes(StandardCharsets.UTF_8));
             }
+            byte[] content = forFile(api, found).orElseThrow(() -> new Refused("The secrets of " + item
+                    + " cannot be marked in a file. Leave out --secrets=plain, or --file."));
             if (Files.exists(file) && !Files.isRegularFile(file)) {
                 throw new Refused("--file=" + file + " is not a regular file. Give a name such as " + item
                         + DocumentOptions.extension(found.format()) + ".");
@@ -83,7 +85,7 @@ final class ReadCommands {
                 throw new Refused(ExitCode.CONFLICT, file
                         + " has changes that may not be published. Give another --file to merge them, or add --overwrite.");
             }
-            if (secrets.equals("plain")) {
+            if (isPlain()) {
                 PrivateFile.write(file, out -> out.write(content));
             } else {
                 Files.write(file, content);
@@ -100,7 +102,18 @@ final class ReadCommands {
                     .find(api.namespace(), item).filter(base -> base.version() > 0)
                     .flatMap(base -> api.find(api.get("/configs/{item}/versions/{version}", item, base.version())
                             .query("secrets", secrets), ConfigItem.class))
-                    .filter(base -> Arrays.equals(present, base.content().getBytes(StandardCharsets.UTF_8))).isEmpty();
+                    .flatMap(base -> forFile(api, base)).filter(base -> Arrays.equals(present, base)).isEmpty();
+        }
+
+        /** A file may be published to another item, where only a marker keeps a decrypted value secret. */
+        private Optional<byte[]> forFile(NamespaceApi api, ConfigItem found) {
+            return (isPlain()
+                    ? PlainSecrets.marked(api.version(item, found.version()), found.content())
+                    : Optional.of(found.content())).map(text -> text.getBytes(StandardCharsets.UTF_8));
+        }
+
+        private boolean isPlain() {
+            return secrets.strip().equalsIgnoreCase("plain");
         }
     }
 

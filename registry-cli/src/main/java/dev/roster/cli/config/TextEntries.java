@@ -2,7 +2,9 @@ package dev.roster.cli.config;
 
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.cli.command.Json;
+import dev.roster.cli.publish.TextDiff;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -21,11 +23,9 @@ record TextEntries(Map<String, String> values) {
     private static final Pattern NAME_AND_VALUE = Pattern.compile("(?!- |#)(<[^>]*>|[^:=]*[:=])(.*)");
     private static final Pattern CONTENT = Pattern.compile("[\\p{L}\\p{N}]");
     private static final int MAX_NAME = 1000;
+    private static final int MAX_LABEL = 80;
 
     private record Parent(int indent, String name) {}
-
-    /** How many of the changes between two versions a text has, and how many it has as they were before. */
-    record Changes(int kept, int takenBack) {}
 
     static TextEntries of(ConfigFormat format, String text) {
         Map<String, String> values = new HashMap<>();
@@ -63,16 +63,26 @@ record TextEntries(Map<String, String> values) {
         }
     }
 
-    /** An entry that has a third value here counts as neither kept nor taken back. */
-    Changes compare(TextEntries before, TextEntries after) {
-        Set<String> changed = new HashSet<>(before.values.keySet());
-        changed.addAll(after.values.keySet());
-        changed.removeIf(name -> before.agrees(after, name));
-        return new Changes((int) changed.stream().filter(name -> agrees(after, name)).count(),
-                (int) changed.stream().filter(name -> agrees(before, name)).count());
+    /** Returns the names of the entries that are added, removed or changed. */
+    Set<String> differences(TextEntries other) {
+        Set<String> changed = new HashSet<>(values.keySet());
+        changed.addAll(other.values.keySet());
+        changed.removeIf(name -> agrees(other, name));
+        return changed;
     }
 
-    private boolean agrees(TextEntries other, String name) {
+    boolean agrees(TextEntries other, String name) {
         return Objects.equals(values.get(name), other.values.get(name));
+    }
+
+    boolean agreesWithAny(Collection<TextEntries> others, String name) {
+        return others.stream().anyMatch(other -> agrees(other, name));
+    }
+
+    /** Returns the name of an entry for people, such as {@code db.pool}. */
+    static String label(String name) {
+        String path = name.replaceFirst("\n\\d+$", "").replaceAll("\\{cipher}[\\w.-]*", TextDiff.MASK)
+                .replaceAll("(?m)\"| *[:=]$", "").strip().replace('\n', '.');
+        return path.length() > MAX_LABEL ? "…" + path.substring(path.length() - MAX_LABEL) : path;
     }
 }

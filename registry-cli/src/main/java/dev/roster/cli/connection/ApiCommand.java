@@ -45,7 +45,7 @@ public abstract class ApiCommand implements Callable<Integer> {
             print(result);
             return result.code().number();
         } catch (RosterException e) {
-            throw options().server.failure(e);
+            throw Failures.withOptions(options().server.failure(e), command.optionsMap().keySet());
         }
     }
 

@@ -11,6 +11,10 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -19,8 +23,28 @@ public final class Failures {
     /** The code {@code follows-git} also stands for edits that are never possible. */
     private static final Pattern NEWER_COMMIT = Pattern
             .compile("commit \\w+ is not published|has changes that are held back");
+    /** The options that fill the fields of requests. */
+    private static final Map<String, String> OPTIONS = Map.of("bake", "--interval", "percentage", "--steps", "steps",
+            "--steps", "comment", "--comment", "emergency", "--emergency", "toVersion", "--to");
+    private static final Pattern ISO_DURATION = Pattern.compile("\\bP(T\\d+[SMH]|\\d+D)\\b");
 
     private Failures() {}
+
+    /** Names a command's options in a failure, instead of the fields that they fill. */
+    static Refused withOptions(Refused failure, Set<String> options) {
+        String message = String.valueOf(failure.getMessage());
+        for (Problem.Violation one : failure.problem().map(Problem::violations).orElse(List.of())) {
+            // Some routes take the reason for an emergency as their comment.
+            String option = one.expected().startsWith("why this cannot wait")
+                    ? "--emergency"
+                    : OPTIONS.get(one.field().substring(one.field().lastIndexOf('.') + 1));
+            if (option != null && one.line() == null && options.contains(option)) {
+                message = ISO_DURATION.matcher(message.replace(one.field() + ":", option + ":"))
+                        .replaceAll(found -> found.group().replaceFirst("PT?", "").toLowerCase(Locale.ROOT));
+            }
+        }
+        return new Refused(failure.code(), message, failure.problem().orElse(null));
+    }
 
     /**
      * Describes a failure of a request to some servers.

@@ -67,7 +67,7 @@ public final class RolloutCommand extends NamespaceOptions implements CommandGro
     private static Result await(NamespaceApi api, WaitOptions waiting, Rollout rollout) throws InterruptedException {
         return rollout.kind().equals(CANARY)
                 ? awaitCanary(api, waiting, rollout.name(), rollout.version())
-                : waiting.report(api, Published.of(new Published.Version(rollout.name(),
+                : waiting.reportEarlier(api, Published.of(new Published.Version(rollout.name(),
                         Long.parseLong(rollout.version()), Published.Status.STAGED)));
     }
 
@@ -131,6 +131,12 @@ public final class RolloutCommand extends NamespaceOptions implements CommandGro
         final Rollout end(NamespaceApi api, GrayActionRequest.Action gray, CanaryActionRequest.CanaryAction canary)
                 throws Refused {
             Rollout rollout = latest(api, name, kind);
+            // A job that is run again finds its work done.
+            if (!isActive(rollout) && (gray == GrayActionRequest.Action.PROMOTE
+                    ? rollout.status().equals("promoted")
+                    : List.of("aborted", "rolled_back").contains(rollout.status()))) {
+                return rollout;
+            }
             // A canary can be turned around after its end, which must not happen by accident.
             if (!isActive(rollout) && !CANARY.equals(kind)) {
                 throw new Refused("The " + rollout.kind().replace('_', ' ') + " of " + name + " " + rollout.version()
@@ -160,7 +166,12 @@ public final class RolloutCommand extends NamespaceOptions implements CommandGro
         @Override
         protected Result run(NamespaceApi api) throws InterruptedException, Refused {
             Rollout ended = end(api, GrayActionRequest.Action.PROMOTE, CanaryActionRequest.CanaryAction.PROMOTE);
-            return waiting.isWanted() ? await(api, waiting, ended) : current(api, ended);
+            if (waiting.isWanted()) {
+                return await(api, waiting, ended);
+            }
+            // The version of an earlier promotion may have been replaced since.
+            Result earlier = isActive(ended) || ended.kind().equals(CANARY) ? null : await(api, waiting, ended);
+            return earlier == null || earlier.code() == ExitCode.DONE ? current(api, ended) : earlier;
         }
     }
 

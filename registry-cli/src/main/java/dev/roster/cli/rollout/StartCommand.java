@@ -15,6 +15,7 @@ import dev.roster.cli.config.BaseOptions;
 import dev.roster.cli.config.CheckOption;
 import dev.roster.cli.config.Document;
 import dev.roster.cli.config.DocumentOptions;
+import dev.roster.cli.config.EarlierRuns;
 import dev.roster.cli.connection.ApiCommand;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.publish.PublishOptions;
@@ -96,12 +97,13 @@ final class StartCommand extends ApiCommand {
             document.remember(api, earlier);
             return waiting.report(api, earlier);
         }
-        Optional<GrayRelease> failed = check.isSkipped() ? Optional.empty() : failedRelease(api, document);
-        if (failed.isPresent()) {
-            api.terminal().err().println("roster: This text had a gray release already. --no-check starts another.");
-            return waiting.reportEarlier(api, staged(document.item(), failed.get().version()));
+        Optional<Published.Version> withdrawn = check.isSkipped()
+                ? Optional.empty()
+                : EarlierRuns.withdrawn(api, document, base.isForced());
+        if (withdrawn.isPresent()) {
+            return waiting.reportEarlier(api, Published.of(withdrawn.get()));
         }
-        base.check(api, document);
+        base.check(api, document, true);
         check.requireNoError(api, List.of(document));
         Published published = publishing.publish(api,
                 () -> startGray(api, document.item(), document.version(), document.format(), document.text()),
@@ -113,16 +115,6 @@ final class StartCommand extends ApiCommand {
                     + api.here("rollout start " + document.item() + " --change=" + published.changeSet()) + "'.");
         }
         return waiting.report(api, published);
-    }
-
-    /** A job that is run again must not restart what was stopped. */
-    private static Optional<GrayRelease> failedRelease(NamespaceApi api, Document document) {
-        return api.client().api().list(api.get("/configs/{item}/gray-releases", document.item()), GrayRelease.class)
-                .items().stream().max(Comparator.comparingLong(GrayRelease::version))
-                .filter(one -> one.status() == GrayRelease.Status.ABORTED
-                        || one.status() == GrayRelease.Status.ROLLED_BACK)
-                .filter(one -> api.findVersion(document.item(), one.version(), "cipher")
-                        .filter(staged -> staged.content().equals(document.text())).isPresent());
     }
 
     private Result startChangeSet(NamespaceApi api, long id) throws InterruptedException {
@@ -138,10 +130,6 @@ final class StartCommand extends ApiCommand {
         return waiting.reportEarlier(api, Published.of(Published.Version.find(api, target, earlier.version())));
     }
 
-    private static Published staged(String item, long version) {
-        return Published.of(new Published.Version(item, version, Published.Status.STAGED));
-    }
-
     private Published startGray(NamespaceApi api, String item, long current, @Nullable ConfigFormat format,
             @Nullable String text) {
         List<GrayStep> plan = Objects.requireNonNullElse(steps, List.of(5, 25, 50)).stream()
@@ -152,7 +140,7 @@ final class StartCommand extends ApiCommand {
                 GrayRelease.class);
         Optional.ofNullable(release.warnings()).stream().flatMap(List::stream)
                 .forEach(one -> api.terminal().err().println("warning: " + one.message()));
-        return staged(item, release.version());
+        return Published.of(new Published.Version(item, release.version(), Published.Status.STAGED));
     }
 
     private Result startCanary(NamespaceApi api, String candidate) throws InterruptedException, Refused {

@@ -1,11 +1,15 @@
 package dev.roster.server.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -46,7 +50,8 @@ class DocumentCommandsTest extends CommandTest {
         assertThat(admin().content("orders")).isEqualTo("a: 1");
 
         roster(0, "config publish ./orders.yml --base-version=3");
-        assertThat(roster(0, "config publish ./orders.yaml --force")).contains("version 4", "--force replaces");
+        assertThat(roster(0, "config publish ./orders.yaml --force --no-check")).contains("version 4",
+                "--force replaces");
         admin().ok("DELETE", "/configs/orders", "");
         assertThat(roster(3, "config publish ./orders.yaml")).contains("does not exist any more");
         roster(0, "config rollback orders");
@@ -291,5 +296,95 @@ class DocumentCommandsTest extends CommandTest {
         variables.put("EDITOR", "false");
 
         assertThat(roster(1, "config edit orders")).contains("kept in private/roster-orders-");
+    }
+
+    @Test
+    void aFileWithDecryptedSecretsKeepsThemSecretElsewhere() throws Exception {
+        become(user("eve", "editor", true));
+        Map<String, String> texts = Map.of("yaml", "a: '{secret}hunter22'\nb: 1\nc: '{secret}hunter\"33'\n", "json",
+                "{\"a\":[\"{secret}hunter,22\",\"{secret}hunter33\"]}", "properties", "a={secret}hunter22\nb=1", "xml",
+                "<a b=\"{secret}hunter22{/secret}\">{secret}hunter\n33{/secret}</a>");
+        for (String format : texts.keySet()) {
+            write(format + "." + format, texts.get(format));
+            roster(0, "config publish ./" + format + "." + format);
+            String file = "./plain." + format;
+            roster(0, "config get " + format + " --secrets=plain --file=" + file);
+            assertThat(roster(0, "config publish " + file)).contains("version 1: unchanged");
+
+            roster(0, "config publish " + file + " --item=copy-" + format);
+            assertThat(admin().masked("copy-" + format)).isEqualTo(admin().masked(format)).doesNotContain("hunter");
+            assertThat(roster(0, "config get copy-" + format + " --secrets=plain"))
+                    .isEqualTo(roster(0, "config get " + format + " --secrets=plain")).doesNotContain("{secret}");
+        }
+        roster(0, "config set yaml b=2");
+        roster(0, "config get yaml --secrets=plain --file=./plain.yaml");
+    }
+
+    @Test
+    void refusesConflictMarkers() throws Exception {
+        for (String file : List.of("a.properties", "b.txt")) {
+            write(file, "x=1\n<<<<<<< HEAD\na=1\n=======\nb=2\n>>>>>>> main\n");
+            assertThat(roster(1, "config publish ./" + file)).contains(file + ":2:1: error", "conflict marker");
+            roster(0, "config publish --no-check ./" + file);
+        }
+        write("c.txt", "Heading\n=======\n");
+        roster(0, "config publish ./c.txt");
+    }
+
+    @Test
+    void refusesAMisspelledNotSecretMarker() {
+        admin().publish("db", "yaml", "a: 1");
+        for (String marker : List.of("{notsecret}", "{not_secret}", "{Not-Secret}", "{no-secret}")) {
+            assertThat(roster(1, "config set db b=" + marker + "abc")).contains("exactly {not-secret}");
+        }
+    }
+
+    @Test
+    void oneOfSeveralFilesGetsItsOwnBaseVersion() throws Exception {
+        write("a.yaml", "a: 1");
+        write("b.yaml", "b: 1");
+        String publish = "config publish ./a.yaml ./b.yaml";
+        roster(0, publish);
+        roster(0, "config set b b=2");
+        write("a.yaml", "a: 3");
+        write("b.yaml", "b: 3");
+
+        assertThat(roster(3, publish)).contains("--base-version=b@2");
+        roster(2, publish + " --base-version=b@x");
+        assertThat(roster(0, publish + " --base-version=b@2")).contains("a version 2", "b version 3");
+    }
+
+    @Test
+    void anEditThatComesTooLateSuggestsACommandThatWorks() throws Exception {
+        admin().publish("orders", "yaml", "a: 1");
+        variables.put("TMPDIR", folder.toString());
+        // The editor stays open until the other version is published.
+        write("editor.sh", "cd " + folder + "; touch open; until [ -e done ]; do sleep 0.1; done; echo 'a: 3' > $1");
+        variables.put("EDITOR", "sh " + folder.resolve("editor.sh"));
+        CompletableFuture<String> edit = CompletableFuture.supplyAsync(() -> roster(3, "config edit orders"));
+        try {
+            await().atMost(Duration.ofMinutes(1)).until(() -> Files.exists(folder.resolve("open")));
+            admin().publish("orders", "yaml", "a: 2");
+        } finally {
+            write("done", "");
+        }
+
+        assertThat(edit.get()).contains("version 2, published by admin");
+        roster(0, edit.get().replaceFirst("(?s).*'config publish ([^']*)'.*", "config publish ./$1"));
+    }
+
+    @Test
+    void aRejectedValueIsNamedByItsOption() throws Exception {
+        admin().publish("orders", "yaml", "a: 1");
+        write("orders.yaml", "a: 2");
+        String start = "rollout start ./orders.yaml --force";
+
+        assertThat(roster(1, start + " --interval=2s")).contains("--interval: expected 5s to 30d");
+        assertThat(roster(1, start + " --steps=200")).contains("--steps: expected");
+        assertThat(roster(1, "config set orders a=3 --emergency=" + "x".repeat(201))).contains("--emergency: expected");
+
+        roster(0, start + " --interval=1h");
+        become(user("pager", "none", false, "{'role': 'editor', 'kind': 'on_call', 'name': 'orders'}"));
+        assertThat(roster(1, "rollout abort orders")).contains("--emergency: expected");
     }
 }

@@ -67,15 +67,12 @@ class RestoredFileTest extends CommandTest {
 
     @Test
     void ordinaryEditsAreNotRefused() throws IOException {
-        fetchEach("a: 1\n", "a: 1\nb: 1\n");
-        // Changes what the last version has added, then removes what an earlier one has.
-        for (String text : new String[]{"a: 1\nb: 2\n", "a: 2\nb: 2\n", "a: 2\n"}) {
+        fetchEach("a: 1\nz: 1\n", "a: 1\nb: 1\nz: 1\n");
+        // Changes what the last version has added, then removes what has always been there.
+        for (String text : new String[]{"a: 1\nb: 2\nz: 1\n", "a: 2\nb: 2\nz: 1\n", "a: 2\nb: 2\n"}) {
             write("orders.yaml", text);
             assertThat(roster(0, PUBLISH)).doesNotContain("takes back");
         }
-        fetchEach("a: 3\nc: 1\n");
-        write("orders.yaml", "a: 2\nc: 1\n");
-        assertThat(roster(0, PUBLISH)).doesNotContain("takes back");
     }
 
     @Test
@@ -138,5 +135,27 @@ class RestoredFileTest extends CommandTest {
                 .formatted(namespace, admin().read("/configs/orders").get("publishedAt")));
 
         assertThat(roster(0, PUBLISH)).contains("takes back version 2");
+    }
+
+    @Test
+    void aCopyWithALaterOwnChangeIsRefused() throws IOException {
+        fetchEach("t: 2\ndb:\n  pool: 5\n", "t: 2\ndb:\n  pool: 50\n", "t: 2\ndb:\n  pool: 50\ntls: true\n");
+        write("orders.yaml", "t: 3\ndb:\n  pool: 50\ntls: true\n");
+        roster(0, PUBLISH);
+
+        write("orders.yaml", "t: 3\ndb:\n  pool: 5\ntls: true\nnew: 1\n");
+        assertThat(roster(3, PUBLISH)).contains("version 2 by admin", "(db.pool)");
+        write("orders.yaml", "t: 3\ndb:\n  pool: 50\n");
+        assertThat(roster(3, PUBLISH)).contains("version 3 by admin", "(tls)");
+        roster(0, PUBLISH + " --base-version=4");
+    }
+
+    @Test
+    void takingBackAPartOfAVersionGivesAWarning() throws IOException {
+        fetchEach("a: 1\n", "a: 2\nb: 1\nc: 1\n");
+        write("orders.yaml", "a: 1\nb: 1\nc: 1\n");
+
+        roster(1, "config check ./orders.yaml --strict");
+        assertThat(roster(0, PUBLISH)).contains("warning: It takes back version 2 by admin", "(a)");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.fixture.git.GitHost;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -105,6 +106,99 @@ class RetriedCommandsTest extends CommandTest {
             } finally {
                 admin().call("DELETE", "/git", "");
             }
+        }
+    }
+
+    @Test
+    void aRepeatedRevertOrRollbackKeepsALaterEdit() {
+        publishTwoVersions();
+        roster(0, "change revert orders@2 -m first");
+        roster(0, "config set orders a=2 b=7");
+        assertThat(roster(3, "change revert orders@2")).contains("already reverted by version 3", "--force");
+        assertThat(roster(0, "change revert orders@2 --force")).contains("version 5: published");
+
+        roster(0, "config rollback orders --to=2");
+        roster(0, "config set orders c=1");
+        assertThat(roster(3, "config rollback orders --to=2")).contains("already restored by version 6", "--force");
+        assertThat(roster(0, "config rollback orders --to=2 --force")).contains("version 8: published");
+    }
+
+    @Test
+    void aTextThatWasTakenBackIsNotReleasedAgain() throws IOException {
+        publishTwoVersions();
+        write("orders.yaml", "a: 3");
+        String start = "rollout start ./orders.yaml --force --steps=10 --interval=1h";
+        String publish = "config publish ./orders.yaml --force";
+        roster(0, start);
+        roster(0, "rollout promote orders");
+        roster(0, "config rollback orders");
+        assertThat(roster(5, start) + roster(5, publish)).contains("replaced by version 5", "--no-check");
+        roster(5, "rollout promote orders");
+
+        roster(0, publish + " --no-check");
+        roster(0, "change revert orders@6");
+        roster(5, publish);
+
+        write("orders.yaml", "a: 4");
+        roster(0, start);
+        roster(0, "rollout abort orders");
+        assertThat(roster(5, publish)).contains("aborted by admin");
+    }
+
+    @Test
+    void aPipelineMayAlternateBetweenTexts() {
+        for (String text : new String[]{"a: 1", "a: 2", "a: 1", "a: 2"}) {
+            input = text.getBytes(StandardCharsets.UTF_8);
+            assertThat(roster(0, "config publish - --item=orders --format=yaml --force")).contains(": published");
+        }
+    }
+
+    @Test
+    void aTextWithMarkersIsRecognized() throws IOException {
+        become(user("eve", "editor", true));
+        String text = "a: '{not-secret}it''s ü'\nb: \"{not-secret}x\"\nkey: '{secret}hunter22'\n";
+        write("orders.yaml", text);
+        roster(0, "config publish ./orders.yaml");
+        roster(0, "config diff ./orders.yaml --exit-code");
+        assertThat(roster(0, "config publish ./orders.yaml")).contains("version 1: unchanged");
+        assertThat(roster(0, "config set orders b={not-secret}x")).contains("version 1: unchanged");
+
+        write("orders.yaml", text + "c: 1\n");
+        String start = "rollout start ./orders.yaml --steps=10 --interval=1h";
+        roster(0, start);
+        assertThat(roster(0, start)).contains("version 2: staged");
+        roster(0, "rollout abort orders");
+        roster(5, start);
+
+        write("orders.yaml", text.replace("{secret}", "{not-secret}"));
+        assertThat(roster(0, "config publish ./orders.yaml")).contains("version 3: published");
+    }
+
+    @Test
+    void aGrayReleaseIsEndedOnce() throws IOException {
+        publishTwoVersions();
+        write("orders.yaml", "a: 3");
+        String start = "rollout start ./orders.yaml --force --steps=10 --interval=1h";
+        roster(0, start);
+        roster(0, "rollout abort orders");
+        assertThat(roster(0, "rollout abort orders")).contains("aborted");
+        roster(1, "rollout promote orders");
+
+        roster(0, start + " --no-check");
+        String promote = "rollout promote orders --wait --min-clients=0";
+        assertThat(roster(0, promote) + roster(0, promote)).contains("version 5: published").doesNotContain("staged");
+        assertThat(roster(0, "rollout promote orders")).contains("promoted");
+        roster(1, "rollout abort orders");
+    }
+
+    @Test
+    void aRevertOfARunningGrayReleaseSuggestsToAbortIt() throws IOException {
+        publishTwoVersions();
+        write("orders.yaml", "a: 3");
+        roster(0, "rollout start ./orders.yaml --force --steps=10 --interval=1h");
+
+        for (String option : new String[]{"", " --conflicts=keep", " --conflicts=overwrite"}) {
+            assertThat(roster(3, "change revert orders@3" + option)).contains("rollout abort orders");
         }
     }
 }
