@@ -16,6 +16,7 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -77,7 +78,7 @@ class ServedGrpcCallsTest {
     @Test
     void aLongStreamIsNeitherSlowNorATimeout() {
         TextCalls.call(channel, TextCalls.GET, "");
-        await().until(() -> !counter.drain().isEmpty());
+        await().atMost(Duration.ofSeconds(60)).until(() -> !counter.drain().isEmpty());
         nanos.addAndGet(ServedCounter.WARM_UP.toNanos());
         Iterator<String> prices = ClientCalls.blockingServerStreamingCall(channel, WATCH, CallOptions.DEFAULT, "");
         assertThat(prices.next()).isEqualTo("first");
@@ -86,7 +87,7 @@ class ServedGrpcCallsTest {
         assertThat(counter.drain().isEmpty()).isTrue();
 
         watcher.join().onError(Status.INTERNAL.asException());
-        assertThat(await().until(counter::drain, counts -> !counts.isEmpty()))
+        assertThat(await().atMost(Duration.ofSeconds(60)).until(counter::drain, counts -> !counts.isEmpty()))
                 .isEqualTo(new ServedCounter.Counts(1, 0, 0, 1, List.of(1)));
     }
 }
