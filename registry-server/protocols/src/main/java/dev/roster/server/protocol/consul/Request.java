@@ -1,10 +1,14 @@
 package dev.roster.server.protocol.consul;
 
 import dev.roster.server.protocol.port.HttpExchange;
+import dev.roster.server.registry.AgentChecks;
+import dev.roster.server.registry.ConsulTraits;
+import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.security.Credentials;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import org.jspecify.annotations.Nullable;
@@ -105,6 +109,20 @@ public final class Request {
     /** Returns the IP address of the connection. */
     public String address() {
         return exchange.address();
+    }
+
+    /** Returns the host that Roster's agent has named, null if the client calls without one. */
+    public @Nullable String agentHost() {
+        String host = header(AgentChecks.HOST_HEADER);
+        if (host != null && !ForeignNames.isHost(host)) {
+            throw ConsulError.invalid(AgentChecks.HOST_HEADER, host, "an IP address or a host name");
+        }
+        return host;
+    }
+
+    /** Returns the name of the client's node. */
+    public String node() {
+        return ConsulTraits.nodeOf(Objects.requireNonNullElse(agentHost(), address()));
     }
 
     /** Returns the index that the client has seen, 0 for none. Spring Cloud Consul sends -1 for that. */

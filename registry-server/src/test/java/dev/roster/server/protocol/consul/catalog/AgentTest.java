@@ -191,9 +191,9 @@ class AgentTest extends CatalogServerTest {
         assertThat(new Agents(false, troubles).services(seen, elsewhere)).isEmpty();
         assertThat(new Agents(false, troubles).only(seen, caller("eve", "127.0.0.2"), alias)).isPresent();
         assertThat(new Agents(true, troubles).only(seen, elsewhere, alias)).isPresent();
-        assertThat(Agents.registeredElsewhere(seen, elsewhere, alias)).isPresent();
-        assertThat(Agents.registeredElsewhere(seen, elsewhere, alias + "direct")).isEmpty();
-        assertThat(Agents.registeredElsewhere(seen, caller("eve", "127.0.0.9"), alias)).isEmpty();
+        assertThat(new Agents(false, troubles).registeredElsewhere(seen, elsewhere, alias)).isPresent();
+        assertThat(new Agents(false, troubles).registeredElsewhere(seen, elsewhere, alias + "direct")).isEmpty();
+        assertThat(new Agents(false, troubles).registeredElsewhere(seen, caller("eve", "127.0.0.9"), alias)).isEmpty();
     }
 
     @ParameterizedTest

@@ -42,14 +42,14 @@ final class AgentReads {
 
     private Found services(Caller caller, Request request, RegistrySnapshot seen) {
         Predicate<Wire.Service> filter = Lookups.filter(request, Wire.Service.class);
-        return Found.ofAll(seen, () -> Wire.reply(Wire.keyed(agents.services(seen, caller).stream()
+        return Found.ofAll(seen, () -> Wire.reply(Wire.keyed(agents.of(request).services(seen, caller).stream()
                 .map(one -> new ShownInstance(one).agentService(datacenter)).filter(filter), Wire.Service::id)));
     }
 
     private Found checks(Caller caller, Request request, RegistrySnapshot seen) {
         Predicate<Wire.Check> filter = Lookups.filter(request, Wire.Check.class);
         return Found.ofAll(seen, () -> Wire.reply(Wire.keyed(
-                agents.instances(seen, caller).flatMap(AgentReads::checksWithoutCopies).filter(filter),
+                agents.of(request).instances(seen, caller).flatMap(AgentReads::checksWithoutCopies).filter(filter),
                 Wire.Check::checkId)));
     }
 
@@ -73,7 +73,7 @@ final class AgentReads {
 
     private RegisteredInstance byId(Caller caller, Request request, RegistrySnapshot seen) {
         String id = request.requireRest("Missing service ID");
-        return agents.latest(seen, caller, DeclaredService.idAlias(id))
+        return agents.of(request).latest(seen, caller, DeclaredService.idAlias(id))
                 .orElseThrow(() -> new ConsulError(404, "unknown service ID: " + id));
     }
 
@@ -86,7 +86,7 @@ final class AgentReads {
     private Found healthByName(Caller caller, Request request, RegistrySnapshot seen) {
         String name = request.requireRest("Missing service name");
         return Found.ofService(name, seen, "", () -> {
-            List<Health> all = agents.services(seen, caller).stream()
+            List<Health> all = agents.of(request).services(seen, caller).stream()
                     .filter(one -> ShownInstance.serviceName(one).equals(name)).map(this::health).toList();
             return all.isEmpty()
                     ? Wire.reply(all).withStatus(404)

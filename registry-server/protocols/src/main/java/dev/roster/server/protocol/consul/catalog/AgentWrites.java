@@ -6,6 +6,7 @@ import dev.roster.server.protocol.consul.Endpoint;
 import dev.roster.server.protocol.consul.Fields;
 import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.protocol.consul.Responses;
+import dev.roster.server.protocol.port.Response;
 import dev.roster.server.registry.CheckId;
 import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckStatus;
@@ -13,6 +14,7 @@ import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceHealth;
+import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.AccessScope;
@@ -50,7 +52,8 @@ final class AgentWrites {
 
     List<Endpoint> endpoints() {
         return List.of(
-                put("service/register", Operation.write("agent.service.register", "instance.register"), this::register)
+                Endpoint.of("PUT", "/v1/agent/service/register",
+                        Operation.write("agent.service.register", "instance.register"), this::register)
                         .about(request -> AuditTarget.of(request, Map.of("service", "Name", "id", "ID"))),
                 put("service/deregister/", Operation.write("agent.service.deregister", "instance.deregister"),
                         this::deregister).about(AuditTarget::ofPath),
@@ -59,7 +62,8 @@ final class AgentWrites {
                         this::maintainService).about(AuditTarget::ofPath),
                 put("maintenance", Operation.audited("agent.maintenance", "node.maintenance").needs(Role.APPLICATION),
                         this::maintainNode),
-                put("check/register", Operation.write("agent.check.register", "check.register"), this::registerCheck)
+                Endpoint.of("PUT", "/v1/agent/check/register",
+                        Operation.write("agent.check.register", "check.register"), this::registerCheck)
                         .about(request -> AuditTarget.of(request, Map.of("check", "Name", "id", "ServiceID"))),
                 put("check/deregister/", Operation.write("agent.check.deregister", "check.deregister"),
                         this::deregisterCheck).about(AuditTarget::ofPath),
@@ -75,19 +79,22 @@ final class AgentWrites {
     }
 
     private Endpoint reporting(String path, CheckStatus status) {
-        return put(path, REPORT, (caller, request) -> report(caller, request.rest(), status, request.text("note")));
+        return put(path, REPORT, (caller, request) -> report(caller, request, status, request.text("note")));
     }
 
-    private void register(Caller caller, Request request) {
+    private Response register(Caller caller, Request request) {
         try {
-            DeclaredService service = ServiceReader
-                    .read(troubles.checked(caller, request, KnownKeys.SERVICE), caller.address(), checks).from(caller);
+            HostAgent agent = new HostAgent(request, checks);
+            DeclaredService service = agent.place(ServiceReader
+                    .read(troubles.checked(caller, request, KnownKeys.SERVICE), agent.address(), agent.checks())
+                    .from(caller));
             RegistrySnapshot seen = registrar.forChange(caller);
-            registerBesideOthers(caller, seen,
+            InstanceKey key = registerBesideOthers(caller, agents.of(request), seen,
                     service.with(DeclaredService.NODE_MAINTENANCE, nodeMaintenance(caller, seen, service))
                             .withNodeResults(NodeCheckInstances.results(registrar, caller.address())),
                     request.flag("replace-existing-checks"));
             troubles.noteUnsupported(caller, service.checks());
+            return agent.reply(key);
         } catch (RuntimeException e) {
             // Warn about any failure: Spring's client ignores the response and does not retry.
             troubles.note(OperatorWarnings.Kind.REFUSED_REGISTRATION, caller,
@@ -97,19 +104,21 @@ final class AgentWrites {
     }
 
     /** If another agent has the same ID at the same address, the service gets a node of its own, and stays there. */
-    private void registerBesideOthers(Caller caller, RegistrySnapshot seen, DeclaredService service,
+    private InstanceKey registerBesideOthers(Caller caller, Agents own, RegistrySnapshot seen, DeclaredService service,
             boolean replaceChecks) {
         Predicate<RegisteredInstance> isStale = present -> isCritical(present)
-                || agents.isOvertaken(seen, caller, service.id(), present);
+                || own.isOvertaken(seen, caller, service.id(), present);
         DeclaredService apart = service.with(ConsulTraits.AGENT_NODE,
                 service.node() + "-from-" + ConsulTraits.nodeOf(caller.address()));
         boolean isApart = Registrar.onNode(seen, apart.node()).stream()
                 .anyMatch(other -> ForeignRegistration.of(other).id().equals(service.id()));
         try {
             registrar.register(caller, seen, isApart ? apart : service, replaceChecks, isStale,
-                    present -> agents.isOfAnother(present, caller, service.declared().port()));
+                    present -> own.isOfAnother(present, caller, service.declared().port()));
+            return (isApart ? apart : service).key(registrar.namespace());
         } catch (Registrar.TakenException _) {
             registrar.register(caller, seen, apart, replaceChecks, isStale, _ -> false);
+            return apart.key(registrar.namespace());
         }
     }
 
@@ -127,18 +136,19 @@ final class AgentWrites {
     }
 
     private void deregister(Caller caller, Request request) {
-        registrar.deregister(caller, service(caller, request.requireRest("Missing service ID")).key());
+        registrar.deregister(caller, service(caller, request, request.requireRest("Missing service ID")).key());
     }
 
     private void maintainService(Caller caller, Request request) {
         String reason = maintenanceReason(request);
-        maintain(caller, service(caller, request.requireRest("Missing service ID")), DeclaredService.MAINTENANCE,
+        maintain(caller, service(caller, request, request.requireRest("Missing service ID")),
+                DeclaredService.MAINTENANCE,
                 reason);
     }
 
     private void maintainNode(Caller caller, Request request) {
         String reason = maintenanceReason(request);
-        List<RegisteredInstance> services = Agents.atAddress(registrar.forChange(caller), caller);
+        List<RegisteredInstance> services = agents.of(request).atAddress(registrar.forChange(caller), caller);
         if (services.isEmpty() && reason != null) {
             throw new ConsulError(404, "No service was registered from " + caller.address()
                     + ". Call from the host that is to be maintained");
@@ -162,25 +172,30 @@ final class AgentWrites {
         return request.flag("enable") ? reason : null;
     }
 
-    private void registerCheck(Caller caller, Request request) {
+    private Response registerCheck(Caller caller, Request request) {
+        HostAgent agent = new HostAgent(request, checks);
         Fields fields = troubles.checked(caller, request, KnownKeys.CHECK);
         String serviceId = CheckReader.serviceId(fields);
         if (serviceId.isEmpty()) {
             // It decides about every service that this host has or will have.
             caller.require(Role.APPLICATION, AccessScope.every(AccessScope.Kind.SERVICES, registrar.namespace()));
-            registrar.register(caller, registrar.forChange(caller),
-                    NodeCheckInstances.declare(fields, caller.address(), checks).from(caller), true);
-            return;
+            DeclaredService ofNode = agent
+                    .place(NodeCheckInstances.declare(fields, agent.address(), agent.checks()).from(caller));
+            registrar.register(caller, registrar.forChange(caller), ofNode, true);
+            return agent.reply(ofNode.key(registrar.namespace()));
         }
-        RegisteredInstance instance = service(caller, serviceId);
-        List<DeclaredCheck> check = List.of(checks.read(fields, fields.text("Name"), ForeignRegistration.of(instance)));
-        registrar.amend(caller, instance.key(), service -> service.withChecks(check));
+        RegisteredInstance instance = service(caller, request, serviceId);
+        List<DeclaredCheck> check = List
+                .of(agent.checks().read(fields, fields.text("Name"), ForeignRegistration.of(instance)));
+        registrar.amend(caller, instance.key(), service -> agent.watch(service.withChecks(check)));
         troubles.noteUnsupported(caller, check);
+        return agent.reply(instance.key());
     }
 
     private void deregisterCheck(Caller caller, Request request) {
         String id = request.requireRest("Missing check ID");
-        RegisteredInstance instance = agents.only(registrar.forChange(caller), caller, DeclaredService.checkAlias(id))
+        RegisteredInstance instance = agents.of(request)
+                .only(registrar.forChange(caller), caller, DeclaredService.checkAlias(id))
                 .orElseThrow(() -> unknown(caller, "check", id));
         registrar.removeCheck(caller, instance, id);
         nodeChecks.afterChange(instance);
@@ -188,14 +203,18 @@ final class AgentWrites {
 
     private void update(Caller caller, Request request) {
         Fields fields = request.json();
-        report(caller, request.rest(), Wire.status(fields.text("Status")), fields.text("Output"));
+        report(caller, request, Wire.status(fields.text("Status")), fields.text("Output"));
     }
 
-    private void report(Caller caller, String id, CheckStatus status, String output) {
-        RegisteredInstance instance = reporter(caller, id).orElseThrow(() -> unknown(caller, "check", id));
+    private void report(Caller caller, Request request, CheckStatus status, String output) {
+        String id = request.rest();
+        RegisteredInstance instance = reporter(caller, agents.of(request), id)
+                .orElseThrow(() -> unknown(caller, "check", id));
         CheckId check = ForeignNames.check(id);
         if (instance.registration().checks().stream()
-                .noneMatch(other -> other.id().equals(check) && other.method() instanceof CheckMethod.Report)) {
+                .noneMatch(other -> other.id().equals(check) && other.method() instanceof CheckMethod.Report)
+                || DeclaredCheck.of(instance).stream()
+                        .anyMatch(other -> other.id().equals(id) && other.isRunByAgent())) {
             throw new ConsulError(500, "CheckID \"" + id + "\" does not have associated TTL");
         }
         health.report(caller, instance.key(), check, status, Wire.cut(output));
@@ -203,19 +222,19 @@ final class AgentWrites {
     }
 
     /** Contacts the leader only if this member does not know the check. */
-    private Optional<RegisteredInstance> reporter(Caller caller, String checkId) {
+    private Optional<RegisteredInstance> reporter(Caller caller, Agents own, String checkId) {
         String alias = DeclaredService.checkAlias(checkId);
         RegistrySnapshot seen = registrar.current(caller);
-        return agents.latest(seen, caller, DeclaredService.reportAlias(checkId, caller.address()))
-                .or(() -> agents.latest(seen, caller, alias)).or(() -> {
+        return own.latest(seen, caller, DeclaredService.reportAlias(checkId, caller.address()))
+                .or(() -> own.latest(seen, caller, alias)).or(() -> {
                     RegistrySnapshot fresh = registrar.forChange(caller);
-                    return agents.latest(fresh, caller, alias)
-                            .or(() -> Agents.registeredElsewhere(fresh, caller, alias));
+                    return own.latest(fresh, caller, alias)
+                            .or(() -> own.registeredElsewhere(fresh, caller, alias));
                 });
     }
 
-    private RegisteredInstance service(Caller caller, String id) {
-        return agents.only(registrar.forChange(caller), caller, DeclaredService.idAlias(id))
+    private RegisteredInstance service(Caller caller, Request request, String id) {
+        return agents.of(request).only(registrar.forChange(caller), caller, DeclaredService.idAlias(id))
                 .orElseThrow(() -> unknown(caller, "service", id));
     }
 

@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.consul.catalog;
 
 import dev.roster.server.protocol.consul.ConsulError;
+import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceStatus;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves a service id to an instance. Consul has an agent per host, and ids are unique only there: Spring gives all
@@ -24,11 +26,27 @@ final class Agents {
 
     private final boolean shared;
     private final OperatorWarnings troubles;
+    private final @Nullable String agentHost;
 
     /** With a shared agent, every client also reaches the services of all others. */
     Agents(boolean shared, OperatorWarnings troubles) {
+        this(shared, troubles, null);
+    }
+
+    private Agents(boolean shared, OperatorWarnings troubles, @Nullable String agentHost) {
         this.shared = shared;
         this.troubles = troubles;
+        this.agentHost = agentHost;
+    }
+
+    /** Returns the view of a request. Behind a {@link HostAgent}, it omits the services of other such agents. */
+    Agents of(Request request) {
+        return new Agents(shared, troubles, request.agentHost());
+    }
+
+    private boolean isOnThisHost(RegisteredInstance instance) {
+        return agentHost == null
+                || agentHost.equals(ConsulTraits.details(instance).getOrDefault(DeclaredService.AGENT_HOST, agentHost));
     }
 
     /** Returns the services of a caller's agent, the oldest first. */
@@ -39,7 +57,7 @@ final class Agents {
     /** Returns its services and its {@link NodeCheckInstances}. */
     Stream<RegisteredInstance> instances(RegistrySnapshot snapshot, Caller caller) {
         return (shared ? Registrar.all(snapshot).filter(Agents::hasAgent) : atAddress(snapshot, caller).stream())
-                .filter(instance -> !isOfAnotherNomad(instance, caller)).sorted(BY_AGE);
+                .filter(instance -> isOnThisHost(instance) && !isOfAnotherNomad(instance, caller)).sorted(BY_AGE);
     }
 
     /** A Nomad client deregisters every service of its agent that has Nomad's prefix and that it does not run. */
@@ -64,8 +82,9 @@ final class Agents {
                 && DeclaredCheck.of(instance).stream().noneMatch(check -> check.type().equals("ttl"));
     }
 
-    static List<RegisteredInstance> atAddress(RegistrySnapshot snapshot, Caller caller) {
-        return snapshot.withAlias(ConsulTraits.PROTOCOL, DeclaredService.agentAlias(caller.address()));
+    List<RegisteredInstance> atAddress(RegistrySnapshot snapshot, Caller caller) {
+        return snapshot.withAlias(ConsulTraits.PROTOCOL, DeclaredService.agentAlias(caller.address())).stream()
+                .filter(this::isOnThisHost).toList();
     }
 
     /** Returns the agent's service with an alias: the last registered, which in Consul replaces the others. */
@@ -98,9 +117,11 @@ final class Agents {
      * Returns the one service with an alias that the caller has registered through another gateway. For check reports
      * only: a deregistration that is sent twice would remove the last sibling.
      */
-    static Optional<RegisteredInstance> registeredElsewhere(RegistrySnapshot snapshot, Caller caller, String alias) {
+    Optional<RegisteredInstance> registeredElsewhere(RegistrySnapshot snapshot, Caller caller, String alias) {
         List<RegisteredInstance> found = snapshot.withAlias(ConsulTraits.PROTOCOL, alias).stream()
-                .filter(instance -> has(instance, DeclaredService.REGISTERED_BY, caller.name())).toList();
+                .filter(instance -> isOnThisHost(instance)
+                        && has(instance, DeclaredService.REGISTERED_BY, caller.name()))
+                .toList();
         return found.size() == 1 && !has(found.getFirst(), DeclaredService.AGENT, host(found.getFirst()))
                 ? Optional.of(found.getFirst())
                 : Optional.empty();
@@ -108,7 +129,7 @@ final class Agents {
 
     private List<RegisteredInstance> candidates(RegistrySnapshot snapshot, Caller caller, String alias) {
         List<RegisteredInstance> all = snapshot.withAlias(ConsulTraits.PROTOCOL, alias).stream()
-                .filter(Agents::hasAgent).toList();
+                .filter(Agents::hasAgent).filter(this::isOnThisHost).toList();
         List<RegisteredInstance> own = all.stream()
                 .filter(instance -> has(instance, DeclaredService.AGENT, caller.address())).toList();
         if (own.isEmpty()) {

@@ -64,7 +64,10 @@ final class CatalogWrites {
     private Response register(Caller caller, Request request) {
         Fields fields = troubles.checked(caller, request, KnownKeys.CATALOG);
         RegistrySnapshot seen = registrar.forChange(caller);
-        List<RegisteredInstance> present = seen.withAlias(ConsulTraits.PROTOCOL, ConsulTraits.nodeAlias(node(fields)));
+        // The services of Roster's agent stay with it, even if the catalog gets a node of the same name.
+        List<RegisteredInstance> present = seen.withAlias(ConsulTraits.PROTOCOL, ConsulTraits.nodeAlias(node(fields)))
+                .stream().filter(other -> !ConsulTraits.details(other).containsKey(DeclaredService.AGENT_HOST))
+                .toList();
         NodeUpdate node = readNode(fields, present);
         Optional<DeclaredService> service = fields.object("Service").map(given -> node.apply(ServiceReader
                 .withoutChecks(given, given.text("Service"), node.address()).withChecks(nodeChecks(present))));

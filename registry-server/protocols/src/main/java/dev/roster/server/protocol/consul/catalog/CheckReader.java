@@ -3,6 +3,7 @@ package dev.roster.server.protocol.consul.catalog;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Fields;
+import dev.roster.server.registry.AgentChecks;
 import dev.roster.server.registry.Check;
 import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckMethod.Schedule;
@@ -19,17 +20,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads check definitions. Spring's client ignores a rejected registration, so only what Consul rejects is rejected.
  * Times are clamped to Roster's ranges, and a check that members cannot run is critical, with the reason as output.
  *
  * @param deregisterAfter the default for checks that set none; zero for never
+ * @param agent takes the active checks, which may then call any host; null if the members run them
  */
-record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
+record CheckReader(Duration deregisterAfter, boolean unverifiedTls, @Nullable Consumer<AgentChecks.Definition> agent) {
     private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration LONGEST_TTL = Duration.ofDays(1);
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
     private static final List<String> CALLS = List.of("HTTP", "TCP", "GRPC", "UDP", "H2PING", "OSService");
 
@@ -39,6 +44,14 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
     /** {@link URI} knows no hosts with underscores, which containers have. */
     private static final Pattern TARGET = Pattern.compile("(?:(?<scheme>(?i:https?))://)?(?:(?<user>[^/?@]*)@)?"
             + "(?<host>\\[[^\\]]*]|[^:/?#]*)(?::(?<port>\\d{1,5}))?(?<path>[/?][^#]*)?(?:#.*)?");
+
+    CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
+        this(deregisterAfter, unverifiedTls, null);
+    }
+
+    static Duration removalTime(Duration after) {
+        return clamp(after, Check.MIN_DEREGISTER_AFTER, Check.MAX_DEREGISTER_AFTER);
+    }
 
     /** Distinguishes a check from the empty object that clients send in place of none. */
     static boolean definesCheck(Fields fields) {
@@ -109,8 +122,16 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
         CheckStatus initial = status(fields);
         Duration after = time(fields, "DeregisterCriticalServiceAfter").orElse(deregisterAfter);
         try {
-            return new DeclaredCheck.Judged(new Check(ForeignNames.check(id), method(fields, kind, host), initial,
-                    after.isZero() ? null : clamp(after, Check.MIN_DEREGISTER_AFTER, Check.MAX_DEREGISTER_AFTER)));
+            CheckMethod method = method(fields, kind, host);
+            if (agent != null && method instanceof CheckMethod.Call call) {
+                String named = bare(target(fields, kind, host).group("host"));
+                agent.accept(AgentChecks.Definition.of(ForeignNames.check(id),
+                        named.isEmpty() || named.equals("0.0.0.0") ? "localhost" : named, call));
+                // A result outlasts a partition, which must not count towards DeregisterCriticalServiceAfter.
+                method = new CheckMethod.Report(LONGEST_TTL);
+            }
+            return new DeclaredCheck.Judged(
+                    new Check(ForeignNames.check(id), method, initial, after.isZero() ? null : removalTime(after)));
         } catch (InvalidArgumentException e) {
             // Omit the value: it may be a secret, and every reader sees the output.
             return new DeclaredCheck.Fixed(CheckStatus.CRITICAL,
@@ -120,7 +141,7 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
 
     private CheckMethod method(Fields fields, String kind, String host) {
         return switch (kind) {
-            case "TTL" -> new CheckMethod.Report(clamp(time(fields, kind).orElseThrow(), SECOND, Duration.ofDays(1)));
+            case "TTL" -> new CheckMethod.Report(clamp(time(fields, kind).orElseThrow(), SECOND, LONGEST_TTL));
             case "HTTP" -> http(fields, target(fields, kind, host));
             case "TCP" -> tcp(fields, target(fields, kind, host));
             case "GRPC" -> grpc(fields, target(fields, kind, host));
@@ -128,14 +149,14 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
         };
     }
 
-    private static Matcher target(Fields fields, String kind, String host) {
+    private Matcher target(Fields fields, String kind, String host) {
         Matcher target = TARGET.matcher(fields.text(kind));
         boolean http = kind.equals("HTTP");
         if (!target.matches() || target.group(http ? "scheme" : "port") == null) {
             throw new InvalidArgumentException(kind, null, http ? "a URL with http or https" : "host:port");
         }
         String named = bare(target.group("host"));
-        if (!OWN_HOST.contains(named) && !named.equals(bare(host))) {
+        if (agent == null && !OWN_HOST.contains(named) && !named.equals(bare(host))) {
             throw new InvalidArgumentException(kind, named,
                     "the address of the service, " + host + ": members call no other host");
         }

@@ -7,8 +7,8 @@ import dev.roster.server.protocol.Operation;
 import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Endpoint;
+import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.protocol.port.Ports;
-import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.security.Caller;
 import java.net.URI;
 import java.util.ArrayList;
@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -60,19 +60,20 @@ public final class ClusterReads {
 
     /** Returns its endpoints. Clients query the leader without a token, as a connectivity check. */
     public List<Endpoint> endpoints() {
-        List<Endpoint> all = new ArrayList<>(List.of(get("status/leader", true, _ -> leader()),
-                get("status/peers", true, _ -> addresses(cluster.state(), ClusterMember::voter).toList()),
-                get("catalog/datacenters", true, _ -> List.of(datacenter)),
-                get("agent/members", false, _ -> cluster.state().members().stream().map(this::member).toList()),
-                get("agent/self", false, this::self), get("acl/token/self", false, ClusterReads::token)));
+        List<Endpoint> all = new ArrayList<>(List.of(get("status/leader", true, (_, _) -> leader()),
+                get("status/peers", true, (_, _) -> addresses(cluster.state(), ClusterMember::voter).toList()),
+                get("catalog/datacenters", true, (_, _) -> List.of(datacenter)),
+                get("agent/members", false, (_, _) -> cluster.state().members().stream().map(this::member).toList()),
+                get("agent/self", false, (_, request) -> self(request.node())),
+                get("acl/token/self", false, (caller, _) -> token(caller))));
         UNSUPPORTED.forEach((why, paths) -> paths.forEach(path -> all.addAll(refusals(path, why))));
         return all;
     }
 
-    private static Endpoint get(String path, boolean open, Function<Caller, Object> answer) {
+    private static Endpoint get(String path, boolean open, BiFunction<Caller, Request, Object> answer) {
         Operation read = Operation.read(path.replace('/', '.'));
         return Endpoint.async("GET", "/v1/" + path, open ? read.open() : read,
-                (caller, _) -> CompletableFuture.completedFuture(Wire.reply(answer.apply(caller))));
+                (caller, request) -> CompletableFuture.completedFuture(Wire.reply(answer.apply(caller, request))));
     }
 
     private static List<Endpoint> refusals(String path, String why) {
@@ -104,9 +105,8 @@ public final class ClusterReads {
     }
 
     /** The node is the caller's, since that is where clients look for what they have registered. */
-    private Map<String, Object> self(Caller caller) {
+    private Map<String, Object> self(String node) {
         ClusterState state = cluster.state();
-        String node = ConsulTraits.nodeOf(caller.address());
         Member self = state.members().stream().filter(member -> member.id().equals(state.member())).map(this::member)
                 .findFirst().orElseThrow(() -> new ConsulError(503, "This member is not part of a cluster"));
         Map<String, String> consul = Map.of("server", "true", "leader", Boolean.toString(state.isLedByMember()),

@@ -52,6 +52,7 @@ public final class ConsulCatalog {
         Lookups lookups = new Lookups(settings.namespace(), index, queries, reads);
         CheckReader checks = new CheckReader(settings.deregisterAfter(), settings.unverifiedTls());
         return Stream.of(new AgentWrites(registrar, health, agents, checks, troubles).endpoints(),
+                new HostAgentReports(registrar, health).endpoints(),
                 new AgentReads(lookups, agents, settings.datacenter()).endpoints(),
                 new CatalogWrites(registrar, settings.datacenter(), troubles).endpoints(),
                 new CatalogReads(lookups, settings.datacenter()).endpoints()).flatMap(List::stream).toList();

@@ -2,6 +2,7 @@ package dev.roster.server.protocol.consul.catalog;
 
 import dev.roster.server.registry.Check;
 import dev.roster.server.registry.CheckId;
+import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.registry.ForeignNames;
@@ -28,7 +29,7 @@ record DeclaredCheck(String id, String name, String notes, String type, Result r
     /** Where the status comes from. */
     sealed interface Result {}
 
-    /** The members run the check. */
+    /** The members run the check, or get reports on it. */
     record Judged(Check check) implements Result {}
 
     /**
@@ -91,6 +92,12 @@ record DeclaredCheck(String id, String name, String notes, String type, Result r
 
     private static String prefix(String kind, int position) {
         return kind + (position + 1) + ".";
+    }
+
+    /** Returns whether a {@link HostAgent} reports on it. To the members it is a TTL check. */
+    boolean isRunByAgent() {
+        return !type.equals("ttl") && result instanceof Judged(Check check)
+                && check.method() instanceof CheckMethod.Report;
     }
 
     boolean isOfNode() {

@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -34,6 +35,9 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
         List<DeclaredCheck> checks) {
     /** The address from which it was registered with the agent. */
     static final String AGENT = "agent";
+
+    /** The host of the {@link HostAgent} that reports on it. */
+    static final String AGENT_HOST = "agentHost";
 
     /** Who has registered it with the agent, unless that was anonymous. */
     static final String REGISTERED_BY = "registeredBy";
@@ -55,7 +59,8 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
     DeclaredService {
         if (checks.size() > Registration.MAX_CHECKS) {
             throw new InvalidArgumentException("Checks", checks.size() + " checks",
-                    "at most " + Registration.MAX_CHECKS + ", with those that the service has already");
+                    "at most " + Registration.MAX_CHECKS + ", with those that the service has already"
+                            + (details.containsKey(AGENT_HOST) ? " and the agent's serfHealth" : ""));
         }
         details = Map.copyOf(details);
         checks = List.copyOf(checks);
@@ -122,7 +127,12 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
     DeclaredService from(Caller caller) {
         return with(AGENT, caller.address())
                 .with(REGISTERED_BY, caller.name().equals(Caller.ANONYMOUS) ? null : caller.name())
-                .with(FALLBACK_HOST, ForeignNames.isHost(declared.host()) ? null : caller.address());
+                .orAt(caller.address());
+    }
+
+    /** Returns a copy that is reached at a host if its own address is invalid. */
+    DeclaredService orAt(String host) {
+        return with(FALLBACK_HOST, ForeignNames.isHost(declared.host()) ? null : host);
     }
 
     /** Returns a copy with other {@link NodeCheckInstances#results}. */
@@ -158,7 +168,11 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
 
     /** Returns a copy with what survives a re-registration: maintenance, and other checks unless they are replaced. */
     DeclaredService after(DeclaredService before, boolean replaceChecks) {
-        return new DeclaredService(declared, weight, details, replaceChecks ? List.of() : before.checks)
+        // No agent would report on its checks any more.
+        boolean hasLeftAgent = !Objects.equals(details.get(AGENT_HOST), before.details.get(AGENT_HOST));
+        List<DeclaredCheck> kept = before.checks.stream()
+                .filter(check -> !replaceChecks && !(hasLeftAgent && check.isRunByAgent())).toList();
+        return new DeclaredService(declared, weight, details, kept)
                 .withChecks(checks).with(MAINTENANCE, before.details.get(MAINTENANCE))
                 .with(NODE_MAINTENANCE, before.details.get(NODE_MAINTENANCE));
     }
@@ -198,7 +212,8 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
 
     private Set<String> aliases() {
         Set<String> aliases = new HashSet<>(Set.of(idAlias(id())));
-        checks.forEach(check -> aliases.add(checkAlias(check.id())));
+        checks.stream().filter(check -> !ShownInstance.isNodeAlive(check))
+                .forEach(check -> aliases.add(checkAlias(check.id())));
         aliases.add(details.containsKey(ConsulTraits.NODE)
                 ? ConsulTraits.nodeAlias(node())
                 : agentAlias(ForeignNames.host(declared.host())));

@@ -58,7 +58,7 @@ final class Registrar {
         return Stream.concat(snapshot.withAlias(ConsulTraits.PROTOCOL, ConsulTraits.nodeAlias(node)).stream(),
                 ConsulTraits.hostsOf(node).stream().flatMap(host -> snapshot.onHost(host).stream())
                         .filter(instance -> !ConsulTraits.details(instance).containsKey(ConsulTraits.NODE)))
-                .filter(instance -> ConsulTraits.node(instance).equalsIgnoreCase(node)).toList();
+                .filter(instance -> ConsulTraits.node(instance).equalsIgnoreCase(node)).distinct().toList();
     }
 
     /** Rejects a change of several instances before its first write, unless all of it is allowed. */

@@ -1,9 +1,11 @@
 package dev.roster.server.protocol.consul.catalog;
 
+import dev.roster.server.registry.CheckId;
 import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckState;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.ConsulTraits;
+import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.Origin;
@@ -23,8 +25,10 @@ import java.util.stream.Stream;
  * status, such as a drain or an operator's override, is shown as an extra check.
  */
 final class ShownInstance {
-    /** Consul's check that a node is alive. Clients expect it, and here it always passes. */
+    /** Consul's check that a node is alive. Clients expect it. Without a {@link HostAgent} it always passes. */
     static final String NODE_ALIVE = "serfHealth";
+    static final CheckId NODE_ALIVE_ID = ForeignNames.check(NODE_ALIVE);
+    static final String NODE_ALIVE_NAME = "Serf Health Status";
 
     static final String MAINTENANCE_TYPE = "maintenance";
 
@@ -88,9 +92,8 @@ final class ShownInstance {
     /** Returns the checks of the node, then those of the service. */
     List<Wire.Check> checks() {
         List<Wire.Check> checks = new ArrayList<>();
-        if (!details.containsKey(ConsulTraits.NODE)) {
-            checks.add(show(new DeclaredCheck(NODE_ALIVE, "Serf Health Status", "", "",
-                    new DeclaredCheck.Fixed(CheckStatus.PASSING, "Agent alive and reachable", true))));
+        if (!details.containsKey(ConsulTraits.NODE) || details.containsKey(DeclaredService.AGENT_HOST)) {
+            checks.add(nodeAlive());
         }
         maintenance(DeclaredService.NODE_MAINTENANCE, "_node_maintenance", "Node").ifPresent(checks::add);
         maintenance(DeclaredService.MAINTENANCE, "_service_maintenance:" + declared.id(), "Service")
@@ -109,7 +112,19 @@ final class ShownInstance {
 
     /** Returns the checks that were registered with it. */
     Stream<Wire.Check> ownChecks() {
-        return definedChecks().stream().map(this::show);
+        return definedChecks().stream().filter(check -> !isNodeAlive(check)).map(this::show);
+    }
+
+    static boolean isNodeAlive(DeclaredCheck check) {
+        return check.id().equals(NODE_ALIVE) && check.isRunByAgent();
+    }
+
+    private Wire.Check nodeAlive() {
+        boolean failed = details.containsKey(DeclaredService.AGENT_HOST) && instance.checks().stream()
+                .anyMatch(state -> state.check().id().equals(NODE_ALIVE_ID) && state.status() == CheckStatus.CRITICAL);
+        return show(new DeclaredCheck(NODE_ALIVE, NODE_ALIVE_NAME, "", "", failed
+                ? new DeclaredCheck.Fixed(CheckStatus.CRITICAL, "Agent not live or unreachable", true)
+                : new DeclaredCheck.Fixed(CheckStatus.PASSING, "Agent alive and reachable", true)));
     }
 
     /** Returns false if it only carries a check of its node. */

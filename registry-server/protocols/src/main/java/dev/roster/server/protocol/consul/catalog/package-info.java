@@ -40,6 +40,14 @@
  * only while it has services. A change of a node is made service by service, for up to 1,000: repeat a call that has
  * failed. {@code catalog/deregister} removes only what came by this protocol.
  *
+ * <h2>Roster's agent</h2>
+ *
+ * <p>It names its host in a header ({@code HostAgent}). Its services are on that host's node, and calls below
+ * {@code agent} omit those of other such hosts. The header only narrows what the connection's address reaches, so
+ * forging it gives no access to another node's services. Their active checks are stored as TTL checks, beside one for
+ * {@code serfHealth}, which therefore counts towards the limit. A redefined check keeps its status until its first
+ * result. A later registration without the agent drops these checks.
+ *
  * <h2>Checks</h2>
  *
  * <p>{@code localhost} in a check stands for the service's address. {@code Output} keeps 512 characters, has no

@@ -11,7 +11,6 @@ import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.protocol.consul.Responses;
 import dev.roster.server.protocol.consul.catalog.NodeChecks;
 import dev.roster.server.protocol.port.Response;
-import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.security.Caller;
 import java.time.Duration;
 import java.util.List;
@@ -51,7 +50,7 @@ public final class SessionEndpoints {
 
     private Response create(Caller caller, Request request) {
         Fields body = request.json();
-        Session.Terms terms = SessionJson.read(body, ConsulTraits.nodeOf(request.address()));
+        Session.Terms terms = SessionJson.read(body, request.node());
         Duration ending = SessionJson.timeout(body, timeout);
         requireHealthy(caller, terms);
         String id = sessions.create(caller, terms, ending);

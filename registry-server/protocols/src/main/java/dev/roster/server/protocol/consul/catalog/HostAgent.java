@@ -1,0 +1,87 @@
+package dev.roster.server.protocol.consul.catalog;
+
+import dev.roster.server.protocol.consul.ConsulError;
+import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.protocol.consul.Responses;
+import dev.roster.server.protocol.port.Response;
+import dev.roster.server.registry.AgentChecks;
+import dev.roster.server.registry.Check;
+import dev.roster.server.registry.CheckMethod;
+import dev.roster.server.registry.CheckStatus;
+import dev.roster.server.registry.ConsulTraits;
+import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.InstanceKey;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * Roster's agent, if it has relayed a registration: the service is placed on its node, and it is assigned the active
+ * checks. See {@link AgentChecks}. One instance serves one request.
+ */
+final class HostAgent {
+
+    private final @Nullable String host;
+    private final String connection;
+    private final CheckReader checks;
+    private final List<AgentChecks.Definition> assigned = new ArrayList<>();
+
+    HostAgent(Request request, CheckReader ofMembers) {
+        this.host = request.agentHost();
+        this.connection = request.address();
+        // The agent's own definition files may skip certificate verification too.
+        this.checks = host == null ? ofMembers : new CheckReader(ofMembers.deregisterAfter(), true, assigned::add);
+    }
+
+    /** Returns the address of a service that declares none. */
+    String address() {
+        return host == null ? connection : host;
+    }
+
+    CheckReader checks() {
+        return checks;
+    }
+
+    /** Returns a new service on the agent's node. */
+    DeclaredService place(DeclaredService service) {
+        if (host == null) {
+            return service;
+        }
+        String node = ConsulTraits.nodeOf(host);
+        return watch(service.with(ConsulTraits.AGENT_NODE, node.equals(service.node()) ? null : node)
+                .with(ConsulTraits.NODE_ADDRESS, host).orAt(host));
+    }
+
+    /** Returns a service that the agent reports on, with the check that fails when the reports stop. */
+    DeclaredService watch(DeclaredService service) {
+        if (host == null) {
+            return service;
+        }
+        if (assigned.stream().anyMatch(check -> check.id().equals(ShownInstance.NODE_ALIVE_ID.value()))) {
+            throw new ConsulError(400, "The check ID " + ShownInstance.NODE_ALIVE + " is reserved: choose another");
+        }
+        DeclaredService watched = service.with(DeclaredService.AGENT_HOST, host);
+        Duration after = checks.deregisterAfter();
+        Check alive = new Check(ForeignNames.check(ShownInstance.NODE_ALIVE),
+                new CheckMethod.Report(AgentChecks.ALIVE_FOR), CheckStatus.PASSING,
+                after.isZero() ? null : CheckReader.removalTime(after));
+        return service.isNodeCheck()
+                ? watched
+                : watched.withChecks(List.of(new DeclaredCheck(ShownInstance.NODE_ALIVE, ShownInstance.NODE_ALIVE_NAME,
+                        "", "", new DeclaredCheck.Judged(alive))));
+    }
+
+    /** Returns the response to a successful registration. */
+    Response reply(InstanceKey key) {
+        return host == null
+                ? Responses.EMPTY
+                : json(new AgentChecks.Assignment(key.service().name().value(), key.id().value(), assigned))
+                        .withHeader(AgentChecks.ASSIGNMENT_HEADER, "true");
+    }
+
+    static Response json(Record message) {
+        return Response.of(200, "application/json", JsonMapper.shared().writeValueAsBytes(message));
+    }
+}

@@ -1,0 +1,77 @@
+package dev.roster.server.protocol.consul.catalog;
+
+import dev.roster.server.protocol.Operation;
+import dev.roster.server.protocol.consul.ConsulError;
+import dev.roster.server.protocol.consul.Endpoint;
+import dev.roster.server.protocol.consul.Fields;
+import dev.roster.server.protocol.consul.Request;
+import dev.roster.server.protocol.port.Response;
+import dev.roster.server.registry.AgentChecks;
+import dev.roster.server.registry.CheckId;
+import dev.roster.server.registry.CheckStatus;
+import dev.roster.server.registry.ConsulTraits;
+import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.InstanceHealth;
+import dev.roster.server.registry.InstanceId;
+import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.Registration;
+import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.security.Caller;
+import dev.roster.server.security.Role;
+import java.util.List;
+import java.util.Optional;
+
+/** Records the {@linkplain AgentChecks.Report reports} of Roster's agents. */
+final class HostAgentReports {
+
+    private final Registrar registrar;
+    private final InstanceHealth health;
+
+    HostAgentReports(Registrar registrar, InstanceHealth health) {
+        this.registrar = registrar;
+        this.health = health;
+    }
+
+    List<Endpoint> endpoints() {
+        return List.of(Endpoint.of("PUT", AgentChecks.REPORT_PATH, Operation.unaudited("agent.report"), this::report));
+    }
+
+    private Response report(Caller caller, Request request) {
+        Fields report = request.json();
+        String host = request.agentHost();
+        if (host == null) {
+            throw new ConsulError(400, "Missing " + AgentChecks.HOST_HEADER + ": only Roster's agent reports here");
+        }
+        InstanceKey key = new InstanceKey(
+                new ServiceKey(registrar.namespace(), new ServiceName(report.text("service"))),
+                new InstanceId(report.text("instance")));
+        caller.require(Role.APPLICATION, key.service().place());
+        List<Fields> results = report.objects("results");
+        List<String> running = results.stream().map(result -> result.text("id")).toList();
+        // The agent stops what the receipt omits, so a lagging replica must not decide that.
+        List<String> checks = checksOf(registrar.current(caller), key, host).filter(known -> known.containsAll(running))
+                .or(() -> checksOf(registrar.forChange(caller), key, host)).orElse(null);
+        if (checks == null) {
+            return HostAgent.json(new AgentChecks.Receipt(false, List.of()));
+        }
+        results.stream().filter(result -> checks.contains(result.text("id")) && !result.text("status").isEmpty())
+                .limit(Registration.MAX_CHECKS)
+                .forEach(result -> health.report(caller, key, new CheckId(result.text("id")),
+                        Wire.status(result.text("status")), Wire.cut(result.text("output"))));
+        // Last, so that a returning host's services are not offered with their old results.
+        if (checks.contains(ShownInstance.NODE_ALIVE_ID.value())) {
+            health.report(caller, key, ShownInstance.NODE_ALIVE_ID, CheckStatus.PASSING, "");
+        }
+        return HostAgent.json(new AgentChecks.Receipt(true, checks));
+    }
+
+    /** Returns the checks that an agent reports on, empty unless the instance belongs to it. */
+    private static Optional<List<String>> checksOf(RegistrySnapshot seen, InstanceKey key, String host) {
+        return seen.findInstance(key)
+                .filter(instance -> host.equals(ConsulTraits.details(instance).get(DeclaredService.AGENT_HOST)))
+                .map(instance -> DeclaredCheck.of(instance).stream().filter(DeclaredCheck::isRunByAgent)
+                        .map(check -> ForeignNames.check(check.id()).value()).toList());
+    }
+}
