@@ -310,7 +310,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
         check(classes().that().resideInAPackage(in("agent..")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("agent.."), in("argument"), in("security"), in("registry.."),
                         "dev.roster.api..", "dev.roster.client..", "javax.net.ssl..", "org.eclipse.jetty..",
-                        "io.netty.util..", "org.yaml.snakeyaml..", "tools.jackson..",
+                        "io.netty.util..", "com.google.protobuf..", "org.yaml.snakeyaml..", "tools.jackson..",
                         "com.fasterxml.jackson.annotation..", "io.micrometer.core.."))
                 .because("it has no store, and knows only what the API tells"));
         check(noClasses().that().resideOutsideOfPackages(in("agent.."), in("boot")).should().dependOnClassesThat()

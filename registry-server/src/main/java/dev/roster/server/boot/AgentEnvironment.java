@@ -19,7 +19,9 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,7 +60,8 @@ final class AgentEnvironment {
             return;
         }
         String address = properties.address().getHostAddress();
-        for (URI server : properties.servers()) {
+        for (URI server : Stream.of(properties.servers(), properties.consul().servers(), properties.etcd().servers())
+                .flatMap(List::stream).toList()) {
             if (server.getHost().matches("(?i)localhost|127(\\.\\d+){3}|\\[::1]")) {
                 throw new StartRefusedException(
                         "The agent would listen on " + address + " and open " + server

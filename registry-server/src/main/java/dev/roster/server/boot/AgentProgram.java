@@ -9,9 +9,14 @@ import dev.roster.server.agent.cache.AnswerCache;
 import dev.roster.server.agent.cache.TokenIdentity;
 import dev.roster.server.agent.dns.ServiceMirror;
 import dev.roster.server.agent.relay.Callers;
+import dev.roster.server.agent.relay.ConsulRelay;
+import dev.roster.server.agent.relay.ConsulReports;
+import dev.roster.server.agent.relay.EtcdRelay;
 import dev.roster.server.agent.relay.Listener;
 import dev.roster.server.agent.relay.Relay;
+import dev.roster.server.agent.relay.ServerPort;
 import dev.roster.server.agent.relay.Servers;
+import dev.roster.server.agent.services.ConsulServices;
 import dev.roster.server.agent.services.Containers;
 import dev.roster.server.agent.services.Defaults;
 import dev.roster.server.agent.services.DefinitionFolder;
@@ -61,6 +66,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
@@ -90,6 +96,8 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
 
               --roster.agent.token-file=FILE     the agent's own token, to be listed in the console and for what follows
               --roster.agent.dns=true            answer DNS on port 8600
+              --roster.agent.consul.enabled=true stand in for a Consul agent on port 8500
+              --roster.agent.etcd.enabled=true   stand in for an etcd proxy on port 2379
               --roster.agent.services=FOLDER     register and check the instances that its files define
               --roster.agent.docker-socket=FILE  register labelled containers
               --roster.agent.files=FOLDER        render the files that it defines
@@ -105,6 +113,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
     private final Environment environment;
     private final InstantSource clock = InstantSource.system();
     private final ThreadFactory threads = Thread.ofVirtual().name("agent-", 0).factory();
+    private final Executor executor = task -> threads.newThread(task).start();
     private final PrometheusMeterRegistry meters = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final List<FailureSource> watched = new CopyOnWriteArrayList<>();
 
@@ -156,7 +165,15 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
                 .description("Problems in the agent's health; alert if it stays above 0")
                 .register(meters);
         AnswerCache cache = start(host.cache("answers", meters));
-        int port = serveApi(host, cache);
+        Relay relay = relay(host, cache);
+        int port = listen("roster.agent.port", properties.port(),
+                address -> new Listener(address, relay, this::troubles, meters::scrape, executor));
+        if (properties.etcd().enabled()) {
+            serveEtcd(host, relay);
+        }
+        if (properties.consul().enabled()) {
+            serveConsul(host, relay);
+        }
         ServiceMirror mirror = properties.dns() ? serveDns(host) : null;
         String files = properties.files();
         Renderer renderer = files == null ? null : render(host, AgentEnvironment.folder("files", files));
@@ -183,21 +200,47 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         jobs.add(Job.every("agent-report", StatusReporter.LOOK_EVERY, reporter::look).startingAtOnce());
     }
 
-    private int serveApi(AgentEnvironment host, AnswerCache cache) {
+    private Relay relay(AgentEnvironment host, AnswerCache cache) {
         Servers servers = start(new Servers(properties.servers(), host.http(), clock, new Random(), threads, meters));
         Callers callers = new Callers(servers, cache, clock);
-        Relay relay = new Relay(servers, cache, callers, host::anonymousAuthorization,
-                task -> threads.newThread(task).start(), meters);
+        jobs.add(Job.every("agent-cache", Duration.ofSeconds(2), cache::flush));
+        jobs.add(Job.every("agent-tokens", Duration.ofSeconds(1), callers::check));
+        return new Relay(servers, cache, callers, host::anonymousAuthorization, executor, meters);
+    }
+
+    private interface PortOpener {
+        Listener open(InetSocketAddress address) throws IOException;
+    }
+
+    /** Returns the port that was opened. */
+    private int listen(String setting, int port, PortOpener opener) {
         try {
-            Listener listener = start(
-                    new Listener(new InetSocketAddress(properties.address(), properties.port()), relay, this::troubles,
-                            meters::scrape, task -> threads.newThread(task).start()));
-            jobs.add(Job.every("agent-cache", Duration.ofSeconds(2), cache::flush));
-            jobs.add(Job.every("agent-tokens", Duration.ofSeconds(1), callers::check));
-            return listener.port();
+            return start(opener.open(new InetSocketAddress(properties.address(), port))).port();
         } catch (IOException e) {
-            throw cannotListen("roster.agent.port", properties.port(), e);
+            throw cannotListen(setting, port, e);
         }
+    }
+
+    private void serveEtcd(AgentEnvironment host, Relay relay) {
+        List<URI> urls = properties.serversOr(properties.etcd().servers(), AgentProperties.Etcd.DEFAULT_PORT);
+        Servers servers = start(new Servers(ServerPort.ETCD, urls, host.http(), clock, new Random(), threads));
+        int port = listen("roster.agent.etcd.port", properties.etcd().port(), address -> new Listener(address, relay,
+                start(new EtcdRelay(relay, servers, host.http().sslContext(), executor)), executor));
+        log.info("The agent serves etcd's clients on port {} for the servers {}", port, urls);
+    }
+
+    private void serveConsul(AgentEnvironment host, Relay relay) {
+        List<URI> urls = properties.serversOr(properties.consul().servers(), AgentProperties.Consul.DEFAULT_PORT);
+        Servers servers = start(new Servers(ServerPort.CONSUL, urls, host.http(), clock, new Random(), threads));
+        String node = host.host();
+        ConsulServices services = start(new ConsulServices(new ConsulReports(servers, node),
+                start(host.cache("consul", meters)), host::ownAuthorization, InetAddress::getAllByName,
+                System::nanoTime, threads));
+        services.noteCaller(host.anonymousAuthorization());
+        jobs.add(Job.every("agent-consul", Duration.ofSeconds(2), services::flush));
+        int port = listen("roster.agent.consul.port", properties.consul().port(),
+                address -> new Listener(address, relay, new ConsulRelay(relay, servers, services, node), executor));
+        log.info("The agent serves Consul's clients at {} on port {} for the servers {}", node, port, urls);
     }
 
     private ServiceMirror serveDns(AgentEnvironment host) {

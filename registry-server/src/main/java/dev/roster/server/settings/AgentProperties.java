@@ -18,9 +18,9 @@ import org.springframework.util.unit.DataSize;
  *
  * @param servers Addresses of the servers, such as {@code https://roster-1:7400}. The agent needs at least one.
  * @param caFile CA certificates (PEM) that the agent trusts with the servers; by default the JDK's truststore.
- * @param address Address on which the agent listens, for HTTP and DNS.
+ * @param address Address on which the agent listens, on all its ports.
  * @param port Port on which the agent serves the API; 0 picks a free port.
- * @param tokenFile File with the agent's own token, for DNS, registration and rendered files. It is never used for a caller.
+ * @param tokenFile File with the agent's own token, for DNS, registration and rendered files. It also reports on Consul services whose own token is denied or unknown. It is never used for a caller.
  * @param anonymousTokenFile File with the token that the agent adds to requests from this host that have no credentials.
  * @param namespace Namespace of the agent's definitions, containers and templates, where they name none.
  * @param host Address or name by which other machines reach the instances that the agent registers. By default the address from which it
@@ -36,15 +36,14 @@ public record AgentProperties(@DefaultValue List<URI> servers, @Nullable String 
         @DefaultValue("7400") int port, @Nullable String tokenFile, @Nullable String anonymousTokenFile,
         @DefaultValue("default") String namespace, @Nullable String host, @DefaultValue("false") boolean dns,
         @Nullable String services,
-        @Nullable String dockerSocket, @Nullable String files, @DefaultValue Cache cache) {
+        @Nullable String dockerSocket, @Nullable String files, @DefaultValue Cache cache, @DefaultValue Consul consul,
+        @DefaultValue Etcd etcd) {
 
     private static final int MAX_PORT = 65_535;
 
     public AgentProperties {
         servers = servers.stream().map(AgentProperties::checked).distinct().toList();
-        if (port < 0 || port > MAX_PORT) {
-            throw new IllegalArgumentException("port is " + port + ", expected 0 to " + MAX_PORT);
-        }
+        checkPort(port);
         try {
             var _ = new NamespaceName(namespace);
             if (host != null) {
@@ -56,6 +55,21 @@ public record AgentProperties(@DefaultValue List<URI> servers, @Nullable String 
         }
     }
 
+    /** Returns the URLs of a protocol port: those given, or else the servers with the protocol's default port. */
+    public List<URI> serversOr(List<URI> given, int defaultPort) {
+        return given.isEmpty()
+                ? servers.stream()
+                        .map(server -> URI.create(server.getScheme() + "://" + server.getHost() + ":" + defaultPort))
+                        .distinct().toList()
+                : given;
+    }
+
+    private static void checkPort(int port) {
+        if (port < 0 || port > MAX_PORT) {
+            throw new IllegalArgumentException("port is " + port + ", expected 0 to " + MAX_PORT);
+        }
+    }
+
     private static URI checked(URI server) {
         if (!List.of("http", "https").contains(String.valueOf(server.getScheme())) || server.getHost() == null
                 || server.getUserInfo() != null || server.getQuery() != null || server.getFragment() != null) {
@@ -63,6 +77,42 @@ public record AgentProperties(@DefaultValue List<URI> servers, @Nullable String 
                     + ", expected a URL without credentials, such as https://roster-1:7400");
         }
         return URI.create(server.toString().replaceFirst("/+$", ""));
+    }
+
+    /**
+     * The agent as a local Consul agent.
+     *
+     * @param enabled Whether the agent stands in for a local Consul agent. The servers must serve the protocol consul.
+     * @param port Port on which the agent serves Consul's clients; 0 picks a free port.
+     * @param servers URLs of the servers' Consul ports. By default those of {@code roster.agent.servers} with port 8500.
+     */
+    public record Consul(@DefaultValue("false") boolean enabled, @DefaultValue("8500") int port,
+            @DefaultValue List<URI> servers) {
+
+        public static final int DEFAULT_PORT = 8500;
+
+        public Consul {
+            checkPort(port);
+            servers = servers.stream().map(AgentProperties::checked).distinct().toList();
+        }
+    }
+
+    /**
+     * The agent as an etcd proxy.
+     *
+     * @param enabled Whether the agent stands in for an etcd proxy. The servers must serve the protocol etcd.
+     * @param port Port on which the agent serves etcd's clients; 0 picks a free port.
+     * @param servers URLs of the servers' etcd ports. By default those of {@code roster.agent.servers} with port 2379.
+     */
+    public record Etcd(@DefaultValue("false") boolean enabled, @DefaultValue("2379") int port,
+            @DefaultValue List<URI> servers) {
+
+        public static final int DEFAULT_PORT = 2379;
+
+        public Etcd {
+            checkPort(port);
+            servers = servers.stream().map(AgentProperties::checked).distinct().toList();
+        }
     }
 
     /**

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
  * names: they live as long as a thread of this JVM or a process that ends with it. So any number of networks can
  * coexist, and a killed test leaves none behind.
  */
-final class PodNetwork implements AutoCloseable {
+public final class PodNetwork implements AutoCloseable {
 
     /** The address of the bridge, from which the test calls and at which DNS listens. */
     static final String GATEWAY = "10.244.0.1";
@@ -62,7 +62,7 @@ final class PodNetwork implements AutoCloseable {
     }
 
     /** Creates the network, or skips the test where that is not possible. */
-    PodNetwork(Path directory) throws IOException, InterruptedException {
+    public PodNetwork(Path directory) throws IOException, InterruptedException {
         assumeTrue("root".equals(System.getProperty("user.name")), "SKIPPED: network namespaces need root");
         Stream.of("ip", "ss", "iptables-restore", "unshare", "setpriv").forEach(Tools::require);
         nsenter = Tools.require("nsenter").toString();
@@ -98,7 +98,7 @@ final class PodNetwork implements AutoCloseable {
     }
 
     /** Creates the sandbox of a pod at an address that no pod has had. */
-    synchronized Sandbox attach(String pod) throws IOException {
+    public synchronized Sandbox attach(String pod) throws IOException {
         return attach(pod, ++lastNumber);
     }
 
@@ -152,7 +152,7 @@ final class PodNetwork implements AutoCloseable {
         }
     }
 
-    boolean accepts(String address, int port) {
+    public boolean accepts(String address, int port) {
         try (SocketChannel channel = callInside(SocketChannel::open)) {
             channel.socket().connect(new InetSocketAddress(address, port), 1000);
             return true;
@@ -199,7 +199,7 @@ final class PodNetwork implements AutoCloseable {
     }
 
     /** What the containers of one pod share: an address, a host name and the resolver's files. */
-    final class Sandbox {
+    public final class Sandbox {
 
         private final String pod;
         private final int number;
@@ -237,11 +237,11 @@ final class PodNetwork implements AutoCloseable {
                     address add %s/16 dev eth0""".formatted(number / 256, number % 256, address()));
         }
 
-        String pod() {
+        public String pod() {
             return pod;
         }
 
-        String address() {
+        public String address() {
             return "10.244." + number / 256 + "." + number % 256;
         }
 
@@ -250,7 +250,7 @@ final class PodNetwork implements AutoCloseable {
         }
 
         /** Returns a command line that runs the given one in this sandbox, in the same process. */
-        List<String> enter(Path workingDirectory, List<String> command) {
+        public List<String> enter(Path workingDirectory, List<String> command) {
             if (!pause.isAlive()) {
                 throw new IllegalStateException("the sandbox of " + pod + " is closed");
             }
@@ -261,7 +261,7 @@ final class PodNetwork implements AutoCloseable {
         }
 
         /** From now on no packet gets in or out, not even a FIN, an RST or an ICMP error. */
-        void dropAllPackets() {
+        public void dropAllPackets() {
             run(enter(directory, List.of("iptables-restore")), "*filter\n:INPUT DROP\n:OUTPUT DROP\nCOMMIT");
         }
 

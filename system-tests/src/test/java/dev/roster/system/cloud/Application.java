@@ -44,14 +44,22 @@ record Application(Clients clients, String line) {
         return clients.name().toLowerCase(Locale.ROOT) + line.replace(".", "");
     }
 
-    SpringProcess start(Path directory, Members members, Balancer consul, boolean shortIntervals) throws IOException {
+    /** Compiles it for a test that starts it itself, and returns its class path. */
+    String compile(Path directory) throws IOException {
+        return SpringProcess.compile(SOURCE, jars(), directory);
+    }
+
+    private List<Path> jars() throws IOException {
         String module = switch (clients) {
             case NETFLIX, CONSUL -> "spring-cloud/clients/clients-" + line;
             case ALIBABA -> "spring-cloud/alibaba";
             case STARTER -> "boot-lines/boot-" + line;
         };
-        List<Path> jars = SpringProcess.jars(module).stream()
+        return SpringProcess.jars(module).stream()
                 .filter(jar -> !clients.otherJars.matcher(jar.getFileName().toString()).find()).toList();
+    }
+
+    SpringProcess start(Path directory, Members members, Balancer consul, boolean shortIntervals) throws IOException {
         List<String> properties = new ArrayList<>(List.of("spring.application.name=" + name(),
                 "management.endpoints.web.exposure.include=health,refresh",
                 // Consul's applications are called by default. Those of two lines send heartbeats instead.
@@ -60,7 +68,7 @@ record Application(Clients clients, String line) {
         if (shortIntervals) {
             properties.addAll(SHORT_INTERVALS);
         }
-        return SpringProcess.start(SOURCE, "branch.Branch", jars, directory.resolve(name()), properties);
+        return SpringProcess.start(SOURCE, "branch.Branch", jars(), directory.resolve(name()), properties);
     }
 
     private List<String> addressesAndCredentials(Members members, Balancer consul) {

@@ -65,14 +65,20 @@ public final class SpringProcess implements AutoCloseable {
                 .toList();
     }
 
-    static SpringProcess start(Path source, String main, List<Path> jars, Path directory, List<String> properties)
-            throws IOException {
+    /** Compiles a source file into a directory, and returns the class path to run it. */
+    static String compile(Path source, List<Path> jars, Path directory) throws IOException {
         Path classes = Files.createDirectories(directory.resolve("classes")).toAbsolutePath();
         String classPath = Stream.concat(Stream.of(classes), jars.stream()).map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "--release", "17", "-proc:none",
                 "-parameters",
                 "-cp", classPath, "-d", classes.toString(), source.toString())).as("compiling %s", source).isZero();
+        return classPath;
+    }
+
+    static SpringProcess start(Path source, String main, List<Path> jars, Path directory, List<String> properties)
+            throws IOException {
+        String classPath = compile(source, jars, directory);
         int port = FreePorts.next();
         List<String> arguments = new ArrayList<>(
                 List.of("-Xms128m", "-Xmx512m", "-Duser.home=" + directory.toAbsolutePath(), "-cp", classPath, main,

@@ -19,6 +19,9 @@
  *     when a server answers again.
  * <li>Local checks are registered as checks with a time to live, and reported. The servers know of an agent only what
  *     it reports.
+ * <li>Consul's and etcd's requests go to the servers' ports for those protocols, past the same guards. A server parses
+ *     and authorizes a Consul registration, and its response assigns the checks: see
+ *     {@link dev.roster.server.registry.AgentChecks}.
  * </ul>
  *
  * <p>Rejected alternatives: One copy by the agent's token, filtered for each caller would need a second implementation

@@ -114,7 +114,7 @@ public final class AnswerCache implements FailureSource, AutoCloseable {
                 .register(meters);
         files.readAll(limits.maxBytes(), this::restore);
         Gauge.builder("roster.agent.cache.size", this::bytes).tag("cache", name).baseUnit("bytes")
-                .description("Size of each cache: answers or dns").register(meters);
+                .description("Size of each cache: answers, dns or consul").register(meters);
     }
 
     private synchronized void restore(Stored stored) {

@@ -18,15 +18,19 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.eclipse.jetty.http.HttpFields;
+import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.io.Content;
-import org.eclipse.jetty.server.ConnectionMetaData;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.HostPort;
+import org.jspecify.annotations.Nullable;
 
 /** A request to the agent and its response. Writes block on the client. Not thread-safe. */
 final class Exchange {
@@ -41,13 +45,17 @@ final class Exchange {
      */
     private static final Pattern NOT_PASSED = Pattern
             .compile(
-                    "host|expect|roster-merged-for|authorization|cookie|via|accept-encoding|http2-settings|forwarded|(x-forwarded|proxy)-.*");
+                    "host|expect|roster-merged-for|roster-agent-host|authorization|cookie|via|accept-encoding|http2-settings|forwarded|(x-forwarded|proxy)-.*");
 
     /** Characters that curl leaves unescaped but a URI cannot contain. */
     private static final Pattern UNESCAPED = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]|%(?!\\p{XDigit}{2})");
 
     private final Request request;
     private final Response response;
+    private volatile boolean failed;
+
+    /** The thread to interrupt if the client disconnects. Guarded by this. */
+    private @Nullable Thread waiting;
 
     Exchange(Request request, Response response) {
         this.request = request;
@@ -68,10 +76,18 @@ final class Exchange {
         return query().isEmpty() ? path() : path() + "?" + query();
     }
 
-    /** Returns the cache key of the request: path and sorted parameters, without {@code wait}. */
-    String question() {
-        return path() + "?"
-                + parameters().filter(one -> !one.startsWith("wait=")).sorted().collect(Collectors.joining("&"));
+    /** Returns the cache key of the request: path and sorted parameters, without {@code wait} and the named ones. */
+    String question(String... ignored) {
+        return path() + "?" + parameters().filter(one -> !one.startsWith("wait=") && !one.isEmpty())
+                .filter(one -> !List.of(ignored).contains(nameOf(one))).sorted().collect(Collectors.joining("&"));
+    }
+
+    boolean hasParameter(String name) {
+        return parameters().map(Exchange::nameOf).anyMatch(name::equals);
+    }
+
+    private static String nameOf(String parameter) {
+        return URLDecoder.decode(parameter.split("=", 2)[0], StandardCharsets.UTF_8);
     }
 
     Optional<String> parameter(String name) {
@@ -114,6 +130,64 @@ final class Exchange {
         return Content.Source.asInputStream(request);
     }
 
+    /** Returns the body for reading without blocking. */
+    Content.Source source() {
+        return request;
+    }
+
+    boolean isHttp2() {
+        return request.getConnectionMetaData().getHttpVersion() == HttpVersion.HTTP_2;
+    }
+
+    /** Returns the URL by which the client has reached this port. */
+    String ownUrl() {
+        return "http://" + HostPort.normalizeHost(Request.getServerName(request)) + ":"
+                + Request.getServerPort(request);
+    }
+
+    /** Runs an action when a client of HTTP/2 cancels or disconnects. */
+    void onFailure(Consumer<Throwable> action) {
+        request.addFailureListener(failure -> {
+            failed = true;
+            action.accept(failure);
+        });
+    }
+
+    /** Returns whether {@link #onFailure} has been called. */
+    boolean hasFailed() {
+        return failed;
+    }
+
+    /** From now on, {@link #checkClient} interrupts this thread. The body must have been read. */
+    synchronized void interruptIfAbandoned() {
+        waiting = Thread.currentThread();
+    }
+
+    /** Ends {@link #interruptIfAbandoned}, before the end of the response allows the client its next request. */
+    synchronized void finish() {
+        waiting = null;
+    }
+
+    /**
+     * Ends a long poll whose client has disconnected. With HTTP/1.1 only a read detects that, and Jetty does not read
+     * during a request. A pipelined request ends it too.
+     */
+    synchronized void checkClient() {
+        if (waiting != null && discardInput() != 0) {
+            request.getConnectionMetaData().getConnection().getEndPoint().close();
+            waiting.interrupt();
+        }
+    }
+
+    /** Returns the number of bytes that were waiting, negative if the connection is closed. */
+    private int discardInput() {
+        try {
+            return request.getConnectionMetaData().getConnection().getEndPoint().fill(BufferUtil.allocate(16));
+        } catch (IOException e) {
+            return -1;
+        }
+    }
+
     boolean isFromThisHost() {
         return request.getConnectionMetaData().getRemoteSocketAddress() instanceof InetSocketAddress from
                 && from.getAddress().isLoopbackAddress();
@@ -129,15 +203,8 @@ final class Exchange {
      * client has sent after its request. Any thread may call this while the request is being served.
      */
     boolean isClosedByClient() {
-        ConnectionMetaData connection = request.getConnectionMetaData();
-        boolean closed;
-        try {
-            closed = connection.getConnection().getEndPoint().fill(BufferUtil.allocate(16)) < 0;
-        } catch (IOException e) {
-            closed = true;
-        }
         // An agent that stops closes all connections itself.
-        return closed && connection.getConnector().isRunning();
+        return discardInput() < 0 && request.getConnectionMetaData().getConnector().isRunning();
     }
 
     /** The agent serves no pages, so any origin is foreign. A host name other than localhost may be DNS rebinding. */
@@ -170,6 +237,20 @@ final class Exchange {
         });
     }
 
+    /** Copies the status and headers of a server's response by HTTP/2. */
+    void begin(int status, HttpFields headers) {
+        response.setStatus(status);
+        headers.stream().filter(field -> !OF_THE_HOP.contains(field.getLowerCaseName()))
+                .forEach(response.getHeaders()::add);
+    }
+
+    /** Announces trailers, and returns those that {@link #end} will send. */
+    HttpFields.Mutable trailers() {
+        HttpFields.Mutable trailers = HttpFields.build();
+        response.setTrailersSupplier(() -> trailers);
+        return trailers;
+    }
+
     /** Sends a piece of the body at once. */
     void write(ByteBuffer piece) throws IOException {
         Content.Sink.write(response, false, piece);
@@ -184,6 +265,7 @@ final class Exchange {
 
     /** Sends the last piece of the body, or all of it. */
     void end(ByteBuffer piece) throws IOException {
+        finish();
         Content.Sink.write(response, true, piece);
     }
 

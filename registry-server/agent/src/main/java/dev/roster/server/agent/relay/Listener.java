@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import org.eclipse.jetty.http.UriCompliance;
 import org.eclipse.jetty.server.Handler;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
@@ -24,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The agent's port for HTTP: the API, and the agent's own health and metrics. */
+/** A port of the agent: for the API with the agent's own health and metrics, or for another protocol. */
 public final class Listener implements AutoCloseable {
     /**
-     * Limit (Agent): Connections; further ones wait.
+     * Limit (Agent): Connections of each port; further ones wait.
      *
-     * <p>Each connection has one request at a time, so this also bounds requests and streams.
+     * <p>Each connection of HTTP/1.1 has one request at a time, so this also bounds requests and streams.
      */
     private static final int MAX_CONNECTIONS = 4096;
 
@@ -39,17 +40,18 @@ public final class Listener implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Listener.class);
 
-    private final Relay relay;
-    private final FailureSource parts;
-    private final Supplier<String> metrics;
     private final Server server;
     private final ServerConnector connector;
 
     /** The health response; {@code troubles} is null for callers that may not see them. */
     private record Health(String status, @Nullable List<String> troubles) {}
 
+    private interface Service {
+        void serve(Exchange exchange) throws IOException, InterruptedException;
+    }
+
     /**
-     * Starts listening.
+     * Starts listening for the API.
      *
      * @param metrics supplies the metrics in Prometheus text format
      * @param executor runs each request, which may block for long
@@ -58,9 +60,16 @@ public final class Listener implements AutoCloseable {
     public Listener(InetSocketAddress address, Relay relay, FailureSource parts, Supplier<String> metrics,
             Executor executor)
             throws IOException {
-        this.relay = relay;
-        this.parts = parts;
-        this.metrics = metrics;
+        this(address, exchange -> serve(exchange, relay, parts, metrics), null, executor);
+    }
+
+    /** Starts listening for another protocol; {@code api} counts its requests. */
+    public Listener(InetSocketAddress address, Relay api, ProtocolRelay relay, Executor executor) throws IOException {
+        this(address, exchange -> serve(exchange, api, relay), relay, executor);
+    }
+
+    private Listener(InetSocketAddress address, Service service, @Nullable ProtocolRelay protocol, Executor executor)
+            throws IOException {
         QueuedThreadPool pool = new QueuedThreadPool(16, 2);
         pool.setName("agent");
         pool.setVirtualThreadsExecutor(executor);
@@ -71,12 +80,17 @@ public final class Listener implements AutoCloseable {
         // Otherwise Jetty would reuse an earlier token on the connection that differs only in case.
         http.setHeaderCacheCaseSensitive(true);
         connector = new ServerConnector(server, 0, 1, new HttpConnectionFactory(http));
+        if (protocol != null) {
+            // Keys may contain anything, and paths are forwarded as they were sent.
+            http.setUriCompliance(UriCompliance.UNSAFE);
+            protocol.upgrades(http).forEach(connector::addConnectionFactory);
+        }
         connector.setHost(address.getAddress().getHostAddress());
         connector.setPort(address.getPort());
         connector.setIdleTimeout(IDLE.toMillis());
         server.addConnector(connector);
         server.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, server));
-        server.setHandler(new Requests());
+        server.setHandler(new Requests(service));
         connector.open();
         try {
             server.start();
@@ -91,7 +105,25 @@ public final class Listener implements AutoCloseable {
         return connector.getLocalPort();
     }
 
-    private void serve(Exchange exchange) throws IOException, InterruptedException {
+    private static void serve(Exchange exchange, Relay api, ProtocolRelay relay)
+            throws IOException, InterruptedException {
+        try {
+            if (exchange.header("Via").contains(UpstreamRequest.VIA)) {
+                throw new RelayError(RelayError.Kind.NO_SERVER,
+                        "The agent's servers for this protocol include an agent: name the servers themselves");
+            }
+            if (!exchange.path().startsWith("/")) {
+                throw new RelayError(RelayError.Kind.MALFORMED, "The path must begin with a slash");
+            }
+            relay.serve(exchange);
+        } catch (RelayError refusal) {
+            api.count(Outcome.REFUSED);
+            relay.refuse(exchange, refusal);
+        }
+    }
+
+    private static void serve(Exchange exchange, Relay relay, FailureSource parts, Supplier<String> metrics)
+            throws IOException, InterruptedException {
         if (exchange.header("Via").contains(UpstreamRequest.VIA)) {
             exchange.refuse(new RelayError(RelayError.Kind.NO_SERVER,
                     "roster.agent.servers names an agent: name the servers themselves"));
@@ -118,13 +150,23 @@ public final class Listener implements AutoCloseable {
         }
     }
 
-    private final class Requests extends Handler.Abstract {
+    private static final class Requests extends Handler.Abstract {
+        private final Service service;
+
+        Requests(Service service) {
+            this.service = service;
+        }
+
         @Override
         public boolean handle(Request request, Response response, Callback callback) {
+            Exchange exchange = new Exchange(request, response);
             // A request may wait for a server for longer. Reads and writes still time out.
-            request.addIdleTimeoutListener(_ -> false);
+            request.addIdleTimeoutListener(_ -> {
+                exchange.checkClient();
+                return false;
+            });
             try {
-                serve(new Exchange(request, response));
+                serve(exchange);
                 callback.succeeded();
             } catch (IOException e) {
                 log.debug("A request was aborted", e);
@@ -134,6 +176,14 @@ public final class Listener implements AutoCloseable {
                 callback.failed(new Request.Handler.AbortException(e));
             }
             return true;
+        }
+
+        private void serve(Exchange exchange) throws IOException, InterruptedException {
+            try {
+                service.serve(exchange);
+            } finally {
+                exchange.finish();
+            }
         }
     }
 }

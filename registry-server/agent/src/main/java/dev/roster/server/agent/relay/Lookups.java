@@ -20,7 +20,7 @@ final class Lookups {
             + "(services(/[^/]+(/instances(/[^/]+)?|/load-balancing)?)?|configs(/[^/]+)?|effective-config)");
 
     /** Server timeout when there is a cached response: below the Java client's 5 s timeout. */
-    private static final Duration PATIENCE = Duration.ofSeconds(3);
+    static final Duration PATIENCE = Duration.ofSeconds(3);
 
     /** The same as on the servers. */
     private static final Duration MAX_WAIT = Duration.ofSeconds(25);
@@ -31,9 +31,9 @@ final class Lookups {
     private final Semaphore room;
 
     /** A cached response: status, media type and entity tag on a line each, then the body. */
-    private record Answer(int status, String type, String tag, ByteBuffer body) {
-        static byte[] write(UpstreamResponse reply, byte[] body) {
-            byte[] head = (reply.status() + "\n" + reply.header("Content-Type") + "\n" + reply.header("ETag") + "\n")
+    record Answer(int status, String type, String tag, ByteBuffer body) {
+        static byte[] write(UpstreamResponse reply, String tag, byte[] body) {
+            byte[] head = (reply.status() + "\n" + reply.header("Content-Type") + "\n" + tag + "\n")
                     .getBytes(StandardCharsets.ISO_8859_1);
             return ByteBuffer.allocate(head.length + body.length).put(head).put(body).array();
         }
@@ -90,7 +90,9 @@ final class Lookups {
     private void pass(Exchange exchange, UpstreamResponse reply, Slot slot) throws IOException, RelayError {
         switch (reply.status()) {
             case 200, 404 -> {
-                keepAndPass(exchange, reply, slot);
+                // A proxy that has lost its servers may also return 404, or an HTML page.
+                keepAndPass(exchange, reply, slot, reply.header("ETag"), reply.header("Content-Type")
+                        .startsWith(reply.status() == 200 ? "application/json" : "application/problem+json"));
                 return;
             }
             case 304 -> {
@@ -109,16 +111,16 @@ final class Lookups {
         exchange.pass(reply);
     }
 
-    private void keepAndPass(Exchange exchange, UpstreamResponse reply, Slot slot) throws IOException, RelayError {
+    /** Passes a response on, and caches it with its version tag if a server itself has sent it. */
+    void keepAndPass(Exchange exchange, UpstreamResponse reply, Slot slot, String tag, boolean isOfServer)
+            throws IOException, RelayError {
         try (Buffer buffer = new Buffer(room, cache.limits().maxAnswerBytes())) {
             boolean whole = read(reply, buffer);
             byte[] body = buffer.toArray();
             exchange.begin(reply);
             if (whole) {
-                // A proxy that has lost its servers may also return 404, or an HTML page.
-                if (reply.header("Content-Type")
-                        .startsWith(reply.status() == 200 ? "application/json" : "application/problem+json")) {
-                    cache.put(slot, Answer.write(reply, body), 0);
+                if (isOfServer) {
+                    cache.put(slot, Answer.write(reply, tag, body), 0);
                 }
                 exchange.end(ByteBuffer.wrap(body));
             } else {

@@ -41,6 +41,8 @@ public final class Relay {
     private final StreamGroups groups;
     private final Supplier<String> anonymous;
     private final Semaphore room;
+    private final AnswerCache cache;
+    private final Callers callers;
     private final Lookups lookups;
     private final Streams streams;
     private final CrashReports crashes;
@@ -55,6 +57,8 @@ public final class Relay {
     Relay(Servers servers, AnswerCache cache, Callers callers, Supplier<String> anonymous, Semaphore room,
             Executor executor, MeterRegistry meters) {
         this.room = room;
+        this.cache = cache;
+        this.callers = callers;
         this.groups = new StreamGroups(servers, room, executor, meters);
         this.anonymous = anonymous;
         this.lookups = new Lookups(servers, cache, callers, room);
@@ -75,7 +79,7 @@ public final class Relay {
                 throw new RelayError(RelayError.Kind.NOT_FOUND,
                         "This is an agent. It serves /api/v1, /actuator/health and /actuator/prometheus; the console is at the servers");
             }
-            String authorization = authorization(exchange);
+            String authorization = authorization(exchange, exchange.header("Authorization"));
             byte[] body = body(exchange, buffer);
             Runnable served = crashes.observe(exchange, authorization);
             try {
@@ -93,11 +97,7 @@ public final class Relay {
             throws IOException, RelayError, InterruptedException {
         String method = exchange.method();
         boolean watches = method.equals("POST") && exchange.path().equals(Streams.PATH);
-        UpstreamRequest request = new UpstreamRequest(method, exchange.target(), exchange.headersToPassOn(),
-                authorization,
-                body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body),
-                watches || method.equals("GET") || method.equals("HEAD"), null);
-        requireValid(request);
+        UpstreamRequest request = request(exchange, authorization, body, watches);
         Optional<TokenIdentity> holder = Callers.holderOf(request);
         Optional<WatchRequest> wanted = watches && !exchange.isLinearizable() ? Streams.wanted(body) : Optional.empty();
         if (holder.isPresent() && wanted.isPresent()) {
@@ -112,6 +112,41 @@ public final class Relay {
         }
     }
 
+    /** Sends a request of another protocol to a server, and responds. */
+    interface Forwarder {
+        Outcome forward(UpstreamRequest request) throws IOException, RelayError, InterruptedException;
+    }
+
+    /** Applies the guards to a request of another protocol, whose caller has these credentials or "". */
+    void forward(Exchange exchange, String credentials, Forwarder forwarder)
+            throws IOException, RelayError, InterruptedException {
+        forwardAs(exchange, authorization(exchange, credentials), forwarder);
+    }
+
+    /** Reads a request of another protocol that has passed the guards, within the memory budget. */
+    void forwardAs(Exchange exchange, String authorization, Forwarder forwarder)
+            throws IOException, RelayError, InterruptedException {
+        try (Buffer buffer = new Buffer(room, MAX_BODY_BYTES)) {
+            UpstreamRequest request = request(exchange, authorization, body(exchange, buffer), false);
+            exchange.interruptIfAbandoned();
+            count(forwarder.forward(request));
+        }
+    }
+
+    ConsulLookups consulLookups(Servers consulPorts) {
+        return new ConsulLookups(consulPorts, cache, callers, room, lookups);
+    }
+
+    private static UpstreamRequest request(Exchange exchange, String authorization, byte[] body, boolean reads)
+            throws RelayError {
+        String method = exchange.method();
+        UpstreamRequest request = new UpstreamRequest(method, exchange.target(), exchange.headersToPassOn(),
+                authorization, body.length == 0 ? BodyPublishers.noBody() : BodyPublishers.ofByteArray(body),
+                reads || method.equals("GET") || method.equals("HEAD"), null);
+        requireValid(request);
+        return request;
+    }
+
     /** Without the JDK's message, which would quote the header. */
     private static void requireValid(UpstreamRequest request) throws RelayError {
         try {
@@ -122,8 +157,7 @@ public final class Relay {
     }
 
     /** A caller without credentials is trusted for being local, so it must be on loopback and not a web page. */
-    private String authorization(Exchange exchange) throws RelayError {
-        String own = exchange.header("Authorization");
+    String authorization(Exchange exchange, String own) throws RelayError {
         if (!own.isEmpty()) {
             return own;
         }
@@ -149,7 +183,7 @@ public final class Relay {
                 : Buffer.noRoom();
     }
 
-    private void count(Outcome outcome) {
+    void count(Outcome outcome) {
         Objects.requireNonNull(counters.get(outcome)).increment();
     }
 }

@@ -41,6 +41,14 @@ final class RelayError extends Exception {
         return new RelayError(Kind.NO_SERVER, "No server is reachable, and the response is no longer cached");
     }
 
+    Kind kind() {
+        return kind;
+    }
+
+    int status() {
+        return kind.status;
+    }
+
     Problem problem(String path) {
         return new Problem(URI.create("https://roster.dev/problems/" + kind.code), kind.title, kind.status,
                 String.valueOf(getMessage()),

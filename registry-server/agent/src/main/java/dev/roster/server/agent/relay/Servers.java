@@ -6,7 +6,6 @@ import dev.roster.server.agent.Wire;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpTimeoutException;
@@ -16,16 +15,19 @@ import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +41,14 @@ import tools.jackson.core.JacksonException;
  * with too many streams asks the agent to move on. Thread-safe.
  */
 public final class Servers implements FailureSource, AutoCloseable {
-    private static final UpstreamRequest PROBE = UpstreamRequest.get("/actuator/health/readers", "",
-            Duration.ofSeconds(2));
     private static final Duration PAUSE_WHILE_UP = Duration.ofSeconds(2);
     private static final Duration PAUSE_WHILE_AWAY = Duration.ofMillis(500);
 
     /** Consecutive unanswered probes before a server counts as down; a single one may be a GC pause. */
     private static final int SILENT_AFTER = 2;
+
+    /** Consecutive probes without a leader before a server counts as partitioned; fewer may be an election. */
+    private static final int PARTITIONED_AFTER = 3;
 
     /** Attempts to find the member of a move. */
     private static final int MOVE_ATTEMPTS = 4;
@@ -58,6 +61,7 @@ public final class Servers implements FailureSource, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(Servers.class);
 
+    private final ServerPort port;
     private final InstantSource clock;
     private final HttpClient http;
     private final ThreadFactory threads;
@@ -69,6 +73,7 @@ public final class Servers implements FailureSource, AutoCloseable {
     // Guarded by this. Servers are tried in this order.
     private final List<Upstream> order = new ArrayList<>();
     private final Map<Upstream, String> away = new LinkedHashMap<>();
+    private final Set<Upstream> leaderless = new HashSet<>();
     private @Nullable Instant allAwaySince;
     private CountDownLatch back = new CountDownLatch(0);
     private boolean closed;
@@ -82,16 +87,23 @@ public final class Servers implements FailureSource, AutoCloseable {
     public Servers(List<URI> addresses, HttpClient http, InstantSource clock, RandomGenerator random,
             ThreadFactory threads,
             MeterRegistry meters) {
-        this.clock = clock;
-        this.http = http;
-        this.threads = threads;
-        addresses.forEach(address -> order.add(new Upstream(address, http)));
-        Collections.shuffle(order, random);
+        this(ServerPort.API, addresses, http, clock, random, threads);
         Gauge.builder("roster.agent.servers.reachable", () -> reachable().size())
                 .description("Servers that the agent can reach")
                 .register(meters);
         Gauge.builder("roster.agent.servers.away", this::awaySeconds).baseUnit("seconds")
                 .description("Time for which no server has been reachable").register(meters);
+    }
+
+    /** Starts probing one port of each server, without metrics. */
+    public Servers(ServerPort port, List<URI> addresses, HttpClient http, InstantSource clock, RandomGenerator random,
+            ThreadFactory threads) {
+        this.port = port;
+        this.clock = clock;
+        this.http = http;
+        this.threads = threads;
+        addresses.forEach(address -> order.add(new Upstream(address, http)));
+        Collections.shuffle(order, random);
         List.copyOf(order).forEach(this::startProbing);
     }
 
@@ -110,11 +122,11 @@ public final class Servers implements FailureSource, AutoCloseable {
     UpstreamResponse send(UpstreamRequest request) throws RelayError {
         Move move = request.isMovable() ? nextMove() : null;
         if (move == null) {
-            return sendToAny(request);
+            return send(request, _ -> false);
         }
         Duration half = request.patience() == null ? null : request.patience().dividedBy(2);
         UpstreamResponse moved = openAt(move.member, request, half == null ? MOVE_TIMEOUT : half);
-        return moved == null ? sendToAny(request.within(half)) : moved;
+        return moved == null ? send(request.within(half), _ -> false) : moved;
     }
 
     private @Nullable Move nextMove() {
@@ -123,7 +135,8 @@ public final class Servers implements FailureSource, AutoCloseable {
         return moves.poll();
     }
 
-    private UpstreamResponse sendToAny(UpstreamRequest request) throws RelayError {
+    /** Also tries the next server after a response that shows that this one does not support the request. */
+    UpstreamResponse send(UpstreamRequest request, Predicate<UpstreamResponse> isUnsupported) throws RelayError {
         UpstreamResponse unavailable = null;
         String failure = "";
         for (Upstream server : reachable()) {
@@ -131,6 +144,12 @@ public final class Servers implements FailureSource, AutoCloseable {
                 UpstreamResponse reply = server.send(request);
                 if (reply.status() == 200 && request.isMovable()) {
                     return movable(server, reply);
+                }
+                if (isUnsupported.test(reply)) {
+                    reply.close();
+                    failure = server + " does not support the request: upgrade it";
+                    askLast(server);
+                    continue;
                 }
                 if (!reply.isUnavailable()) {
                     return reply;
@@ -154,10 +173,14 @@ public final class Servers implements FailureSource, AutoCloseable {
             }
         }
         if (unavailable == null) {
-            throw new RelayError(RelayError.Kind.NO_SERVER,
-                    troubles().stream().findFirst().orElse("No server has responded: " + failure));
+            throw noServer(failure);
         }
         return unavailable;
+    }
+
+    RelayError noServer(String lastFailure) {
+        return new RelayError(RelayError.Kind.NO_SERVER,
+                troubles().stream().findFirst().orElse("No server has responded: " + lastFailure));
     }
 
     /** Waits until a server is reachable; returns whether one is. */
@@ -169,7 +192,7 @@ public final class Servers implements FailureSource, AutoCloseable {
         return latch.await(patience.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    private synchronized List<Upstream> reachable() {
+    synchronized List<Upstream> reachable() {
         return order.stream().filter(server -> !away.containsKey(server)).toList();
     }
 
@@ -177,7 +200,7 @@ public final class Servers implements FailureSource, AutoCloseable {
         return away.containsKey(server);
     }
 
-    private synchronized void askLast(Upstream server) {
+    synchronized void askLast(Upstream server) {
         if (order.remove(server)) {
             order.add(server);
         }
@@ -227,7 +250,7 @@ public final class Servers implements FailureSource, AutoCloseable {
             Optional<URI> address = move.target(from.address());
             if (address.isPresent()) {
                 Upstream named = new Upstream(address.get(), http);
-                try (UpstreamResponse reply = named.send(PROBE)) {
+                try (UpstreamResponse reply = named.send(port.probe())) {
                     if (!reply.isUnavailable()) {
                         askFirst(named);
                     }
@@ -258,13 +281,17 @@ public final class Servers implements FailureSource, AutoCloseable {
 
     private void keepProbing(Upstream server) {
         int unanswered = 0;
+        int withoutLeader = 0;
         try {
             while (!Thread.currentThread().isInterrupted() && isInUse(server)) {
-                try (UpstreamResponse reply = server.send(PROBE)) {
-                    reply.body().transferTo(OutputStream.nullOutputStream());
+                try (UpstreamResponse reply = server.send(port.probe())) {
+                    ServerPort.State state = port.judge(reply);
                     unanswered = 0;
-                    // Any other status counts as up: the server's health endpoint may be on another port.
-                    note(server, reply.isUnavailable() ? "it answers " + reply.status() : null);
+                    note(server, state == ServerPort.State.DOWN ? "it answers " + reply.status() : null);
+                    withoutLeader = state == ServerPort.State.WITHOUT_LEADER ? withoutLeader + 1 : 0;
+                    if (noteLeader(server, withoutLeader)) {
+                        server.cutCalls();
+                    }
                 } catch (IOException e) {
                     if (Thread.currentThread().isInterrupted()) {
                         return;
@@ -287,6 +314,20 @@ public final class Servers implements FailureSource, AutoCloseable {
         }
     }
 
+    /** Returns whether to leave a server, because it has long had no leader while another has one. */
+    private synchronized boolean noteLeader(Upstream server, int probesWithout) {
+        if (probesWithout == 0) {
+            leaderless.remove(server);
+            return false;
+        }
+        leaderless.add(server);
+        boolean leaves = probesWithout >= PARTITIONED_AFTER && !leaderless.containsAll(reachable());
+        if (leaves) {
+            askLast(server);
+        }
+        return leaves;
+    }
+
     /** @param why the reason that it is unreachable; null if it is reachable */
     private synchronized void note(Upstream server, @Nullable String why) {
         if (!order.contains(server)) {
@@ -307,7 +348,8 @@ public final class Servers implements FailureSource, AutoCloseable {
             askLast(server);
         }
         if (allAwaySince == null && away.size() == order.size()) {
-            log.warn("No server is reachable. Lookups, configuration and DNS are served from the cache");
+            log.warn("No {} is reachable{}", port.label(),
+                    port == ServerPort.API ? ". Lookups, configuration and DNS are served from the cache" : "");
             allAwaySince = clock.instant();
             back = new CountDownLatch(1);
         }
@@ -321,7 +363,8 @@ public final class Servers implements FailureSource, AutoCloseable {
     public synchronized List<String> troubles() {
         return allAwaySince == null
                 ? List.of()
-                : List.of("No server has responded since " + allAwaySince.truncatedTo(ChronoUnit.SECONDS) + ": "
+                : List.of("No " + port.label() + " has responded since " + allAwaySince.truncatedTo(ChronoUnit.SECONDS)
+                        + ": "
                         + away.entrySet().stream()
                                 .map(one -> one.getKey() + ": " + one.getValue()).collect(Collectors.joining("; ")));
     }

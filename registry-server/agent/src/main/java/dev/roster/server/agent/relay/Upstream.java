@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class Upstream {
     private final URI address;
     private final HttpClient http;
-    private final Set<Call> calls = ConcurrentHashMap.newKeySet();
+    private final Set<Closeable> calls = ConcurrentHashMap.newKeySet();
 
     Upstream(URI address, HttpClient http) {
         this.address = address;
@@ -61,13 +61,22 @@ final class Upstream {
         return address;
     }
 
+    /** Adds a call that is made in another way to those that {@link #cutCalls} aborts. */
+    void track(Closeable call) {
+        calls.add(call);
+    }
+
+    void untrack(Closeable call) {
+        calls.remove(call);
+    }
+
     boolean hasCalls() {
         return !calls.isEmpty();
     }
 
     /** Aborts all calls, which an unresponsive server would hold until TCP times out. */
     void cutCalls() {
-        calls.forEach(Call::close);
+        calls.forEach(Upstream::closeQuietly);
     }
 
     @Override

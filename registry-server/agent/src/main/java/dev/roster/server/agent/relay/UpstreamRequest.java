@@ -37,6 +37,11 @@ record UpstreamRequest(String method, String target, List<Map.Entry<String, Stri
         return new UpstreamRequest(method, target, headers, authorization, body, reads, time);
     }
 
+    /** Marks a write that may be sent to a second server although the first may have applied it. */
+    UpstreamRequest repeatable() {
+        return new UpstreamRequest(method, target, headers, authorization, body, true, patience);
+    }
+
     UpstreamRequest withBody(byte[] other) {
         return new UpstreamRequest(method, target, headers, authorization, BodyPublishers.ofByteArray(other), reads,
                 patience);

@@ -5,7 +5,10 @@ import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PushbackInputStream;
 import java.net.http.HttpHeaders;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -17,18 +20,39 @@ import tools.jackson.core.JacksonException;
 record UpstreamResponse(int status, HttpHeaders headers, InputStream body, String code,
         boolean notDone) implements Closeable {
     private static final int MAX_PROBLEM_BYTES = 64 * 1024;
+    private static final String NO_LEADER = "no-leader";
+    private static final byte[] CONSUL_NO_LEADER = "No cluster leader".getBytes(StandardCharsets.UTF_8);
 
     /** Wraps a response. An unavailable one is read at once, so that it holds no connection. */
     static UpstreamResponse of(int status, HttpHeaders headers, InputStream body) throws IOException {
         UpstreamResponse reply = new UpstreamResponse(status, headers, body, "", false);
+        if (status == 500 && reply.isText()) {
+            PushbackInputStream rest = new PushbackInputStream(body, CONSUL_NO_LEADER.length + 1);
+            byte[] start = rest.readNBytes(CONSUL_NO_LEADER.length + 1);
+            rest.unread(start);
+            if (!Arrays.equals(start, CONSUL_NO_LEADER)) {
+                return reply.withBody(rest);
+            }
+            body.close();
+            return new UpstreamResponse(status, headers, new ByteArrayInputStream(start), NO_LEADER, true);
+        }
         if (!reply.isUnavailable()) {
             return reply;
         }
         try (body) {
             byte[] bytes = body.readNBytes(MAX_PROBLEM_BYTES);
             return new UpstreamResponse(status, headers, new ByteArrayInputStream(bytes), field(bytes, "code"),
-                    field(bytes, "outcome").equals("not-done"));
+                    field(bytes, "outcome").equals("not-done") || reply.isConsulRetry());
         }
+    }
+
+    private boolean isText() {
+        return header("Content-Type").startsWith("text/plain") && !header("X-Content-Type-Options").isEmpty();
+    }
+
+    /** The servers' Consul port sends this only if nothing was changed. */
+    private boolean isConsulRetry() {
+        return status == 503 && isText() && !header("Retry-After").isEmpty();
     }
 
     private static String field(byte[] problem, String name) {
@@ -42,7 +66,8 @@ record UpstreamResponse(int status, HttpHeaders headers, InputStream body, Strin
 
     /** Returns whether the server or its proxy reports that it is unavailable. */
     boolean isUnavailable() {
-        return status >= 502;
+        // With an index, 503 is Consul's verdict on a service's health.
+        return (status >= 502 && header(ConsulLookups.INDEX).isEmpty()) || code.equals(NO_LEADER);
     }
 
     /**

@@ -1,5 +1,6 @@
 /**
- * The agent's HTTP endpoint: relays requests to a server, and serves lookups and streams from the cache in an outage.
+ * The agent's ports for the API, Consul and etcd: relays requests to a server, and serves lookups and streams from the
+ * cache in an outage.
  *
  * <p>The relay drops {@code X-Forwarded-*} and passes on no client certificate. Cached responses ignore
  * {@code Roster-Min-Revision} and have no {@code Roster-Revision}; linearizable reads are never served from the cache.

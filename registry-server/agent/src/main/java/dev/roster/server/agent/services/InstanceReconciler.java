@@ -30,7 +30,6 @@ import org.slf4j.LoggerFactory;
 final class InstanceReconciler {
     private static final int HEARTBEATS_PER_TTL = 3;
     private static final Duration RETRY = Duration.ofSeconds(1);
-    private static final int MAX_OUTPUT_CHARACTERS = 512;
     private static final Logger log = LoggerFactory.getLogger(InstanceReconciler.class);
 
     private final String service;
@@ -174,15 +173,13 @@ final class InstanceReconciler {
     private void report(LocalCheck check) {
         Result result = resultOf(check);
         if (result != null) {
-            String output = result.output().codePoints().limit(MAX_OUTPUT_CHARACTERS)
-                    .map(c -> Character.isISOControl(c) ? ' ' : c)
-                    .collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append).toString();
             client.api()
                     .tell(ApiCall
                             .put("/namespaces/{namespace}/services/{service}/instances/{id}/checks/{check}",
                                     client.namespace(), service, id, check.id().value())
                             .body(new CheckReportRequest(
-                                    dev.roster.api.registry.CheckStatus.valueOf(result.status().name()), output)));
+                                    dev.roster.api.registry.CheckStatus.valueOf(result.status().name()),
+                                    result.printableOutput())));
         }
     }
 

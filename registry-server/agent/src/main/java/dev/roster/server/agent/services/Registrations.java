@@ -32,7 +32,7 @@ public final class Registrations implements FailureSource, AutoCloseable {
     private static final Duration STOP_WITHIN = Duration.ofSeconds(5);
 
     /** The agent checks its own host, so loopback is allowed. Cloud metadata addresses stay denied. */
-    private static final CallPolicy POLICY = new CallPolicy(
+    static final CallPolicy POLICY = new CallPolicy(
             new AddressPolicy(List.of(), List.of("127.0.0.0/8", "::1/128")), true);
 
     private final RosterClient client;

@@ -1,5 +1,6 @@
 package dev.roster.server.agent.services;
 
+import dev.roster.server.registry.CheckId;
 import dev.roster.server.registry.CheckMethod.Schedule;
 import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.check.Result;
@@ -13,7 +14,8 @@ import org.slf4j.LoggerFactory;
 final class RunningCheck {
     private static final Logger log = LoggerFactory.getLogger(RunningCheck.class);
 
-    private final LocalCheck check;
+    private final CheckId id;
+    private final Schedule schedule;
     private final Thread thread;
     private volatile @Nullable Result result;
 
@@ -22,10 +24,20 @@ final class RunningCheck {
         Result make(LocalCheck check) throws InterruptedException;
     }
 
-    /** @param onChange receives each result that changes the status */
+    /** Runs one particular check and blocks for the result. */
+    interface Attempt {
+        Result run() throws InterruptedException;
+    }
+
     RunningCheck(LocalCheck check, Maker maker, Consumer<Result> onChange, ThreadFactory threads) {
-        this.check = check;
-        this.thread = threads.newThread(() -> run(maker, onChange));
+        this(check.id(), check.schedule(), () -> maker.make(check), onChange, threads);
+    }
+
+    /** @param onChange receives each result that changes the status */
+    RunningCheck(CheckId id, Schedule schedule, Attempt attempt, Consumer<Result> onChange, ThreadFactory threads) {
+        this.id = id;
+        this.schedule = schedule;
+        this.thread = threads.newThread(() -> run(attempt, onChange));
         thread.start();
     }
 
@@ -41,13 +53,12 @@ final class RunningCheck {
         return thread;
     }
 
-    private void run(Maker maker, Consumer<Result> onChange) {
-        Schedule schedule = check.schedule();
+    private void run(Attempt attempt, Consumer<Result> onChange) {
         long passed = 0;
         long failed = 0;
         try {
             while (true) {
-                Result next = maker.make(check);
+                Result next = attempt.run();
                 if (Thread.interrupted()) {
                     return;
                 }
@@ -65,7 +76,7 @@ final class RunningCheck {
                 Thread.sleep(schedule.interval());
             }
         } catch (InterruptedException e) {
-            log.debug("The check {} is no longer run", check.id());
+            log.debug("The check {} is no longer run", id);
         }
     }
 }

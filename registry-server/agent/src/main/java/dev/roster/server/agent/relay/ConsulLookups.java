@@ -1,0 +1,110 @@
+package dev.roster.server.agent.relay;
+
+import dev.roster.server.agent.cache.AnswerCache;
+import dev.roster.server.agent.cache.AnswerCache.Kept;
+import dev.roster.server.agent.cache.TokenIdentity;
+import dev.roster.server.agent.cache.TokenIdentity.Slot;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.Semaphore;
+import java.util.regex.Pattern;
+
+/** Serves Consul's lookups from a server, caching the response, or else from the cache. Thread-safe. */
+final class ConsulLookups {
+
+    static final String INDEX = "X-Consul-Index";
+
+    private static final Pattern PATHS = Pattern.compile("/v1/(health/.*|catalog/.*|query/[^/]+/execute)");
+
+    /** The protocol's anonymous role does not hold in the API, so this caller cannot be re-validated there. */
+    private static final TokenIdentity ANONYMOUS = new TokenIdentity("consul");
+
+    /** How long a blocking query waits in an outage, since its client would repeat it at once. */
+    private static final Duration HOLD = Duration.ofSeconds(1);
+
+    private final Servers servers;
+    private final AnswerCache cache;
+    private final Callers callers;
+    private final Semaphore room;
+    private final Lookups lookups;
+
+    ConsulLookups(Servers servers, AnswerCache cache, Callers callers, Semaphore room, Lookups lookups) {
+        this.servers = servers;
+        this.cache = cache;
+        this.callers = callers;
+        this.room = room;
+        this.lookups = lookups;
+    }
+
+    /** Reads of keys are linearizable by default, and locks rely on that. */
+    static boolean isOne(Exchange exchange) {
+        return exchange.method().equals("GET") && !exchange.hasParameter("consistent")
+                && (PATHS.matcher(exchange.path()).matches()
+                        || (exchange.path().startsWith("/v1/kv/") && exchange.hasParameter("stale")));
+    }
+
+    Outcome serve(Exchange exchange, UpstreamRequest request) throws IOException, RelayError, InterruptedException {
+        boolean anonymous = request.authorization().isEmpty();
+        TokenIdentity holder = anonymous ? ANONYMOUS : new TokenIdentity(request.authorization());
+        Slot slot = holder.slot(exchange.question("index", "token", "stale", "cached"));
+        long seen = indexOf(exchange.parameter("index").orElse(""));
+        boolean blocks = seen > 0;
+        try (UpstreamResponse reply = servers
+                .send(request.within(cache.has(slot) && !blocks ? Lookups.PATIENCE : null))) {
+            if (!reply.isUnavailable() || !cache.has(slot)) {
+                pass(exchange, reply, slot);
+                return Outcome.PASSED;
+            }
+        } catch (RelayError away) {
+            if (!cache.has(slot)) {
+                throw away;
+            }
+        } finally {
+            if (!anonymous) {
+                callers.remember(holder, request);
+            }
+        }
+        if (blocks) {
+            Thread.sleep(HOLD);
+        }
+        answerStale(exchange, slot, seen);
+        return Outcome.STALE;
+    }
+
+    private void pass(Exchange exchange, UpstreamResponse reply, Slot slot) throws IOException, RelayError {
+        if (reply.status() == 200 || reply.status() == 404) {
+            // A proxy that has lost its servers may also return 404, or an HTML page.
+            lookups.keepAndPass(exchange, reply, slot, reply.header(INDEX), !reply.header(INDEX).isEmpty()
+                    || (reply.status() == 200 && reply.header("Content-Type").startsWith("application/json")));
+            return;
+        }
+        if (reply.status() == 403) {
+            cache.remove(slot);
+        }
+        exchange.pass(reply);
+    }
+
+    /** Returns 0 for none. The servers reject invalid values. */
+    private static long indexOf(String text) {
+        return text.matches("\\d{1,18}") ? Long.parseLong(text) : 0;
+    }
+
+    private void answerStale(Exchange exchange, Slot slot, long seen) throws IOException, RelayError {
+        try (Buffer held = new Buffer(room, cache.limits().maxAnswerBytes())) {
+            held.reserve(cache.sizeOf(slot));
+            Kept kept = cache.find(slot).orElseThrow(RelayError::lostAnswer);
+            Lookups.Answer answer = Lookups.Answer.read(kept);
+            if (indexOf(answer.tag()) < seen) {
+                throw new RelayError(RelayError.Kind.NO_SERVER,
+                        "No server is reachable, and the cached response is older than the caller's index");
+            }
+            exchange.markStale(kept.age());
+            if (!answer.tag().isEmpty()) {
+                exchange.setHeader(INDEX, answer.tag());
+            }
+            exchange.setHeader("X-Consul-KnownLeader", "false");
+            exchange.setHeader("X-Consul-LastContact", Long.toString(kept.age().toMillis()));
+            exchange.respond(answer.status(), answer.type().isEmpty() ? "text/plain" : answer.type(), answer.body());
+        }
+    }
+}

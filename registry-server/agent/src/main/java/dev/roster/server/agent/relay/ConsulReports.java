@@ -1,0 +1,44 @@
+package dev.roster.server.agent.relay;
+
+import dev.roster.server.agent.Wire;
+import dev.roster.server.agent.services.ConsulServices;
+import dev.roster.server.registry.AgentChecks;
+import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import tools.jackson.core.JacksonException;
+
+/** Sends the agent's reports to the servers' Consul ports. Thread-safe. */
+public final class ConsulReports implements ConsulServices.Sender {
+
+    private static final int MAX_RESPONSE_BYTES = 4096;
+
+    private final Servers servers;
+    private final String host;
+
+    public ConsulReports(Servers servers, String host) {
+        this.servers = servers;
+        this.host = host;
+    }
+
+    @Override
+    public Optional<AgentChecks.Receipt> send(AgentChecks.Report report, String authorization) throws IOException {
+        UpstreamRequest request = new UpstreamRequest("PUT", AgentChecks.REPORT_PATH,
+                List.of(Map.entry(AgentChecks.HOST_HEADER, host)), authorization,
+                BodyPublishers.ofByteArray(Wire.JSON.writeValueAsBytes(report)), true, AgentChecks.REPORT_EVERY);
+        // A server of an older version does not know the path.
+        try (UpstreamResponse reply = servers.send(request, response -> response.status() == 404)) {
+            byte[] body = reply.body().readNBytes(MAX_RESPONSE_BYTES);
+            return switch (reply.status()) {
+                case 200 -> Optional.of(Wire.JSON.readValue(body, AgentChecks.Receipt.class));
+                case 403 -> Optional.empty();
+                default -> throw new IOException(reply.status() + " " + new String(body, StandardCharsets.UTF_8));
+            };
+        } catch (RelayError | JacksonException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+}

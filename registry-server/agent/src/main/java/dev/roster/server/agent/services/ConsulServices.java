@@ -1,0 +1,186 @@
+package dev.roster.server.agent.services;
+
+import dev.roster.server.agent.FailureSource;
+import dev.roster.server.agent.Wire;
+import dev.roster.server.agent.cache.AnswerCache;
+import dev.roster.server.agent.cache.TokenIdentity;
+import dev.roster.server.agent.services.ConsulService.LocalDefinition;
+import dev.roster.server.agent.services.ConsulService.Saved;
+import dev.roster.server.registry.AgentChecks;
+import dev.roster.server.registry.CheckMethod;
+import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.check.AddressPolicy;
+import dev.roster.server.registry.check.CallPolicy;
+import dev.roster.server.registry.check.Probe;
+import dev.roster.server.registry.check.Result;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import tools.jackson.core.JacksonException;
+
+/**
+ * The services that Consul's clients have registered through this agent. It runs only checks that a server has
+ * {@linkplain AgentChecks.Assignment assigned} in response to such a registration, so no remote caller can make it probe.
+ * They are kept across restarts, without any credentials. Closing it deregisters nothing. Thread-safe.
+ */
+public final class ConsulServices implements FailureSource, AutoCloseable {
+
+    /** Limit (Agent): Services and node checks that Consul's clients register through one agent. */
+    public static final int MAX_SERVICES = 1000;
+
+    /** For callers that are not on loopback, such as containers, which must not reach what listens only there. */
+    private static final CallPolicy WITHOUT_LOOPBACK = new CallPolicy(new AddressPolicy(List.of(), List.of()), true);
+
+    /** Only file permissions protect it: it must outlast any token. */
+    private static final TokenIdentity.Slot SAVED = new TokenIdentity("consul").slot("services-1");
+
+    private static final Logger log = LoggerFactory.getLogger(ConsulServices.class);
+
+    private final AnswerCache store;
+    private final Probe withLoopback;
+    private final Probe withoutLoopback;
+    private final ConsulService.Context context;
+    private volatile boolean hasOlderServer;
+    private volatile boolean awaitsCallers;
+
+    // Guarded by this.
+    private final Map<List<String>, ConsulService> services = new LinkedHashMap<>();
+    private boolean isSaved = true;
+    private boolean closed;
+
+    /** Sends a report to a server. */
+    public interface Sender {
+
+        /** Returns the response, empty if the credentials are denied. */
+        Optional<AgentChecks.Receipt> send(AgentChecks.Report report, String authorization) throws IOException;
+    }
+
+    /**
+     * Resumes the checks of an earlier run.
+     *
+     * @param store keeps the definitions, and nothing else
+     * @param own gives the agent's own Authorization header, or ""
+     */
+    public ConsulServices(Sender sender, AnswerCache store, Supplier<String> own, Probe.Resolver resolver,
+            LongSupplier nanos, ThreadFactory threads) {
+        this.store = store;
+        this.withLoopback = new Probe(Registrations.POLICY, resolver, nanos);
+        this.withoutLoopback = new Probe(WITHOUT_LOOPBACK, resolver, nanos);
+        this.context = new ConsulService.Context(sender, own, this::probe, threads, this::onReceipt);
+        restore();
+    }
+
+    private synchronized void restore() {
+        try {
+            store.find(SAVED).stream()
+                    .flatMap(kept -> Stream.of(Wire.JSON.readValue(kept.content().array(), Saved[].class)))
+                    .forEach(saved -> services.put(saved.key(), new ConsulService(saved, context)));
+        } catch (JacksonException e) {
+            log.warn("The saved Consul checks cannot be read: register the services again");
+        }
+        awaitsCallers = !services.isEmpty();
+        services.values().forEach(ConsulService::start);
+    }
+
+    /**
+     * Starts the checks of a registration that a server has accepted.
+     *
+     * @param authorization the caller's credentials, with which the results are reported
+     * @param isFromLoopback whether the caller is, and its checks may therefore call loopback
+     * @return false if there are too many services
+     */
+    public boolean assign(AgentChecks.Assignment assignment, String authorization, boolean isFromLoopback) {
+        hasOlderServer = false;
+        Saved empty = new Saved(assignment.service(), assignment.instance(), "", List.of());
+        synchronized (this) {
+            boolean isNew = !services.containsKey(empty.key());
+            if (closed || (isNew && services.size() >= MAX_SERVICES)) {
+                return false;
+            }
+            ConsulService service = services.computeIfAbsent(empty.key(), _ -> new ConsulService(empty, context));
+            service.assign(assignment.checks().stream().map(check -> new LocalDefinition(check, isFromLoopback))
+                    .toList(), authorization);
+            if (isNew) {
+                service.start();
+            }
+            save();
+        }
+        store.flush();
+        return true;
+    }
+
+    /** After a restart, gives a caller's token to the services that were registered with it. */
+    public void noteCaller(String authorization) {
+        if (awaitsCallers) {
+            String id = ConsulService.idOf(authorization);
+            awaitsCallers = all().stream().filter(service -> !service.offer(id, authorization)).count() > 0;
+        }
+    }
+
+    /** Notes that a server has accepted a registration without assigning its checks. */
+    public void noteOlderServer() {
+        hasOlderServer = true;
+    }
+
+    /** Writes changes to disk, and keeps the saved definitions from expiring. Call it periodically. */
+    public void flush() {
+        var _ = store.confirm(SAVED);
+        store.flush();
+    }
+
+    private Result probe(LocalDefinition definition) {
+        AgentChecks.Definition check = definition.check();
+        CheckMethod.Call call = check.toCall();
+        return call == null
+                ? Result.critical("this agent cannot run a check of the type " + check.type() + ": upgrade it")
+                : (definition.mayCallLoopback() ? withLoopback : withoutLoopback)
+                        .call(new Endpoint(check.host(), check.port(), false, Map.of()), call);
+    }
+
+    private synchronized void onReceipt(ConsulService service, long version, AgentChecks.Receipt receipt) {
+        if (!closed && service.apply(version, receipt)) {
+            services.values().removeIf(ConsulService::isStopped);
+            save();
+        }
+    }
+
+    private void save() {
+        store.put(SAVED, Wire.JSON.writeValueAsBytes(services.values().stream().map(ConsulService::saved).toList()), 0);
+        isSaved = store.has(SAVED);
+    }
+
+    private synchronized List<ConsulService> all() {
+        return List.copyOf(services.values());
+    }
+
+    @Override
+    public synchronized List<String> troubles() {
+        List<String> troubles = new ArrayList<>();
+        if (hasOlderServer) {
+            troubles.add("A server of an older version has taken a Consul registration, so the servers run its checks:"
+                    + " upgrade them, and register it again");
+        }
+        if (!isSaved) {
+            troubles.add("The Consul checks are too large to be kept across a restart: raise cache.max-size");
+        }
+        services.values().stream().flatMap(service -> Stream.ofNullable(service.trouble())).forEach(troubles::add);
+        return troubles;
+    }
+
+    @Override
+    public synchronized void close() {
+        closed = true;
+        services.values().forEach(ConsulService::stop);
+        withLoopback.close();
+        withoutLoopback.close();
+    }
+}
