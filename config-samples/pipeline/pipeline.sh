@@ -15,12 +15,8 @@ case $#:${1-} in
   2:stage)
     # The repository decides what staging has, so --force replaces edits that were made there.
     roster config publish "$2" --namespace=staging --force --wait
-    item=$(basename "${2%.*}")
-    differences=$(roster config promote --from=staging --namespace=production)
-    case $differences in
-      *"item $item:"* | *'too much to compare'*) roster config promote --from=staging --namespace=production --item="$item" ;;
-      *) echo "Nothing to promote: production has the same $item." ;;
-    esac
+    # This also succeeds if there is nothing to promote, or its change set is already in review.
+    roster config promote --from=staging --namespace=production --item="$(basename "${2%.*}")"
     ;;
   2:release)
     roster change publish "$2" --namespace=production --wait

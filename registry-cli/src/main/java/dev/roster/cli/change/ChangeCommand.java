@@ -7,6 +7,7 @@ import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.PublishedDraft;
+import dev.roster.api.security.Identity;
 import dev.roster.cli.command.CommandGroup;
 import dev.roster.cli.command.Result;
 import dev.roster.cli.command.Table;
@@ -17,6 +18,8 @@ import dev.roster.cli.publish.ChangeSets;
 import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.TextDiff;
 import dev.roster.cli.publish.WaitOptions;
+import dev.roster.client.ApiCall;
+import dev.roster.client.RosterRejectedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -162,9 +165,22 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
         protected Result run(NamespaceApi api) {
             ChangeSet seen = read(api, id);
             warnIfOutdated(api, seen);
-            ChangeSet set = ChangeSets.act(api, id, number == null ? seen.number() : number,
-                    ChangeSetActionRequest.Action.APPROVE, comment);
-            return Result.of(set, "Your approval is recorded. " + status(set));
+            try {
+                ChangeSet set = ChangeSets.act(api, id, number == null ? seen.number() : number,
+                        ChangeSetActionRequest.Action.APPROVE, comment);
+                return Result.of(set, "Your approval is recorded. " + status(set));
+            } catch (RosterRejectedException e) {
+                if ((e.problem().status() != 409 && e.problem().status() != 412) || !isApprovedByCaller(api, seen)) {
+                    throw e;
+                }
+                return Result.of(seen, "You have approved it already. " + status(seen));
+            }
+        }
+
+        private static boolean isApprovedByCaller(NamespaceApi api, ChangeSet set) {
+            String caller = api.ask(ApiCall.get("/identity"), Identity.class).name();
+            return set.status() != ChangeSet.Status.ABANDONED && set.status() != ChangeSet.Status.REJECTED
+                    && set.verdicts().stream().anyMatch(one -> one.approved() && one.reviewer().equals(caller));
         }
     }
 

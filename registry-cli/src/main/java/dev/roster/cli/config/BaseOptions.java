@@ -51,38 +51,26 @@ public final class BaseOptions {
                     + " --namespace; or, to copy it to " + api.namespace() + ", use 'config promote' or add " + option
                     + ".");
         }
-        Optional<BaseRecord.Base> base = document.base(api);
-        if (baseVersion != null
-                ? baseVersion == document.version()
-                : base.map(one -> one.is(document.current())).orElse(document.current() == null)) {
-            if (baseVersion == null) {
-                checkContent(api, document, option);
-            }
-            return;
+        OlderCopy copy = new OlderCopy(api, document);
+        Optional<OlderCopy.Finding> found = copy.finding();
+        String lost = found.map(one -> " " + one.message()).orElse("");
+        if (baseVersion != null ? baseVersion != document.version() : !copy.isUpToDate() && !force) {
+            throw new Refused(ExitCode.CONFLICT, "In " + api.namespace() + " at " + api.address() + ", "
+                    + document.newer() + ", but " + document.file() + " is based on "
+                    + Optional.ofNullable(baseVersion).or(() -> document.base(api).map(BaseRecord.Base::version))
+                            .map(number -> number == document.version() ? "another cluster's" : "version " + number)
+                            .orElse("an unknown version")
+                    + "." + lost + " Nothing was published. Merge the newer changes into the file; 'config diff' shows"
+                    + " them. To replace the item with the file as it is, add " + option + ".");
         }
-        if (force && baseVersion == null) {
+        if (baseVersion == null && !force && found.filter(OlderCopy.Finding::refused).isPresent()) {
+            throw new Refused(ExitCode.CONFLICT, document.file() + ":" + lost
+                    + " Nothing was published. Merge that into the file; 'config diff' shows it. If it is intended, add "
+                    + option + " or --force.");
+        }
+        if (baseVersion == null && !copy.isUpToDate()) {
             api.terminal().err().println("roster: " + document.newer() + "; --force replaces that.");
-            return;
         }
-        throw new Refused(ExitCode.CONFLICT,
-                "In " + api.namespace() + " at " + api.address() + ", " + document.newer() + ", but " + document.file()
-                        + " is based on "
-                        + Optional.ofNullable(baseVersion).or(() -> base.map(BaseRecord.Base::version))
-                                .map(number -> number == document.version() ? "another cluster's" : "version " + number)
-                                .orElse("an unknown version")
-                        + ". Nothing was published. Compare them with 'config diff', then add " + option + ".");
-    }
-
-    private void checkContent(NamespaceApi api, Document document, String option) throws Refused {
-        OlderCopy older = document.olderCopy(api).orElse(null);
-        if (older == null) {
-            return;
-        }
-        if (older.refused() && !force) {
-            throw new Refused(ExitCode.CONFLICT, document.file() + ": " + older.message()
-                    + " Nothing was published. Compare them with 'config diff'. If that is intended, add " + option
-                    + " or --force.");
-        }
-        api.terminal().err().println(older.diagnostic(document.file()));
+        found.ifPresent(one -> api.terminal().err().println(one.diagnostic(document.file())));
     }
 }

@@ -23,12 +23,13 @@ import tools.jackson.core.JacksonException;
 /**
  * The hidden file beside a document that says which version of an item it is based on.
  *
- * @param format {@value #FORMAT}; format 1 has no {@code ownAfter} and no {@code hashes}
+ * @param format {@value #FORMAT}; format 2 has no {@code own}, and format 1 also no {@code ownAfter} and no {@code hashes}
  * @param bases by {@code namespace/item}
  */
 record BaseRecord(int format, Map<String, Base> bases) {
-    private static final int FORMAT = 2;
+    private static final int FORMAT = 3;
     private static final int MAX_HASHES = 10;
+    private static final int MAX_OWN = 100;
 
     /**
      * @param version 0 if there was no item
@@ -36,17 +37,19 @@ record BaseRecord(int format, Map<String, Base> bases) {
      * @param proposed the SHA-256 of a text from this file that is staged or in review, and has no final number yet
      * @param ownAfter all later versions were published from this file
      * @param hashes the SHA-256 of the last versions that the file has had, with their secrets encrypted
+     * @param own likewise of the texts that were published or proposed from it, by the version that they replace
      */
     record Base(long version, @Nullable Instant publishedAt, @Nullable String proposed, @Nullable Long ownAfter,
-            Map<Long, String> hashes) {
+            Map<Long, String> hashes, Map<Long, String> own) {
         Base {
             hashes = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(hashes, Map.of())));
+            own = new TreeMap<>(Map.copyOf(Objects.requireNonNullElse(own, Map.of())));
         }
 
         static Base of(@Nullable ConfigItem item, @Nullable String proposedText) {
             return new Base(item == null ? 0 : item.version(), item == null ? null : item.publishedAt(),
                     proposedText == null ? null : hash(proposedText), null,
-                    item == null ? Map.of() : Map.of(item.version(), item.contentHash()));
+                    item == null ? Map.of() : Map.of(item.version(), item.contentHash()), Map.of());
         }
 
         /**
@@ -55,13 +58,21 @@ record BaseRecord(int format, Map<String, Base> bases) {
          * @param seen the version that was fetched, or that the file has replaced
          */
         Base after(Optional<Base> previous, @Nullable ConfigItem seen) {
-            TreeMap<Long, String> all = new TreeMap<>(previous.map(Base::hashes).orElse(Map.of()));
-            all.putAll(hashes);
-            while (all.size() > MAX_HASHES) {
+            long replaced = seen == null ? 0 : seen.version();
+            String sent = version > replaced ? hashes.get(version) : proposed;
+            return new Base(version, publishedAt, proposed,
+                    previous.filter(one -> one.is(seen)).map(Base::lastForeign).orElse(replaced),
+                    latest(previous.map(Base::hashes), hashes, MAX_HASHES),
+                    latest(previous.map(Base::own), sent == null ? Map.of() : Map.of(replaced, sent), MAX_OWN));
+        }
+
+        private static Map<Long, String> latest(Optional<Map<Long, String>> known, Map<Long, String> added, int limit) {
+            TreeMap<Long, String> all = new TreeMap<>(known.orElse(Map.of()));
+            all.putAll(added);
+            while (all.size() > limit) {
                 all.pollFirstEntry();
             }
-            return new Base(version, publishedAt, proposed, previous.filter(one -> one.is(seen)).map(Base::lastForeign)
-                    .orElse(seen == null ? 0 : seen.version()), all);
+            return all;
         }
 
         private long lastForeign() {

@@ -1,7 +1,12 @@
 package dev.roster.cli.config;
 
+import dev.roster.api.Problem;
 import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.ChangeSetDraft;
 import dev.roster.api.config.ConfigChangeRequest;
+import dev.roster.api.config.ConfigFormat;
+import dev.roster.api.config.ConfigItem;
+import dev.roster.api.config.EffectiveConfig;
 import dev.roster.api.config.PromotableItem;
 import dev.roster.api.config.PromotableProperty;
 import dev.roster.api.config.PromotedProperty;
@@ -16,24 +21,33 @@ import dev.roster.cli.command.Result;
 import dev.roster.cli.connection.ApiCommand;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.publish.ChangeSets;
+import dev.roster.cli.publish.TextDiff;
+import dev.roster.client.ApiCall;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParentCommand;
+import tools.jackson.databind.JsonNode;
 
 /** Lists what differs in another environment, and promotes selected differences as one change set. */
 @Command(name = "promote", description = "Creates a change set from properties or items of another namespace. Without --property and --item, lists the differences.", footer = "%nExample: bin/roster config promote orders --from=staging --namespace=production --property=pool.size --preview")
 final class ConfigPromoteCommand extends ApiCommand {
+    private static final Set<ConfigFormat> WITH_PROPERTIES = Set.of(ConfigFormat.YAML, ConfigFormat.JSON,
+            ConfigFormat.PROPERTIES);
 
     @ParentCommand
     @SuppressWarnings("NullAway.Init")
@@ -72,7 +86,10 @@ final class ConfigPromoteCommand extends ApiCommand {
             PromotionComparison comparison = compare();
             return Result.of(comparison, describe(comparison));
         }
-        PromotionResult planned = promote(revision, true);
+        PromotionResult planned = plan(api);
+        if (planned.drafts().isEmpty()) {
+            return Result.of(planned, "Nothing to promote to " + api.namespace() + ".");
+        }
         if (preview) {
             return Result.of(planned, describe(planned, false));
         }
@@ -83,17 +100,105 @@ final class ConfigPromoteCommand extends ApiCommand {
         return Result.of(result, describe(result, earlier.isPresent()));
     }
 
-    /** A draft with secrets is never found, because a preview masks them. */
-    private static Optional<ChangeSet> findEarlier(NamespaceApi api, PromotionResult planned) {
+    /** Previews what is left of the selection. The server rejects each part that has nothing to promote. */
+    private PromotionResult plan(NamespaceApi api) throws IOException, Refused {
+        while (!properties.isEmpty() || !items.isEmpty()) {
+            try {
+                return promote(revision, true);
+            } catch (Refused e) {
+                Problem problem = e.problem().orElseThrow(() -> e);
+                if (!items.removeIf(item -> isItemDone(api, problem, item))
+                        && !properties.removeIf(name -> isPropertyDone(api, problem, name))) {
+                    throw e;
+                }
+            }
+        }
+        return new PromotionResult(compare().revision(), null, List.of());
+    }
+
+    private boolean isItemDone(NamespaceApi api, Problem problem, String item) {
+        if (expects(problem, "items", item, "an item that differs")) {
+            // A deleted item has a history, and a misspelled one has none.
+            return api.find(api.get("/configs/{item}/versions", item).query("limit", 1), JsonNode.class)
+                    .filter(page -> !page.path("items").isEmpty()).isPresent();
+        }
+        boolean kept = expects(problem, "items", item, "a difference that is not marked")
+                || (problem.status() == 403 && problem.detail().contains("secrets of " + item + " in namespace"));
+        // In other formats one secret blocks the whole text, whatever else differs.
+        if (!kept || findItem(api, api.namespace(), item).isEmpty()
+                || findItem(api, from, item).filter(one -> WITH_PROPERTIES.contains(one.format())).isEmpty()) {
+            return false;
+        }
+        api.terminal().err().println(Diagnostic.of(item, Diagnostic.Severity.NOTE,
+                "Only what stays may differ: environment-specific properties, or secrets and their user names."));
+        return true;
+    }
+
+    /** A name that the target does not have may be misspelled. */
+    private boolean isPropertyDone(NamespaceApi api, Problem problem, String name) {
+        return expects(problem, "properties", name, "a property that differs") && api
+                .ask(api.get("/effective-config").query("application", application)
+                        .query("profiles", toProfiles == null ? fromProfiles : toProfiles).query("prefix", name)
+                        .query("secrets", "masked"), EffectiveConfig.class)
+                .properties().stream()
+                .anyMatch(one -> relaxed(withoutIndex(one.name())).equals(relaxed(name)));
+    }
+
+    private static boolean expects(Problem problem, String field, String value, String expected) {
+        return problem.violations().stream().anyMatch(
+                one -> one.field().equals(field) && value.equals(one.value()) && one.expected().startsWith(expected));
+    }
+
+    private static String withoutIndex(String name) {
+        return name.replaceFirst("\\[\\d+].*", "");
+    }
+
+    private static String relaxed(String name) {
+        return name.replaceAll("[-_]", "").toLowerCase(Locale.ROOT);
+    }
+
+    private static Optional<ConfigItem> findItem(NamespaceApi api, String namespace, String item) {
+        return api.find(ApiCall.get("/namespaces/{namespace}/configs/{item}", namespace, item).query("secrets",
+                "cipher"), ConfigItem.class);
+    }
+
+    private Optional<ChangeSet> findEarlier(NamespaceApi api, PromotionResult planned) throws IOException, Refused {
         List<ConfigChangeRequest> changes = planned.drafts().stream()
                 .map(one -> new ConfigChangeRequest(one.item(),
                         one.after() == null ? ConfigChangeRequest.Action.DELETE : ConfigChangeRequest.Action.PUBLISH,
-                        Objects.requireNonNullElse(one.baseVersion(), 0L), null, one.after(), null, null))
+                        Objects.requireNonNullElse(one.baseVersion(), 0L), null, null, null, null))
                 .toList();
-        return changes.isEmpty()
-                ? Optional.empty()
-                : ChangeSets.findSame(api, changes)
-                        .map(id -> api.ask(api.get("/change-sets/{id}", id), ChangeSet.class));
+        Set<String> sources = new HashSet<>(items);
+        if (!properties.isEmpty()) {
+            compare().properties().stream().flatMap(one -> Stream.ofNullable(one.from()))
+                    .forEach(origin -> sources.add(origin.item()));
+        }
+        return ChangeSets
+                .findSame(api, changes,
+                        draft -> planned.drafts().stream()
+                                .anyMatch(one -> one.item().equals(draft.name()) && isSame(api, one, draft, sources)))
+                .map(id -> api.ask(api.get("/change-sets/{id}", id), ChangeSet.class));
+    }
+
+    /** A preview masks secrets, so a draft must also copy the same ones, from items that have not changed since. */
+    private boolean isSame(NamespaceApi api, PromotionDraft planned, ChangeSetDraft draft, Set<String> sources) {
+        String text = draft.content();
+        ConfigFormat format = draft.format();
+        if (text == null || format == null) {
+            return planned.after() == null;
+        }
+        if (!TextDiff.masked(text).equals(planned.after())) {
+            return false;
+        }
+        Set<String> copied = TextEntries.of(format, text).newSecrets(TextEntries.of(format,
+                findItem(api, api.namespace(), draft.name()).map(ConfigItem::content).orElse("")));
+        Set<String> wanted = planned.properties().stream()
+                .filter(one -> one.kept() == null && String.valueOf(one.after()).contains(TextDiff.MASK))
+                .map(one -> withoutIndex(one.name())).collect(Collectors.toSet());
+        return (copied.equals(wanted) || !WITH_PROPERTIES.contains(format))
+                && (copied.isEmpty() || (("Promoted from " + from).equals(draft.comment())
+                        && sources.stream().flatMap(item -> findItem(api, from, item).stream())
+                                .allMatch(source -> source.publishedAt().isBefore(draft.savedAt()))));
     }
 
     private PromotionComparison compare() throws IOException, Refused {

@@ -89,7 +89,8 @@ public record Diagnostic(String file, @Nullable Integer line, @Nullable Integer 
         repeatsAFailure(api, document).ifPresent(all::add);
         Optional.ofNullable(check.comparison()).ifPresent(comparison -> {
             all.addAll(losses(file, comparison));
-            all.addAll(ExposedSecrets.renamed(document, comparison));
+            all.addAll(ExposedSecrets.renamed(document, comparison,
+                    check.hints().stream().map(one -> one.problem()).toList()));
         });
         return all;
     }

@@ -75,11 +75,6 @@ public record Document(String file, String item, ConfigFormat format, String tex
         return file.equals("-") ? Optional.empty() : BaseRecord.read(Path.of(file)).find(api.namespace(), item);
     }
 
-    /** Returns the signs that the file is older than its note, if that names the current version. */
-    Optional<OlderCopy> olderCopy(NamespaceApi api) {
-        return base(api).filter(one -> one.is(current)).flatMap(one -> OlderCopy.find(api, this, one));
-    }
-
     /** Says where the file comes from, if that is only other namespaces. */
     Optional<String> foreignOrigin(NamespaceApi api) {
         List<String> known = file.equals("-") ? List.of() : BaseRecord.read(Path.of(file)).namespaces();

@@ -45,7 +45,7 @@ public final class EarlierRuns {
                                 .filter(stored -> document.isTextOf(api, stored)).isPresent()))
                 .findFirst().filter(one -> one.action() == Action.STAGED
                         ? isStopped(api, item, one)
-                        : forced && isTakenBack(item, one, history));
+                        : forced && (isTakenBack(item, one, history) || isTakenBackByAnother(api, item, one, history)));
         found.ifPresent(one -> api.terminal().err().println("roster: " + document.file() + " has the text of " + item
                 + " version " + one.version()
                 + ", which was withdrawn. Nothing was published; --no-check releases it again."));
@@ -70,6 +70,35 @@ public final class EarlierRuns {
                         || undoComment(item, version.version()).equals(later.comment())
                         || (previous.equals(Optional.of(later.contentHash()))
                                 && !later.publishedBy().equals(version.publishedBy())));
+    }
+
+    /** Returns whether another user has returned an entry that a version has changed to its state before it. */
+    private static boolean isTakenBackByAnother(NamespaceApi api, String item, ConfigVersion version,
+            List<ConfigVersion> history) {
+        List<ConfigVersion> live = history.stream().filter(one -> one.action() != Action.STAGED).toList();
+        int index = live.indexOf(version);
+        if (index == live.size() - 1 || live.get(index + 1).action() == Action.DELETED
+                || live.stream().limit(index).allMatch(one -> one.publishedBy().equals(version.publishedBy()))) {
+            return false;
+        }
+        TextEntries before = entries(api, item, live.get(index + 1));
+        TextEntries last = entries(api, item, version);
+        Set<String> changed = before.differences(last);
+        for (int at = index - 1; at >= 0; at--) {
+            TextEntries next = entries(api, item, live.get(at));
+            if (!live.get(at).publishedBy().equals(version.publishedBy()) && last.differences(next).stream()
+                    .anyMatch(name -> changed.contains(name) && next.agrees(before, name))) {
+                return true;
+            }
+            last = next;
+        }
+        return false;
+    }
+
+    private static TextEntries entries(NamespaceApi api, String item, ConfigVersion version) {
+        return TextEntries.of(version.format(), version.action() == Action.DELETED
+                ? ""
+                : api.findVersion(item, version.version(), "cipher").map(ConfigItem::content).orElse(""));
     }
 
     /** Returns the server's comment for an undo that has none. */

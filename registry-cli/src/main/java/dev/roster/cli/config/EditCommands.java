@@ -30,6 +30,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.Yaml;
@@ -257,6 +258,7 @@ final class EditCommands {
                 EarlierRuns.requireFirstRollback(item, versions, target);
             }
             noteFlags(api, current, target);
+            warnOfSecrets(api, versions, target);
             Published published = publishing
                     .publish(api,
                             () -> Published
@@ -291,6 +293,20 @@ final class EditCommands {
             return restored
                     ? Optional.of(new Published.Version(item, current.version(), Published.Status.UNCHANGED))
                     : Optional.empty();
+        }
+
+        /** Unlike an undo, a rollback also takes back the rotation of a secret. */
+        private void warnOfSecrets(NamespaceApi api, List<ConfigVersion> versions, long target) {
+            versions.stream().filter(one -> one.action() != ConfigVersion.Action.DELETED).findFirst()
+                    .flatMap(last -> entries(api, last.version()))
+                    .flatMap(last -> entries(api, target).map(wanted -> wanted.newSecrets(last))).orElse(Set.of())
+                    .forEach(name -> api.terminal().err().println(Diagnostic.of(item, Diagnostic.Severity.WARNING,
+                            "This restores the secret " + name + " of version " + target
+                                    + ". If it was rotated since, set it again; 'change revert' keeps secrets.")));
+        }
+
+        private Optional<TextEntries> entries(NamespaceApi api, long version) {
+            return api.findVersion(item, version, "cipher").map(one -> TextEntries.of(one.format(), one.content()));
         }
 
         /** Unlike an undo, a rollback also takes back a kill switch. */

@@ -25,8 +25,12 @@ final class ExposedSecrets {
                         "This marker would be part of the value. Write exactly {not-secret}"));
     }
 
-    /** It is an error if the name ends as a removed secret's did, as after a lost indent. */
-    static List<Diagnostic> renamed(Document document, ConfigComparison comparison) {
+    /**
+     * It is an error if the name ends as a removed secret's did, as after a lost indent.
+     *
+     * @param hints the server's, which name the values that it recognizes and encrypts
+     */
+    static List<Diagnostic> renamed(Document document, ConfigComparison comparison, List<String> hints) {
         Set<String> removed = comparison.differences().stream()
                 .filter(one -> one.to() == null && one.from() != null && one.from().value().contains(TextDiff.MASK))
                 .map(one -> lastPart(one.name())).collect(Collectors.toSet());
@@ -35,6 +39,7 @@ final class ExposedSecrets {
         }
         return comparison.differences().stream()
                 .filter(one -> one.from() == null && one.to() != null && isPlain(one.to().value()))
+                .filter(one -> !hints.contains(one.name() + " stays a secret"))
                 .map(one -> Diagnostic.of(document.file(),
                         removed.contains(lastPart(one.name())) ? Severity.ERROR : Severity.WARNING,
                         "This removes a secret and adds " + one.name()

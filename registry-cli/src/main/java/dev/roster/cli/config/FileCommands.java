@@ -55,10 +55,14 @@ final class FileCommands {
                             all.add(Diagnostic.of(file, Severity.WARNING,
                                     "It is empty, so publishing it needs --allow-empty."));
                         }
-                        document.base(api).filter(base -> !base.is(document.current())).ifPresent(
-                                base -> all.add(Diagnostic.of(file, Severity.WARNING, "It is based on version "
-                                        + base.version() + ", but " + document.newer() + ".")));
-                        document.olderCopy(api).ifPresent(older -> all.add(older.diagnostic(file)));
+                        document.base(api).ifPresent(base -> {
+                            OlderCopy copy = new OlderCopy(api, document);
+                            if (!copy.isUpToDate()) {
+                                all.add(Diagnostic.of(file, Severity.WARNING, "It is based on version "
+                                        + base.version() + ", but " + document.newer() + "."));
+                            }
+                            copy.finding().ifPresent(found -> all.add(found.diagnostic(file)));
+                        });
                     }
                 } catch (UnreadableFile e) {
                     all.add(e.diagnostic());

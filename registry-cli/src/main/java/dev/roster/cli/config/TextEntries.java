@@ -1,5 +1,6 @@
 package dev.roster.cli.config;
 
+import com.github.difflib.DiffUtils;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.cli.command.Json;
 import dev.roster.cli.publish.TextDiff;
@@ -8,11 +9,14 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -32,8 +36,9 @@ record TextEntries(Map<String, String> values) {
         Map<String, Integer> occurrences = new HashMap<>();
         Deque<Parent> parents = new ArrayDeque<>();
         for (String line : inLines(format, text).lines().filter(CONTENT.asPredicate()).toList()) {
-            int indent = line.length() - line.stripLeading().length();
             String entry = line.strip();
+            // The elements of a YAML list need no more indent than its name.
+            int indent = line.length() - line.stripLeading().length() + (entry.startsWith("- ") ? 1 : 0);
             if (entry.startsWith("#")) {
                 values.put(entry, "");
                 continue;
@@ -54,6 +59,24 @@ record TextEntries(Map<String, String> values) {
         return new TextEntries(values);
     }
 
+    /**
+     * Returns whether a text has all changes from one text to another: only then do the lines that differ add up.
+     * Unlike entries, this notices order, quotes and empty values.
+     */
+    static boolean hasChanges(ConfigFormat format, String text, String before, String after) {
+        return distance(format, before, text) == distance(format, before, after) + distance(format, after, text);
+    }
+
+    private static int distance(ConfigFormat format, String one, String other) {
+        return DiffUtils.diff(lines(format, one), lines(format, other)).getDeltas().stream()
+                .mapToInt(delta -> delta.getSource().size() + delta.getTarget().size()).sum();
+    }
+
+    private static List<String> lines(ConfigFormat format, String text) {
+        return inLines(format, text).lines()
+                .map(line -> format == ConfigFormat.JSON ? line.replaceFirst(",$", "") : line).toList();
+    }
+
     private static String inLines(ConfigFormat format, String text) {
         try {
             return format == ConfigFormat.JSON ? Json.MAPPER.readTree(text).toPrettyString() : text;
@@ -71,6 +94,13 @@ record TextEntries(Map<String, String> values) {
         return changed;
     }
 
+    /** Returns the labels of the encrypted secrets that another text does not have. */
+    Set<String> newSecrets(TextEntries other) {
+        return values.keySet().stream()
+                .filter(name -> TextDiff.hasSecrets(name + values.get(name)) && !agrees(other, name))
+                .map(TextEntries::label).collect(Collectors.toCollection(TreeSet::new));
+    }
+
     boolean agrees(TextEntries other, String name) {
         return Objects.equals(values.get(name), other.values.get(name));
     }
@@ -79,9 +109,10 @@ record TextEntries(Map<String, String> values) {
         return others.stream().anyMatch(other -> agrees(other, name));
     }
 
-    /** Returns the name of an entry for people, such as {@code db.pool}. */
+    /** Returns the name of an entry for people, such as {@code db.pool}. An element has that of its list. */
     static String label(String name) {
-        String path = name.replaceFirst("\n\\d+$", "").replaceAll("\\{cipher}[\\w.-]*", TextDiff.MASK)
+        String path = name.replaceFirst("\n\\d+$", "").replaceFirst("(?s)(?<=.)\n- .*", "")
+                .replaceAll("\\{cipher}[\\w.-]*", TextDiff.MASK)
                 .replaceAll("(?m)\"| *[:=]$", "").strip().replace('\n', '.');
         return path.length() > MAX_LABEL ? "…" + path.substring(path.length() - MAX_LABEL) : path;
     }

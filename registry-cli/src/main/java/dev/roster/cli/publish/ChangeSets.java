@@ -13,6 +13,7 @@ import dev.roster.client.RosterRejectedException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -69,8 +70,13 @@ public final class ChangeSets {
                 ChangeSetDraft.class);
     }
 
-    /** Returns a change set in review or approved that makes exactly these changes, as after a job's first run. */
-    public static Optional<Long> findSame(NamespaceApi api, List<ConfigChangeRequest> changes) {
+    /**
+     * Returns a change set in review or approved that makes exactly these changes, as after a job's first run.
+     *
+     * @param accepted a further condition for each of its drafts
+     */
+    public static Optional<Long> findSame(NamespaceApi api, List<ConfigChangeRequest> changes,
+            Predicate<ChangeSetDraft> accepted) {
         List<String> items = changes.stream().map(one -> Objects.requireNonNull(one.name())).toList();
         return api
                 .list(api.get("/change-sets").query("pending", true).query("item", items.get(0)),
@@ -85,7 +91,7 @@ public final class ChangeSets {
                                 && Objects.equals(draft.baseVersion(), change.expectedVersion())
                                 && Objects.equals(draft.toVersion(), change.toVersion())
                                 && (change.content() == null || change.content().equals(draft.content())))
-                        .isPresent()))
+                        .filter(accepted).isPresent()))
                 .findFirst();
     }
 

@@ -77,7 +77,7 @@ public final class PublishOptions {
                 throw e;
             }
             List<ConfigChangeRequest> changes = drafts.get();
-            return new Published(List.of(), ChangeSets.findSame(api, changes)
+            return new Published(List.of(), ChangeSets.findSame(api, changes, draft -> true)
                     .orElseGet(() -> ChangeSets.propose(api, comment, changes, true).id()));
         }
     }

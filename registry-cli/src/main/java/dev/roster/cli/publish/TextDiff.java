@@ -21,6 +21,10 @@ public final class TextDiff {
         return text.contains("{secret}") || CIPHER.matcher(text).find();
     }
 
+    public static String masked(String text) {
+        return CIPHER.matcher(text).replaceAll(MASK);
+    }
+
     /** Returns a unified diff, with encrypted secrets masked. A text that is null counts as empty. */
     public static List<String> unified(String oldName, @Nullable String before, String newName,
             @Nullable String after) {
@@ -32,6 +36,6 @@ public final class TextDiff {
         return patch.getDeltas().isEmpty()
                 ? List.of("--- " + oldName, "+++ " + newName, "No line differs, apart from line endings.")
                 : UnifiedDiffUtils.generateUnifiedDiff(oldName, newName, old, patch, CONTEXT).stream()
-                        .map(line -> CIPHER.matcher(line).replaceAll(MASK)).toList();
+                        .map(TextDiff::masked).toList();
     }
 }

@@ -120,7 +120,7 @@ public final class WaitOptions {
             if (!terminal.time().now().isBefore(deadline)) {
                 terminal.err().println("roster: No confirmation within " + timeout.toSeconds()
                         + " s. The change stays as it is; --timeout waits longer.");
-                return result;
+                return result.text().equals(told) ? Result.of(result.data(), "").with(result.code()) : result;
             }
             if (!result.text().equals(told)) {
                 told = result.text();

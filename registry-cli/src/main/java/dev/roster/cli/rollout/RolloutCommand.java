@@ -141,7 +141,11 @@ public final class RolloutCommand extends NamespaceOptions implements CommandGro
             if (!isActive(rollout) && !CANARY.equals(kind)) {
                 throw new Refused("The " + rollout.kind().replace('_', ' ') + " of " + name + " " + rollout.version()
                         + " has ended: " + rollout.status() + "."
-                        + (rollout.kind().equals(CANARY) ? " To change that verdict, add --kind=canary." : ""));
+                        + (rollout.kind().equals(CANARY)
+                                ? " To change that verdict, add --kind=canary."
+                                : rollout.status().equals("promoted")
+                                        ? " To take it back, run '" + api.here("config rollback " + name) + "'."
+                                        : ""));
             }
             if (rollout.kind().equals(CANARY)) {
                 api.client().api().tell(api.post("/services/{service}/canary/actions", name)

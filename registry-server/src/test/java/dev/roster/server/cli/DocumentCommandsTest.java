@@ -387,4 +387,15 @@ class DocumentCommandsTest extends CommandTest {
         become(user("pager", "none", false, "{'role': 'editor', 'kind': 'on_call', 'name': 'orders'}"));
         assertThat(roster(1, "rollout abort orders")).contains("--emergency: expected");
     }
+
+    @Test
+    void aRenamedSecretThatStaysOneIsNotCalledPlainText() throws Exception {
+        admin().publish("db", "yaml", "db:\n  password: '{secret}hunter22'");
+        become(user("eve", "editor", true));
+        write("db.yaml", "db:\n  pw: hunter22");
+
+        assertThat(roster(0, "config publish ./db.yaml --force")).contains("db.pw stays a secret")
+                .doesNotContain("adds db.pw", "hunter");
+        assertThat(admin().masked("db")).doesNotContain("hunter");
+    }
 }

@@ -39,7 +39,7 @@ class PublishAndWaitTest extends CommandTest {
     @Test
     void waitsForEveryRunningInstance() throws Exception {
         meanwhile.add(() -> report("one", 2, 2, ""));
-        assertThat(roster(6, "config publish ./orders.yaml --wait")).endsWith("waiting for orders two\n");
+        assertThat(roster(6, "config publish ./orders.yaml --wait")).containsOnlyOnce("waiting for orders two\n");
 
         meanwhile.add(() -> admin().ok("DELETE", "/services/orders/instances/two", ""));
         assertThat(roster(0, "config publish ./orders.yaml --wait")).contains("applied by 1 client");

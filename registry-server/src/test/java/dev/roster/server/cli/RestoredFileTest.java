@@ -158,4 +158,98 @@ class RestoredFileTest extends CommandTest {
         roster(1, "config check ./orders.yaml --strict");
         assertThat(roster(0, PUBLISH)).contains("warning: It takes back version 2 by admin", "(a)");
     }
+
+    @Test
+    void aCheckoutThatHasTheNewerChangesIsAccepted() throws IOException {
+        fetchEach("a: 1\nb: 1\nold: 1\n");
+        admin().publish("orders", "yaml", "a: 1\nb: 2\n");
+        admin().publish("orders", "yaml", "a: 1\nb: 3\nc: 1\n");
+        write("orders.yaml", "a: 2\nb: 3\nc: 1\nd: 1\n");
+
+        roster(0, "config check ./orders.yaml --strict");
+        assertThat(roster(0, PUBLISH)).contains("version 4: published").doesNotContain("warning");
+    }
+
+    @Test
+    void aCheckoutThatLacksANewerChangeNamesIt() throws IOException {
+        fetchEach("a: 1\nb: 1\n");
+        User bob = user("bob", "editor", false);
+        for (String option : new String[]{" --base-version=2", " --force"}) {
+            long version = bob.publish("orders", "yaml", "a: 1\nb: " + option.length() + "\n");
+            write("orders.yaml", "a: 1\nb: 0\nc: " + version + "\n");
+            String[] lost = {"version " + version + " by " + bob.name, "(b"};
+
+            assertThat(roster(3, PUBLISH)).contains(lost).contains("Merge");
+            assertThat(roster(1, "config check ./orders.yaml --strict")).contains(lost);
+            assertThat(roster(0, PUBLISH + option)).contains(lost);
+        }
+    }
+
+    @Test
+    void aCheckoutDoesNotUndoANewerRevertOrOrder() throws IOException {
+        fetchEach("a: 1\nhosts:\n- x\n- y\n");
+        admin().publish("orders", "yaml", "a: 9\nhosts:\n- x\n- y\n");
+        admin().publish("orders", "yaml", "a: 1\nhosts:\n- x\n- y\n");
+        write("orders.yaml", "a: 9\nhosts:\n- x\n- y\nb: 1\n");
+        assertThat(roster(3, PUBLISH)).contains("version 3 by admin", "(a)");
+
+        admin().publish("orders", "yaml", "a: 1\nhosts:\n- y\n- x\n");
+        write("orders.yaml", "a: 1\nhosts:\n- x\n- y\nb: 1\n");
+        roster(3, PUBLISH);
+    }
+
+    @Test
+    void anOwnChangeMayBeTakenBackAfterAnotherUsers() throws IOException {
+        fetchEach("fast: false\ntimeout: 1\n");
+        write("orders.yaml", "fast: true\ntimeout: 1\n");
+        roster(0, PUBLISH);
+        User ann = user("ann", "editor", false);
+        ann.publish("orders", "yaml", "fast: true\ntimeout: 2\n");
+        write("orders.yaml", "fast: false\ntimeout: 2\n");
+        roster(0, "config check ./orders.yaml --strict");
+        fetch("");
+
+        write("orders.yaml", "fast: false\ntimeout: 1\n");
+        assertThat(roster(3, PUBLISH)).contains("version 3 by " + ann.name);
+        write("orders.yaml", "fast: false\ntimeout: 2\n");
+        assertThat(roster(0, PUBLISH)).contains("note: It takes back version 2");
+    }
+
+    @Test
+    void readsTheThirdFormatOfABaseRecord() throws IOException {
+        admin().publish("orders", "yaml", "a: 1");
+        admin().publish("orders", "yaml", "a: 2");
+        write("orders.yaml", "a: 1");
+        var item = admin().read("/configs/orders");
+        write(".orders.yaml.roster", """
+                {"format":3,"bases":{"%s/orders":{"version":2,"publishedAt":%s,"ownAfter":2,"own":{"1":%s}}}}"""
+                .formatted(namespace, item.get("publishedAt"), item.get("contentHash")));
+
+        assertThat(roster(0, PUBLISH)).contains("note: It takes back version 2");
+    }
+
+    @Test
+    void aListIsNamedByItsProperty() throws IOException {
+        for (String indent : new String[]{"", "  "}) {
+            String old = "hosts:\n" + indent + "- a\n";
+            fetchEach(old, old + indent + "- c\n");
+            write("orders.yaml", old);
+            assertThat(roster(3, PUBLISH)).contains("(hosts)").doesNotContain("- c");
+        }
+    }
+
+    @Test
+    void aChangeThatWasRolledOutIsAnOwnChangeToo() throws IOException {
+        fetchEach("fast: false\ntimeout: 1\n");
+        write("orders.yaml", "fast: true\ntimeout: 1\n");
+        roster(0, "rollout start ./orders.yaml --steps=10 --interval=1h");
+        roster(0, "rollout promote orders");
+        user("ann", "editor", false).publish("orders", "yaml", "fast: true\ntimeout: 2\n");
+        write("orders.yaml", "fast: false\ntimeout: 2\n");
+        roster(0, "config check ./orders.yaml --strict");
+        fetch("");
+
+        write("orders.yaml", "fast: false\ntimeout: 2\n");
+        assertThat(roster(0, PUBLISH)).contains("note: It takes back version 3");
+    }
 }

@@ -188,7 +188,7 @@ class RetriedCommandsTest extends CommandTest {
         String promote = "rollout promote orders --wait --min-clients=0";
         assertThat(roster(0, promote) + roster(0, promote)).contains("version 5: published").doesNotContain("staged");
         assertThat(roster(0, "rollout promote orders")).contains("promoted");
-        roster(1, "rollout abort orders");
+        assertThat(roster(1, "rollout abort orders")).contains("config rollback orders");
     }
 
     @Test
@@ -200,5 +200,113 @@ class RetriedCommandsTest extends CommandTest {
         for (String option : new String[]{"", " --conflicts=keep", " --conflicts=overwrite"}) {
             assertThat(roster(3, "change revert orders@3" + option)).contains("rollout abort orders");
         }
+    }
+
+    @Test
+    void aPromotionThatIsDoneSucceeds() {
+        User staging = admin().in(namespace + "-staging");
+        staging.publish("web", "yaml", "a: 1\nlist: [x]");
+        staging.publish("shop", "yaml", "a: 2\nurl: test\ndb:\n  username: test\n  password: '{secret}hunter22'\n");
+        admin().publish("shop", "yaml", "a: 1\nurl: live\ndb:\n  username: live\n  password: '{secret}hunter33'\n");
+        roster(0, "config specific shop --add=url");
+        become(user("ci", "editor", false));
+        String promote = "config promote --from=" + namespace + "-staging ";
+        roster(0, promote + "--item=web --item=shop");
+        roster(0, "change publish 1");
+
+        for (String selection : new String[]{"--item=web", "--item=shop", "--item=web --item=shop --preview",
+                "web --property=a --property=list"}) {
+            assertThat(roster(0, promote + selection)).contains("Nothing to promote");
+            assertThat(json(0, promote + selection).get("drafts")).isEmpty();
+        }
+        staging.publish("web", "yaml", "a: 2");
+        assertThat(json(0, promote + "--item=shop --item=web").get("drafts").findValuesAsString("item"))
+                .containsExactly("web");
+    }
+
+    @Test
+    void aPromotionThatIsNotPossibleFails() {
+        User staging = admin().in(namespace + "-staging");
+        staging.publish("page", "xml", "<a>new {secret}hunter22{/secret}</a>");
+        admin().publish("page", "xml", "<a>old</a>");
+        staging.publish("keys", "yaml", "key: '{secret}hunter22'");
+        admin().publish("web", "yaml", "url: live");
+        roster(0, "config specific web --add=url");
+        become(user("ci", "editor", false));
+
+        for (String selection : new String[]{"--item=typo", "--item=page", "--item=keys", "--item=web",
+                "web --property=typo", "web --property=url"}) {
+            roster(1, "config promote --from=" + namespace + "-staging " + selection);
+        }
+    }
+
+    @Test
+    void aPromotionWithSecretsFindsItsChangeSetUnlessTheyDiffer() {
+        User staging = admin().in(namespace + "-staging");
+        staging.publish("shop", "yaml", "a: 2\ndb:\n  password: '{secret}hunter22'\n");
+        admin().publish("shop", "yaml", "a: 1\ndb:\n  password: '{secret}hunter33'\n");
+        requireReview();
+        String promote = "config promote --item=shop --from=" + namespace + "-staging";
+        become(user("ci", "editor", false));
+        roster(0, promote);
+        assertThat(roster(0, promote)).contains("Found change set 1 ");
+
+        become(user("eve", "editor", true));
+        assertThat(roster(0, promote)).contains("Created change set 2 ");
+        assertThat(roster(0, promote)).contains("Found change set 2 ");
+        String properties = promote.replace("--item=shop", "shop --property=a --property=db.password");
+        assertThat(roster(0, properties)).contains("Found change set 2 ");
+        staging.publish("shop", "yaml", "a: 2\ndb:\n  password: '{secret}hunter44'\n");
+        assertThat(roster(0, properties)).contains("Created change set 3 ");
+    }
+
+    @Test
+    void aForcedTextDoesNotOverwriteAnotherUsersRevert() {
+        String publish = "config publish - --item=y --format=yaml --force";
+        for (String text : new String[]{"a: 1\nb: 1\n", "a: 9\nb: 1\n"}) {
+            input = text.getBytes(StandardCharsets.UTF_8);
+            roster(0, publish);
+        }
+        User ann = user("ann", "editor", false);
+        become(ann);
+        roster(0, "config set y b=2");
+        roster(0, "change revert y@2 -m incident");
+        become(admin());
+        roster(5, publish);
+        assertThat(admin().content("y")).isEqualTo("a: 1\nb: 2\n");
+
+        // Neither an unrelated edit nor one after the author's own return is a revert.
+        roster(0, publish + " --no-check");
+        roster(0, "config set y a=1");
+        ann.publish("y", "yaml", "a: 1\nb: 1\nc: 1\n");
+        assertThat(roster(0, publish)).contains("version 7 by " + ann.name, "(c)", "version 8: published");
+    }
+
+    @Test
+    void aRollbackNamesTheSecretsThatReturn() {
+        admin().publish("orders", "yaml", "a: 1\ndb:\n  password: '{secret}hunter22'\nkey: '{secret}hunter44'\n");
+        roster(0, "config set orders a=2");
+        assertThat(roster(0, "config rollback orders")).doesNotContain("secret");
+        roster(0, "config set orders db.password={secret}hunter33");
+
+        assertThat(roster(0, "config rollback orders")).contains("warning", "secret db.password")
+                .doesNotContain("hunter", "rs1", "secret key");
+    }
+
+    @Test
+    void anApprovalIsGivenOnce() {
+        requireReview();
+        roster(4, "config set orders a=1 --create");
+        User rita = user("rita", "editor", false);
+        become(rita);
+        roster(0, "change approve 1 --number=3");
+        roster(0, "change approve 1");
+        roster(0, "change approve 1 --number=3");
+
+        become(user("eve", "editor", false));
+        roster(1, "change approve 1");
+        roster(0, "change publish 1");
+        become(rita);
+        assertThat(roster(0, "change approve 1")).contains("is published");
     }
 }
