@@ -149,7 +149,10 @@ class CrashDetectionIT {
             Collections.shuffle(round, random);
             for (Fault fault : round) {
                 int before = suspected.size();
+                Instant began = Instant.now();
                 cause(fault, random);
+                // An agent that takes 20 s to return lets TTLs end.
+                System.out.printf("%s took %d ms%n", fault, Duration.between(began, Instant.now()).toMillis());
                 waitFor(Duration.ofMillis(2000 + random.nextInt(10_000)));
                 caused.merge(fault, 1, Integer::sum);
                 suspicions.merge(fault, suspected.size() - before, Integer::sum);
@@ -158,7 +161,8 @@ class CrashDetectionIT {
 
         await().atMost(PATIENCE).untilAsserted(
                 () -> sizes.forEach((service, size) -> assertThat(seen.get(service)).as(service).hasSize(size)));
-        System.out.printf("%d s, faults %s; %d suspicions of live instances, after %s%n", SOAK.toSeconds(), caused,
+        System.out.printf("%d s, faults %s; %d times a live instance was not offered, after %s%n", SOAK.toSeconds(),
+                caused,
                 suspected.size(), suspicions);
         assertThat(empty).as("services left empty").isEmpty();
         assertThat(registrationTimes(sizes.keySet())).as("none had to register again").isEqualTo(registered);
@@ -167,7 +171,10 @@ class CrashDetectionIT {
     private void cause(Fault fault, Random random) throws Exception {
         RosterProcess member = cluster.members().get(random.nextInt(3));
         switch (fault) {
-            case MEMBER_RESTART -> member.restart().awaitReady();
+            case MEMBER_RESTART -> {
+                member.stop();
+                member.start().awaitReady();
+            }
             case MEMBER_KILL -> {
                 member.kill();
                 member.start().awaitReady();
