@@ -27,6 +27,7 @@ final class LiveClients {
             keeper.enableCrashDetection();
             client.watch().service(service);
             keeper.registered().join();
+            // Polls, because the client has no callback for an open stream.
             while (!client.watch().status().connected()) {
                 Thread.sleep(10);
             }
