@@ -19,6 +19,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -92,12 +93,22 @@ public final class InitialDataVersion {
         }
         if (!isSettled()) {
             try {
-                Outcome.await(store.agreeOn(DataVersion.NEWEST));
+                // An older founder proposes its own newest version. Do the same, whichever member comes first.
+                DataVersion common = versions(cluster.state().members()).filter(DataVersion::needsFinalizing)
+                        .reduce(DataVersion.NEWEST, (one, other) -> one.isAfter(other) ? other : one);
+                Outcome.await(store.agreeOn(common));
+                if (!common.isAfter(store.dataVersion())) {
+                    settled = true;
+                }
             } catch (DataVersionUnknownException e) {
                 awaitOrGiveUp(e.members(), cluster.state().members());
             }
         }
         return isSettled();
+    }
+
+    private static Stream<DataVersion> versions(List<ClusterMember> members) {
+        return members.stream().map(ClusterMember::dataVersion).filter(Objects::nonNull).map(DataVersion::new);
     }
 
     private void awaitOrGiveUp(List<String> missing, List<ClusterMember> members) {
@@ -106,8 +117,7 @@ public final class InitialDataVersion {
         silentSince = silent ? Objects.requireNonNullElse(silentSince, now) : null;
         boolean down = members.stream().anyMatch(member -> !member.reachable());
         downSince = down ? Objects.requireNonNullElse(downSince, now) : null;
-        boolean older = members.stream().map(ClusterMember::dataVersion)
-                .anyMatch(version -> version != null && version < DataVersion.NEWEST.number());
+        boolean older = versions(members).anyMatch(DataVersion.SCALE::isAfter);
         if (older || (silentSince != null && !now.isBefore(silentSince.plus(SILENCE)))) {
             log.info("The new cluster has older members: {}. Upgrade them, then run 'bin/roster cluster finalize'",
                     missing);

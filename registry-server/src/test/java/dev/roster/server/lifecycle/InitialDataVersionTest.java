@@ -103,6 +103,15 @@ class InitialDataVersionTest {
     }
 
     @Test
+    void startsAtTheVersionThatAnOlderFounderWouldStartAt() {
+        othersVersion = DataVersion.SCALE.number();
+        assertSettlesAt(DataVersion.SCALE, start(false));
+
+        othersVersion = DataVersion.NEWEST.number();
+        assertSettlesAt(DataVersion.SCALE, start(false));
+    }
+
+    @Test
     void waitsForAFounderThatRestarts() {
         InitialDataVersion initial = start(false);
         othersVersion = null;

@@ -102,7 +102,7 @@ public final class NamespaceRules {
 
     /** Rejects a policy that would close the way back to 0.2.0. */
     public void requireSupported(RolloutPolicy policy) {
-        if (!policy.defaultSteps().isEmpty() && DataVersion.SCALE.isAfter(store.dataVersion())) {
+        if (!policy.defaultSteps().isEmpty() && DataVersion.REFERENCES.isAfter(store.dataVersion())) {
             throw new InvalidArgumentException("defaultSteps", policy.defaultSteps().size() + " steps",
                     "none until the upgrade of the cluster is finalized, because 0.2.0 cannot read these gray releases");
         }

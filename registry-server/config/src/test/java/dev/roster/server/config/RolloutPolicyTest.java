@@ -8,6 +8,8 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Value;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -48,6 +50,7 @@ class RolloutPolicyTest {
     @Test
     void aDefaultPlanNeedsAFinalizedUpgrade() {
         try (LocalStore local = new LocalStore()) {
+            Outcome.await(local.store.agreeOn(DataVersion.SCALE));
             assertThatThrownBy(() -> new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), NamespaceName.DEFAULT,
                     0, policy(null, 10)))
                     .hasMessageContaining("finalized");

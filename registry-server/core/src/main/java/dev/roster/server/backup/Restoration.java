@@ -161,14 +161,14 @@ public final class Restoration {
      * @throws StoreException for the reasons of any write
      */
     public Restored restore(BackupFile file, boolean ontoEmpty) throws IOException {
-        if (!ontoEmpty && DataVersion.SCALE.isAfter(store.dataVersion())
-                && file.contents().dataVersion().equals(DataVersion.SCALE)) {
-            throw new UnusableBackupException("The backup has data of version " + file.contents().dataVersion()
+        DataVersion version = file.contents().dataVersion();
+        if (!ontoEmpty && version.needsFinalizing() && version.isAfter(store.dataVersion())) {
+            throw new UnusableBackupException("The backup has data of version " + version
                     + ", and the upgrade of this cluster is not finalized.",
                     "Nothing was changed. Run 'bin/roster cluster finalize' first.");
         }
         if (!isKnownByAll(file)) {
-            throw new UnusableBackupException("The backup has data of version " + file.contents().dataVersion()
+            throw new UnusableBackupException("The backup has data of version " + version
                     + ", which not all members know.",
                     "Nothing was changed. 'bin/roster members' shows which member is unreachable or runs an older version: upgrade it first.");
         }

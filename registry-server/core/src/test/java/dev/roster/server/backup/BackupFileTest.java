@@ -111,6 +111,16 @@ class BackupFileTest {
         assertThat(valueOf(target, "k")).isEqualTo("1");
     }
 
+    @Test
+    void aRestoreDoesNotFinalizeALaterUpgradeEither() throws IOException {
+        Outcome.await(target.store.agreeOn(DataVersion.SCALE));
+        Outcome.await(source.store.agreeOn(DataVersion.REFERENCES));
+        BackupFile file = BackupFile.check(backup());
+
+        assertThatThrownBy(() -> restoration().restore(file, false)).hasMessageContaining("is not finalized");
+        assertThat(target.store.dataVersion()).isEqualTo(DataVersion.SCALE);
+    }
+
     private Restoration restoration() {
         return new Restoration(new ForwardingStore(target.store) {
             @Override

@@ -25,7 +25,7 @@ public final class DefaultPlans {
     }
 
     public static void set(LocalStore local, NamespaceName namespace, Duration bake, int... percentages) {
-        Outcome.await(local.store.agreeOn(DataVersion.SCALE));
+        Outcome.await(local.store.agreeOn(DataVersion.REFERENCES));
         new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), namespace, 0,
                 new RolloutPolicy(false, 0, false, false,
                         Duration.ofMinutes(1),

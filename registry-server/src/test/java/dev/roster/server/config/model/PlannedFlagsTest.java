@@ -31,7 +31,7 @@ class PlannedFlagsTest {
     void start(@TempDir Path directory) {
         center = new ConfigCenter(directory, GitSource.Edits.REFUSE);
         commit("1");
-        Outcome.await(center.store.agreeOn(DataVersion.SCALE));
+        Outcome.await(center.store.agreeOn(DataVersion.REFERENCES));
         new NamespaceRules(center.store).set(ConfigCenter.ADMIN, ConfigCenter.REPO, 0,
                 new RolloutPolicy(false, 0, false, false,
                         Duration.ofMinutes(1), List.of(new RolloutPolicy.Step(10, Duration.ofMinutes(1))), null, 0));

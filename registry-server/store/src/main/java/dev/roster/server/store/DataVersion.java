@@ -33,8 +33,11 @@ public record DataVersion(int number) implements Comparable<DataVersion> {
      */
     public static final DataVersion SCALE = new DataVersion(6);
 
+    /** Introduced references to secret stores, and default plans. Like {@link #SCALE}, no write raises it. */
+    public static final DataVersion REFERENCES = new DataVersion(7);
+
     /** The newest version that this program supports. */
-    public static final DataVersion NEWEST = SCALE;
+    public static final DataVersion NEWEST = REFERENCES;
 
     public DataVersion {
         if (number < 1) {
@@ -45,6 +48,11 @@ public record DataVersion(int number) implements Comparable<DataVersion> {
     /** Returns whether this version is newer than another, whose programs cannot read all of its data. */
     public boolean isAfter(DataVersion other) {
         return number > other.number;
+    }
+
+    /** Returns whether a running cluster reaches this version only when an operator finalizes an upgrade. */
+    public boolean needsFinalizing() {
+        return equals(SCALE) || equals(REFERENCES);
     }
 
     @Override

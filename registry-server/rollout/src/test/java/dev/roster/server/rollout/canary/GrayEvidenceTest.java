@@ -175,7 +175,7 @@ class GrayEvidenceTest extends TwoMembers {
 
     private void publishByDefaultPlan(int bakeSeconds) {
         grays.abort(EDITOR, ITEM, 2, 1, null);
-        Outcome.await(local.store.agreeOn(DataVersion.SCALE));
+        Outcome.await(local.store.agreeOn(DataVersion.REFERENCES));
         new NamespaceRules(local.store).set(Callers.of(Role.ADMIN), SHOP, 0, new RolloutPolicy(false, 0, false, false,
                 Duration.ofMinutes(1), List.of(new RolloutPolicy.Step(10, Duration.ofSeconds(bakeSeconds))), null, 0));
         releases.publish(EDITOR, ITEM, new Publication(DocumentFormat.YAML, "size: 5", null),
