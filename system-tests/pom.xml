@@ -77,6 +77,11 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>registry-server-operations</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>admin-ui</artifactId>
             <scope>test</scope>
         </dependency>

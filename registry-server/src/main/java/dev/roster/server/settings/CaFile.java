@@ -5,8 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.net.ssl.SSLContext;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.pem.PemContent;
+import org.springframework.boot.ssl.pem.PemSslStore;
 import org.springframework.boot.ssl.pem.PemSslStoreBundle;
-import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 
 /** The {@code ca-file} of a setting or a command: certificates in PEM. */
 public final class CaFile {
@@ -15,7 +16,12 @@ public final class CaFile {
 
     /** Returns a context that trusts only these certificates. Invalid content throws a runtime exception. */
     public static SSLContext trust(Path file) throws IOException {
-        return SslBundle.of(new PemSslStoreBundle(null, PemSslStoreDetails.forCertificate(Files.readString(file))))
+        return trust(Files.readString(file));
+    }
+
+    /** Does the same for a text, which is never taken for a location. */
+    public static SSLContext trust(String pem) {
+        return SslBundle.of(new PemSslStoreBundle(null, PemSslStore.of(PemContent.of(pem).getCertificates(), null)))
                 .createSslContext();
     }
 }

@@ -6,6 +6,7 @@ import dev.roster.server.audit.sink.SyslogReceiver;
 import dev.roster.server.cpu.FairCpuExecutor.WorkLimits;
 import dev.roster.server.registry.check.AddressPolicy;
 import dev.roster.server.registry.check.CallPolicy;
+import dev.roster.server.secretstore.StoreClients;
 import dev.roster.server.store.raft.MemberAddress;
 import dev.roster.server.store.raft.engine.AtomixReplicator;
 import jakarta.validation.Valid;
@@ -19,7 +20,9 @@ import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +61,18 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * @param masterKey Master key, if no file can be used. Separate several with commas, the current one first.
      * @param masterKeyFile File with the master key, the same on all members. Further lines are older keys, which only
      *     unwrap. Read again whenever it is needed. Excludes {@code master-key}.
+     * @param kubernetesTokenFile File with the service account token for Vault's Kubernetes auth method.
      */
-    public record Secrets(@Nullable Path masterKeyFile, @Nullable Secret masterKey) {}
+    public record Secrets(@Nullable Path masterKeyFile, @Nullable Secret masterKey,
+            @DefaultValue("/var/run/secrets/kubernetes.io/serviceaccount/token") Path kubernetesTokenFile) {
+
+        /** Returns the factory for clients of Vault and AWS, with this server's identity. */
+        public StoreClients clients(Map<String, String> environment, InstantSource clock) {
+            return new StoreClients(
+                    () -> OutgoingCalls.read("roster.secrets.kubernetes-token-file", kubernetesTokenFile),
+                    environment, CaFile::trust, StoreClients.TIMEOUT, clock);
+        }
+    }
 
     /**
      * How long the audit log is kept, and where else it goes.

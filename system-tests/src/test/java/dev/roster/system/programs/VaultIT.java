@@ -47,7 +47,7 @@ class VaultIT {
 
     @Test
     void keepsSecretsThroughAKilledLeaderAndARestartOfAllAndListsALargeMount() throws IOException {
-        Path program = Tools.requireFromConda("vault");
+        Path program = Tools.requireFromConda("vault", "vault");
         try (ProgramCluster roster = new ProgramCluster("etcd", _ -> {})) {
             addUser(roster);
             Process server = start(program, roster);

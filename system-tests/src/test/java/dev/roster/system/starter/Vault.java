@@ -26,7 +26,8 @@ final class Vault implements AutoCloseable {
     Vault(Path directory) throws IOException {
         this.log = Files.createDirectories(directory).resolve("log");
         Path config = Files.writeString(directory.resolve("vault.hcl"), "disable_clustering = true");
-        ProcessBuilder builder = new ProcessBuilder(Tools.requireFromConda("vault").toString(), "server", "-dev",
+        ProcessBuilder builder = new ProcessBuilder(Tools.requireFromConda("vault", "vault").toString(), "server",
+                "-dev",
                 "-dev-no-store-token", "-dev-root-token-id=" + TOKEN, "-dev-listen-address=" + address,
                 "-config=" + config).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().clear();

@@ -124,7 +124,7 @@ public final class PodCredentials implements S3Credentials.Source {
                         given instanceof AwsSessionCredentials session ? session.sessionToken() : null);
             } catch (RuntimeException e) {
                 // Not kept as the cause: its message may quote the token.
-                failures.add(provider.name() + " gave no credentials for the bucket: " + provider.explain(e));
+                failures.add(provider.name() + " gave no credentials: " + provider.explain(e));
             }
         }
         throw new IOException(String.join(". ", failures));

@@ -35,7 +35,6 @@ import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.auth.aws.signer.AwsV4HttpSigner;
 import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
-import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
 
 /**
  * Signs and sends requests, streaming bodies both ways. The timeout applies to inactivity, not to total time. Redirects
@@ -128,11 +127,7 @@ final class S3Calls {
     }
 
     private SdkHttpRequest sign(SdkHttpMethod method, URI uri, @Nullable Path body) throws IOException {
-        S3Credentials given = credentials.get();
-        String token = given.sessionToken();
-        AwsCredentialsIdentity identity = token == null
-                ? AwsCredentialsIdentity.create(given.accessKeyId(), given.secretAccessKey())
-                : AwsSessionCredentialsIdentity.create(given.accessKeyId(), given.secretAccessKey(), token);
+        AwsCredentialsIdentity identity = credentials.get().identity();
         SdkHttpRequest.Builder plain = SdkHttpRequest.builder().method(method).uri(uri);
         if (body != null) {
             // Buckets with Object Lock require Content-MD5.

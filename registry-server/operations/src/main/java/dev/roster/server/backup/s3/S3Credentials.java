@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
+import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
 
 /**
  * What requests are signed with.
@@ -37,7 +39,7 @@ public record S3Credentials(String accessKeyId, String secretAccessKey, @Nullabl
     private static String plain(String value, String what) {
         if (!value.strip().matches("\\p{Print}+")) {
             throw new IllegalArgumentException(
-                    "The " + what + " of S3 is empty, or has characters other than printable ASCII");
+                    "The " + what + " of S3 or AWS is empty, or has characters other than printable ASCII");
         }
         return value.strip();
     }
@@ -74,6 +76,13 @@ public record S3Credentials(String accessKeyId, String secretAccessKey, @Nullabl
         return id == null || secret == null
                 ? Optional.empty()
                 : Optional.of(new S3Credentials(id, secret, values.apply("aws_session_token")));
+    }
+
+    /** Returns them as the signer takes them. */
+    public AwsCredentialsIdentity identity() {
+        return sessionToken == null
+                ? AwsCredentialsIdentity.create(accessKeyId, secretAccessKey)
+                : AwsSessionCredentialsIdentity.create(accessKeyId, secretAccessKey, sessionToken);
     }
 
     @Override

@@ -1,0 +1,97 @@
+package dev.roster.server.secretstore;
+
+import dev.roster.api.secrets.StoreConnection;
+import dev.roster.api.secrets.StoreConnection.Auth;
+import dev.roster.api.secrets.StoreConnection.Type;
+import dev.roster.api.secrets.StoreFailure.Cause;
+import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.backup.s3.S3Credentials;
+import dev.roster.server.config.reference.StoreClient;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+
+/** Creates the clients of Vault and AWS. It loads their classes only then, and sends no request. */
+public final class StoreClients implements StoreClient.Factory {
+    /** Limit (Configuration): Time for a secret store's whole response. */
+    public static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    private final Supplier<String> kubernetesToken;
+    private final Map<String, String> environment;
+    private final Function<String, SSLContext> trust;
+    private final Duration timeout;
+    private final InstantSource clock;
+
+    /**
+     * Creates the factory.
+     *
+     * @param kubernetesToken reads the pod's service account token, or throws an {@link IllegalArgumentException}
+     * @param environment the variables of the process
+     * @param trust returns a context that trusts only the given PEM certificates
+     */
+    public StoreClients(Supplier<String> kubernetesToken, Map<String, String> environment,
+            Function<String, SSLContext> trust, Duration timeout, InstantSource clock) {
+        this.kubernetesToken = kubernetesToken;
+        this.environment = environment;
+        this.trust = trust;
+        this.timeout = timeout;
+        this.clock = clock;
+    }
+
+    @Override
+    public StoreClient open(StoreConnection connection, String credential) {
+        return connection.type() == StoreConnection.Type.AWS_SECRETS_MANAGER
+                ? new AwsSecrets(aws("AWS Secrets Manager", "secretsmanager", connection, credential))
+                : new VaultSecrets(vault(connection, credential::strip), connection);
+    }
+
+    private VaultSession vault(StoreConnection connection, Supplier<String> credential) {
+        StoreHttp http = http("Vault", connection, "");
+        return new VaultSession(http, connection, () -> {
+            try {
+                return (connection.auth() == Auth.KUBERNETES ? kubernetesToken : credential).get();
+            } catch (IllegalArgumentException e) {
+                throw http.failure(Cause.UNAUTHENTICATED, "was not called: " + e.getMessage());
+            }
+        }, clock);
+    }
+
+    private AwsSession aws(String name, String service, StoreConnection connection, String credential) {
+        String region = connection.region();
+        if (region == null || !region.matches("[a-z0-9-]{1,40}")) {
+            throw new InvalidArgumentException("connection.region", region, "a region such as eu-central-1");
+        }
+        S3Credentials.Source credentials = connection.auth() == Auth.ACCESS_KEY
+                ? accessKey(Objects.requireNonNull(connection.role()), credential)
+                // The SDK tries three times.
+                : AwsSession.serverCredentials(environment, region, timeout.dividedBy(3));
+        return new AwsSession(http(name, connection, AwsSession.endpoint(service, region)), service, region,
+                credentials, clock);
+    }
+
+    private static S3Credentials.Source accessKey(String id, String secret) {
+        try {
+            S3Credentials given = new S3Credentials(id, secret, null);
+            return () -> given;
+        } catch (IllegalArgumentException e) {
+            throw new InvalidArgumentException("credential", null,
+                    "a secret access key, and its id in connection.role, both in printable ASCII");
+        }
+    }
+
+    private StoreHttp http(String name, StoreConnection connection, String defaultAddress) {
+        String ca = connection.ca();
+        SSLContext context;
+        try {
+            context = ca == null || ca.isBlank() ? null : trust.apply(ca);
+        } catch (RuntimeException e) {
+            throw new InvalidArgumentException("connection.ca", null,
+                    "certificates in PEM (-----BEGIN CERTIFICATE-----)");
+        }
+        return new StoreHttp(name, Objects.requireNonNullElse(connection.address(), defaultAddress), context, timeout);
+    }
+}

@@ -1,0 +1,17 @@
+package dev.roster.server.boot;
+
+import dev.roster.server.config.reference.StoreClient;
+import dev.roster.server.settings.RosterProperties;
+import java.time.InstantSource;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** The clients of external secret stores. */
+@Configuration(proxyBeanMethods = false)
+class SecretStoreClientsConfiguration {
+
+    @Bean
+    StoreClient.Factory storeClients(RosterProperties properties, InstantSource clock) {
+        return properties.secrets().clients(System.getenv(), clock);
+    }
+}

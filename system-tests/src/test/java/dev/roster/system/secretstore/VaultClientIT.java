@@ -1,0 +1,186 @@
+package dev.roster.system.secretstore;
+
+import static dev.roster.system.secretstore.StoreFailures.assertFails;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.roster.api.secrets.StoreConnection;
+import dev.roster.api.secrets.StoreConnection.Auth;
+import dev.roster.api.secrets.StoreConnection.Type;
+import dev.roster.api.secrets.StoreFailure.Cause;
+import dev.roster.server.config.reference.StoreClient;
+import dev.roster.server.secretstore.StoreClients;
+import dev.roster.server.settings.CaFile;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/** The client against a real Vault. Only the client's clock is moved, so Vault's audit log shows the renewals. */
+@Tag("long")
+@Execution(ExecutionMode.SAME_THREAD)
+class VaultClientIT {
+    private static final Map<String, String> ACCOUNT = Map.of("username", "shop", "password", "pä\"ss");
+    private static final String LOGIN = "auth/approle/login";
+    private static final String RENEW = "auth/token/renew-self";
+    private static VaultServer vault;
+
+    private Instant now = Instant.EPOCH;
+    private String podToken = "";
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        vault = new VaultServer(directory);
+        vault.put("shop/db", ACCOUNT);
+        vault.put("bank/db", ACCOUNT);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (vault != null) {
+            vault.close();
+        }
+    }
+
+    @Test
+    void readsEachVersionWithOneRequestUntilItIsDeleted() throws IOException {
+        try (StoreClient client = withToken(vault.token(policy("reads"), Map.of()))) {
+            vault.put("shop/a%20b%3Fc", Map.of("port", 5432, "hosts", List.of("a")));
+            assertThat(client.read("shop/a b?c").fields()).isEqualTo(Map.of("port", "5432", "hosts", "[\"a\"]"));
+            vault.put("shop/a%20b%3Fc", ACCOUNT);
+            long before = vault.requests("read", "") + vault.requests("update", "");
+            assertThat(client.read("shop/a b?c").fields()).isEqualTo(ACCOUNT);
+            assertThat(vault.requests("read", "") + vault.requests("update", "")).isEqualTo(before + 1);
+
+            vault.delete("secret/data/shop/a%20b%3Fc");
+            assertFails(client, "shop/a b?c", Cause.NOT_FOUND);
+            assertFails(client, "shop/never", Cause.NOT_FOUND);
+        }
+    }
+
+    @Test
+    void distinguishesAnExpiredTokenFromADeniedPath() {
+        String brief = vault.token(policy("expires"), Map.of("explicit_max_ttl", "1s"));
+        try (StoreClient valid = withToken(vault.token("expires", Map.of())); StoreClient expiring = withToken(brief)) {
+            assertFails(valid, "bank/db", Cause.DENIED).contains("secret/data/bank/db");
+            await().atMost(LocalService.PATIENCE).untilAsserted(
+                    () -> assertFails(expiring, "shop/db", Cause.UNAUTHENTICATED).contains("expired")
+                            .doesNotContain(brief));
+        }
+    }
+
+    @Test
+    void renewsATokenAtHalfOfItsLifetime() throws IOException {
+        String token = vault.token(policy("renews"), Map.of("period", "10m"));
+        long before = vault.requests("update", RENEW);
+        try (StoreClient client = withToken(token)) {
+            for (int minute = 0; minute <= 10; minute++) {
+                client.keepSignedIn();
+                now = now.plusSeconds(60);
+            }
+        }
+        assertThat(vault.requests("update", RENEW)).isEqualTo(before + 3);
+        assertThat(vault.post("auth/token/lookup", Map.of("token", token)).path("data").has("last_renewal")).isTrue();
+    }
+
+    @Test
+    void usesTokensThatCannotBeRenewed() {
+        for (String token : List.of(vault.rootToken(), vault.token(policy("fixed"), Map.of("renewable", false)),
+                vault.token("fixed", Map.of("type", "batch")),
+                vault.token("fixed", Map.of("no_default_policy", true)))) {
+            try (StoreClient client = withToken(token + "\n")) {
+                assertThat(client.read("shop/db").fields()).isEqualTo(ACCOUNT);
+            }
+        }
+    }
+
+    @Test
+    void appRoleSignsInAgainOnlyWhenItsTokenIsGone() throws IOException {
+        VaultServer.AppRole role = vault.appRole(policy("again"), Map.of("token_ttl", "1h"));
+        long before = vault.requests("update", LOGIN);
+        try (StoreClient client = open(Auth.APPROLE, role.roleId(), role.secretId())) {
+            assertFails(client, "bank/db", Cause.DENIED);
+            now = now.plus(Duration.ofMinutes(31));
+            assertThat(client.read("shop/db").fields()).isEqualTo(ACCOUNT);
+            assertThat(vault.requests("update", LOGIN)).isEqualTo(before + 1);
+
+            vault.post("sys/leases/revoke-prefix/auth/approle", Map.of("sync", true));
+            assertThat(client.read("shop/db").fields()).isEqualTo(ACCOUNT);
+            assertThat(vault.requests("update", LOGIN)).isEqualTo(before + 2);
+        }
+    }
+
+    @Test
+    void appRoleReplacesATokenThatCannotBeRenewedBeforeItExpires() throws IOException {
+        VaultServer.AppRole role = vault.appRole(policy("batch"), Map.of("token_ttl", "1h", "token_type", "batch"));
+        long before = vault.requests("update", LOGIN);
+        try (StoreClient client = open(Auth.APPROLE, role.roleId(), role.secretId())) {
+            client.read("shop/db");
+            now = now.plus(Duration.ofMinutes(31));
+            client.keepSignedIn();
+            assertThat(vault.requests("update", LOGIN)).isEqualTo(before + 2);
+        }
+    }
+
+    @Test
+    void aWrongSecretIdIsTriedOnceARound() throws IOException {
+        VaultServer.AppRole role = vault.appRole(policy("wrong"), Map.of());
+        long before = vault.requests("update", LOGIN);
+        try (StoreClient client = open(Auth.APPROLE, role.roleId(), "not-yet-valid")) {
+            for (int i = 0; i < 10; i++) {
+                assertFails(client, "shop/db", Cause.UNAUTHENTICATED).contains(LOGIN).doesNotContain("not-yet-valid");
+            }
+            assertThat(vault.requests("update", LOGIN)).isEqualTo(before + 1);
+
+            vault.post("auth/approle/role/wrong/custom-secret-id", Map.of("secret_id", "not-yet-valid"));
+            now = now.plusSeconds(30);
+            assertThat(client.read("shop/db").fields()).isEqualTo(ACCOUNT);
+        }
+    }
+
+    @Test
+    void namesEachOutageAndRecovers() throws IOException {
+        vault.put("shop/huge", Map.of("a", "x".repeat(600_000), "b", "x".repeat(600_000)));
+        try (StoreClient client = withToken(vault.token(policy("outages"), Map.of()))) {
+            try {
+                assertFails(client, "shop/huge", Cause.TOO_LARGE);
+                vault.seal();
+                assertFails(client, "shop/db", Cause.SEALED);
+                vault.freeze();
+                assertFails(client, "shop/db", Cause.TIMEOUT);
+                vault.kill();
+                assertFails(client, "shop/db", Cause.UNREACHABLE).contains("accepts no connection");
+            } finally {
+                vault.restart();
+            }
+            assertThat(client.read("shop/db").fields()).isEqualTo(ACCOUNT);
+        }
+    }
+
+    private static String policy(String name) {
+        return vault.readPolicy(name, "secret/data/shop/*");
+    }
+
+    private StoreClient withToken(String token) {
+        return open(Auth.TOKEN, null, token);
+    }
+
+    private StoreClient open(Auth auth, String role, String credential) {
+        return clients().open(new StoreConnection(Type.VAULT_KV, vault.uri(), null, auth,
+                auth.name().toLowerCase(Locale.ROOT), role, null, "secret", null, ""), credential);
+    }
+
+    private StoreClients clients() {
+        return new StoreClients(() -> podToken, Map.of(), CaFile::trust, StoreClients.TIMEOUT, () -> now);
+    }
+}
