@@ -13,6 +13,11 @@ import dev.roster.server.security.AccessScope.Kind;
  */
 public record ServiceKey(NamespaceName namespace, ServiceName name) {
 
+    /** Parses the two names; an invalid one is rejected with its field. */
+    public static ServiceKey of(String namespace, String service) {
+        return new ServiceKey(new NamespaceName(namespace), new ServiceName(service));
+    }
+
     /** Returns its scope for access checks. The grants on a service cover its lanes. */
     public AccessScope place() {
         return AccessScope.of(Kind.SERVICES, namespace, Lanes.baselineOf(name.value()));

@@ -6,10 +6,8 @@ import dev.roster.api.canary.CanaryStatus;
 import dev.roster.api.canary.ServiceCalls;
 import dev.roster.api.rollout.RequestReportRequest;
 import dev.roster.api.rollout.RequestReportResult;
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
 import dev.roster.server.rollout.analysis.ServedRequests;
 import dev.roster.server.rollout.canary.CallStatistics;
 import dev.roster.server.rollout.canary.Canaries;
@@ -50,7 +48,7 @@ final class CanaryController {
     @NotAudited(because = "applications do it all the time")
     ResponseEntity<Void> report(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @RequestBody CallReportRequest report) {
-        statistics.report(caller, key(namespace, service), report);
+        statistics.report(caller, ServiceKey.of(namespace, service), report);
         return ResponseEntity.noContent().build();
     }
 
@@ -59,20 +57,20 @@ final class CanaryController {
     @NotAudited(because = "applications do it all the time")
     RequestReportResult reportServed(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @RequestBody RequestReportRequest report) {
-        return served.report(caller, key(namespace, service), report);
+        return served.report(caller, ServiceKey.of(namespace, service), report);
     }
 
     @GetMapping("/calls")
     @RequiresRole(Role.READER)
     ServiceCalls calls(Caller caller, @PathVariable String namespace, @PathVariable String service) {
-        return statistics.of(caller, key(namespace, service));
+        return statistics.of(caller, ServiceKey.of(namespace, service));
     }
 
     @GetMapping("/canary")
     @RequiresRole(Role.READER)
     ResponseEntity<CanaryStatus> get(Caller caller, @PathVariable String namespace, @PathVariable String service,
             ReadOptions options) {
-        ServiceKey key = key(namespace, service);
+        ServiceKey key = ServiceKey.of(namespace, service);
         long revision = fence.await(options.linearizable(), options.minRevision());
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(canaries.get(caller, key));
     }
@@ -82,11 +80,7 @@ final class CanaryController {
     @Audited("canary.act")
     ResponseEntity<Void> act(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @RequestBody CanaryActionRequest request) {
-        long revision = canaries.act(caller, key(namespace, service), request);
+        long revision = canaries.act(caller, ServiceKey.of(namespace, service), request);
         return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(revision)).build();
-    }
-
-    private static ServiceKey key(String namespace, String service) {
-        return new ServiceKey(new NamespaceName(namespace), new ServiceName(service));
     }
 }

@@ -3,13 +3,9 @@ package dev.roster.server.api.loglevel;
 import dev.roster.api.logging.InstanceLogLevels;
 import dev.roster.api.logging.LogLevelReportRequest;
 import dev.roster.api.logging.LogLevelRequest;
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.loglevel.LogLevels;
-import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -44,7 +40,7 @@ final class LogLevelController {
     @RequiresRole(Role.EDITOR)
     ResponseEntity<InstanceLogLevels> list(Caller caller, ReadOptions options, @PathVariable String namespace,
             @PathVariable String service, @PathVariable String id) {
-        InstanceKey instance = key(namespace, service, id);
+        InstanceKey instance = InstanceKey.of(namespace, service, id);
         fence.await(options.linearizable(), options.minRevision());
         return ok(levels.list(caller, instance));
     }
@@ -54,7 +50,7 @@ final class LogLevelController {
     @Audited("log-level.set")
     ResponseEntity<InstanceLogLevels> set(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, @RequestBody LogLevelRequest request) {
-        return ok(levels.set(caller, key(namespace, service, id), request));
+        return ok(levels.set(caller, InstanceKey.of(namespace, service, id), request));
     }
 
     @DeleteMapping("/log-levels/{logger}")
@@ -62,7 +58,7 @@ final class LogLevelController {
     @Audited("log-level.end")
     ResponseEntity<InstanceLogLevels> end(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, @PathVariable String logger) {
-        return ok(levels.end(caller, key(namespace, service, id), logger));
+        return ok(levels.end(caller, InstanceKey.of(namespace, service, id), logger));
     }
 
     @PutMapping(path = "/log-level-report", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -70,15 +66,10 @@ final class LogLevelController {
     @NotAudited(because = "an instance only confirms what an audited request has asked for")
     ResponseEntity<InstanceLogLevels> report(Caller caller, @PathVariable String namespace,
             @PathVariable String service, @PathVariable String id, @RequestBody LogLevelReportRequest report) {
-        return ok(levels.report(caller, key(namespace, service, id), report));
+        return ok(levels.report(caller, InstanceKey.of(namespace, service, id), report));
     }
 
     private static ResponseEntity<InstanceLogLevels> ok(InstanceLogLevels body) {
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(body.revision())).body(body);
-    }
-
-    private static InstanceKey key(String namespace, String service, String id) {
-        return new InstanceKey(new ServiceKey(new NamespaceName(namespace), new ServiceName(service)),
-                new InstanceId(id));
     }
 }

@@ -1,10 +1,6 @@
 package dev.roster.server.api.registry;
 
-import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.subscriber.CrashDetector;
@@ -33,7 +29,7 @@ final class ConnectionController {
     @NotAudited(because = "it is only a sign of life")
     ResponseEntity<Void> reportAlive(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id) {
-        detector.reportAlive(caller, key(namespace, service, id));
+        detector.reportAlive(caller, InstanceKey.of(namespace, service, id));
         return ResponseEntity.noContent().build();
     }
 
@@ -42,12 +38,7 @@ final class ConnectionController {
     @Audited("instance.disconnected")
     ResponseEntity<Void> reportClosed(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id) {
-        detector.reportClosed(caller, key(namespace, service, id));
+        detector.reportClosed(caller, InstanceKey.of(namespace, service, id));
         return ResponseEntity.noContent().build();
-    }
-
-    private static InstanceKey key(String namespace, String service, String id) {
-        return new InstanceKey(new ServiceKey(new NamespaceName(namespace), new ServiceName(service)),
-                new InstanceId(id));
     }
 }

@@ -4,11 +4,9 @@ import dev.roster.api.registry.FlapRules;
 import dev.roster.api.registry.ServiceDefinition;
 import dev.roster.api.registry.ServiceDefinitionRequest;
 import dev.roster.server.api.wire.RegistryRecords;
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.registry.ServiceDefinitions;
 import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -47,7 +45,8 @@ final class DefinitionController {
     @Audited("service.define")
     ResponseEntity<ServiceDefinition> define(Caller caller, @PathVariable String namespace,
             @PathVariable String service, @RequestBody ServiceDefinitionRequest request) {
-        ServiceDefinitions.Defined defined = definitions.define(caller, key(namespace, service), read(request));
+        ServiceDefinitions.Defined defined = definitions.define(caller, ServiceKey.of(namespace, service),
+                read(request));
         return ResponseEntity.status(defined.replaced() ? HttpStatus.OK : HttpStatus.CREATED)
                 .header(RevisionHeader.NAME, Long.toString(defined.service().revision()))
                 .body(RegistryRecords.present(defined.service()));
@@ -57,7 +56,7 @@ final class DefinitionController {
     @RequiresRole(Role.EDITOR)
     @Audited("service.undefine")
     ResponseEntity<Void> remove(Caller caller, @PathVariable String namespace, @PathVariable String service) {
-        long revision = definitions.remove(caller, key(namespace, service));
+        long revision = definitions.remove(caller, ServiceKey.of(namespace, service));
         return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(revision)).build();
     }
 
@@ -65,7 +64,7 @@ final class DefinitionController {
     @RequiresRole(Role.READER)
     ResponseEntity<ServiceDefinition> get(Caller caller, @PathVariable String namespace, @PathVariable String service,
             ReadOptions options) {
-        ServiceKey key = key(namespace, service);
+        ServiceKey key = ServiceKey.of(namespace, service);
         long revision = fence.await(options.linearizable(), options.minRevision());
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(revision))
@@ -89,9 +88,5 @@ final class DefinitionController {
                         Objects.requireNonNullElse(sent.changes(), usual.changes()),
                         Objects.requireNonNullElse(sent.window(), usual.window()),
                         Objects.requireNonNullElse(sent.quiet(), usual.quiet()));
-    }
-
-    private static ServiceKey key(String namespace, String service) {
-        return new ServiceKey(new NamespaceName(namespace), new ServiceName(service));
     }
 }

@@ -4,15 +4,11 @@ import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceLease;
 import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.server.api.wire.RegistryRecords;
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.registry.Discovery;
-import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
-import dev.roster.server.registry.ServiceCatalog.Registered;
 import dev.roster.server.registry.ServiceCatalog;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.ServiceCatalog.Registered;
 import dev.roster.server.registry.SharedLease;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -56,7 +52,7 @@ final class InstanceController {
     ResponseEntity<Instance> register(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, @RequestBody InstanceRegistration registration,
             @RequestHeader(name = InstanceLease.HEADER, required = false) @Nullable String lease) {
-        Registered registered = catalog.register(caller, key(namespace, service, id),
+        Registered registered = catalog.register(caller, InstanceKey.of(namespace, service, id),
                 RegistrationReader.read(registration), lease == null ? null : SharedLease.of(caller, lease));
         ResponseEntity.BodyBuilder response = ResponseEntity
                 .status(registered.replaced() ? HttpStatus.OK : HttpStatus.CREATED);
@@ -73,7 +69,7 @@ final class InstanceController {
     @NotAudited(because = "instances do it all the time")
     ResponseEntity<Void> renew(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id) {
-        catalog.renew(caller, key(namespace, service, id));
+        catalog.renew(caller, InstanceKey.of(namespace, service, id));
         return ResponseEntity.noContent().build();
     }
 
@@ -84,7 +80,7 @@ final class InstanceController {
     ResponseEntity<Void> deregister(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id,
             @RequestHeader(name = InstanceLease.HEADER, required = false) @Nullable String lease) {
-        InstanceKey key = key(namespace, service, id);
+        InstanceKey key = InstanceKey.of(namespace, service, id);
         long revision = lease == null
                 ? catalog.deregister(caller, key)
                 : catalog.sharedLeases().deregister(caller, lease, key);
@@ -95,15 +91,10 @@ final class InstanceController {
     @RequiresRole(Role.READER)
     ResponseEntity<Instance> get(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, ReadOptions options) {
-        InstanceKey key = key(namespace, service, id);
+        InstanceKey key = InstanceKey.of(namespace, service, id);
         long revision = fence.await(options.linearizable(), options.minRevision());
         return ResponseEntity.ok()
                 .header(RevisionHeader.NAME, Long.toString(revision))
                 .body(RegistryRecords.instanceFor(caller, discovery.inspect(caller, key)));
-    }
-
-    private static InstanceKey key(String namespace, String service, String id) {
-        return new InstanceKey(new ServiceKey(new NamespaceName(namespace), new ServiceName(service)),
-                new InstanceId(id));
     }
 }

@@ -2,13 +2,9 @@ package dev.roster.server.api.registry;
 
 import dev.roster.api.registry.InstanceReport;
 import dev.roster.api.registry.InstanceReportRequest;
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
-import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.SelfReports;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.NotAudited;
@@ -41,7 +37,7 @@ final class InstanceReportController {
     @NotAudited(because = "instances do it all the time")
     ResponseEntity<Void> put(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, @RequestBody InstanceReportRequest request) {
-        reports.put(caller, key(namespace, service, id), InstanceReportRecords.read(request));
+        reports.put(caller, InstanceKey.of(namespace, service, id), InstanceReportRecords.read(request));
         return ResponseEntity.noContent().build();
     }
 
@@ -49,14 +45,9 @@ final class InstanceReportController {
     @RequiresRole(Role.READER)
     ResponseEntity<InstanceReport> get(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, ReadOptions options) {
-        InstanceKey key = key(namespace, service, id);
+        InstanceKey key = InstanceKey.of(namespace, service, id);
         long revision = fence.await(options.linearizable(), options.minRevision());
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(reports.find(caller, key)
                 .map(InstanceReportRecords::write).orElseGet(() -> new InstanceReport(null, null, null, null)));
-    }
-
-    private static InstanceKey key(String namespace, String service, String id) {
-        return new InstanceKey(new ServiceKey(new NamespaceName(namespace), new ServiceName(service)),
-                new InstanceId(id));
     }
 }

@@ -2,13 +2,11 @@ package dev.roster.server.api.registry;
 
 import dev.roster.api.registry.ServiceInstances;
 import dev.roster.server.api.wire.RegistryRecords;
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ExpiryNotice;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.KnownServices;
 import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -42,7 +40,7 @@ final class KnownServiceController {
     @RequiresRole(Role.READER)
     ResponseEntity<ServiceInstances> report(Caller caller, @PathVariable String namespace,
             @PathVariable String service, ReadOptions options) {
-        ServiceKey key = key(namespace, service);
+        ServiceKey key = ServiceKey.of(namespace, service);
         fence.await(options.linearizable(), options.minRevision());
         ServiceInstances found = RegistryRecords.inspected(caller, discovery.inspect(caller, key), expiry.isHeldBack());
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(found.revision())).body(found);
@@ -52,11 +50,7 @@ final class KnownServiceController {
     @RequiresRole(Role.EDITOR)
     @Audited("service.retire")
     ResponseEntity<Void> retire(Caller caller, @PathVariable String namespace, @PathVariable String service) {
-        long revision = services.retire(caller, key(namespace, service));
+        long revision = services.retire(caller, ServiceKey.of(namespace, service));
         return ResponseEntity.noContent().header(RevisionHeader.NAME, Long.toString(revision)).build();
-    }
-
-    private static ServiceKey key(String namespace, String service) {
-        return new ServiceKey(new NamespaceName(namespace), new ServiceName(service));
     }
 }

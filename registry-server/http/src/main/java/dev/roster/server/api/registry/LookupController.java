@@ -6,7 +6,6 @@ import dev.roster.api.registry.ServiceInstances;
 import dev.roster.server.api.registry.PreparedResponses.Fresh;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.Discovery;
@@ -15,7 +14,6 @@ import dev.roster.server.registry.Discovery.SelectedService;
 import dev.roster.server.registry.Discovery.Selection;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Cursor;
@@ -56,7 +54,7 @@ final class LookupController {
             InstanceQuery selection,
             @RequestParam(name = "wait", required = false) @Nullable String wait, ReadOptions options,
             HttpServletRequest request) {
-        ServiceKey key = key(namespace, service);
+        ServiceKey key = ServiceKey.of(namespace, service);
         Selection wanted = selection.selection();
         Duration patience = LongPoll.read(wait);
         fence.await(options.linearizable(), options.minRevision());
@@ -71,7 +69,7 @@ final class LookupController {
     @RequiresRole(Role.READER)
     ResponseEntity<Page<Instance>> list(Caller caller, @PathVariable String namespace, @PathVariable String service,
             InstanceQuery selection, PageQuery query, ReadOptions options) {
-        ServiceKey key = key(namespace, service);
+        ServiceKey key = ServiceKey.of(namespace, service);
         Selection wanted = selection.selection();
         InstancePage.Position from = position(query.cursor());
         fence.await(options.linearizable(), from == null
@@ -106,9 +104,5 @@ final class LookupController {
         return page.more()
                 ? new Cursor(page.revision(), page.instances().getLast().key().id().value()).encode()
                 : null;
-    }
-
-    private static ServiceKey key(String namespace, String service) {
-        return new ServiceKey(new NamespaceName(namespace), new ServiceName(service));
     }
 }

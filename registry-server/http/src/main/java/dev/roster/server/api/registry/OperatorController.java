@@ -58,7 +58,7 @@ final class OperatorController {
     ResponseEntity<BulkResult> override(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, @RequestBody OverrideRequest request) {
         InstanceAction action = new InstanceAction.Overrule(read(caller, request));
-        return done(caller, actions.apply(caller, key(namespace, service, id), action));
+        return done(caller, actions.apply(caller, InstanceKey.of(namespace, service, id), action));
     }
 
     @DeleteMapping("/services/{service}/instances/{id}/override")
@@ -66,7 +66,8 @@ final class OperatorController {
     @Audited("instance.release")
     ResponseEntity<BulkResult> release(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id) {
-        return done(caller, actions.apply(caller, key(namespace, service, id), new InstanceAction.Release()));
+        return done(caller,
+                actions.apply(caller, InstanceKey.of(namespace, service, id), new InstanceAction.Release()));
     }
 
     @PostMapping(path = "/instances/actions", consumes = MediaType.APPLICATION_JSON_VALUE)
@@ -156,10 +157,5 @@ final class OperatorController {
         return new OperatorOverride(status == null ? null : RegistrationReader.read(status), sent.weight(),
                 Objects.requireNonNullElse(sent.metadata(), Map.of()), reason == null ? "" : reason, caller.name(),
                 clock.instant());
-    }
-
-    private static InstanceKey key(String namespace, String service, String id) {
-        return new InstanceKey(new ServiceKey(new NamespaceName(namespace), new ServiceName(service)),
-                new InstanceId(id));
     }
 }

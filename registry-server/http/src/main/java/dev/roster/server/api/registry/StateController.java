@@ -4,19 +4,15 @@ import dev.roster.api.registry.DrainResult;
 import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.StatusRequest;
 import dev.roster.server.api.wire.RegistryRecords;
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.InstanceAction;
-import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.InstanceStates;
 import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.OperatorActions;
 import dev.roster.server.registry.OperatorActions.Changes;
 import dev.roster.server.registry.RegisteredInstance;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.subscriber.ClusterSubscribers.AckStatus;
@@ -66,7 +62,7 @@ final class StateController {
     @Audited("instance.status")
     ResponseEntity<Instance> say(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, @RequestBody StatusRequest request) {
-        InstanceKey key = key(namespace, service, id);
+        InstanceKey key = InstanceKey.of(namespace, service, id);
         dev.roster.api.registry.InstanceStatus status = request.status();
         if (status == null) {
             throw ProblemException.invalidArgument("status", null,
@@ -84,7 +80,7 @@ final class StateController {
             @PathVariable String id, @RequestParam(name = "wait", required = false) @Nullable String wait,
             @RequestParam(name = "override", required = false) @Nullable String override,
             @RequestParam(name = "reason", required = false) @Nullable String reason) {
-        InstanceKey key = key(namespace, service, id);
+        InstanceKey key = InstanceKey.of(namespace, service, id);
         Duration patience = wait == null ? DEFAULT_WAIT : LongPoll.read(wait);
         boolean byOperator = isOverride(override);
         if (reason != null && !byOperator) {
@@ -121,10 +117,5 @@ final class StateController {
             case null -> false;
             default -> throw ProblemException.invalidArgument("override", override, "true or false");
         };
-    }
-
-    private static InstanceKey key(String namespace, String service, String id) {
-        return new InstanceKey(new ServiceKey(new NamespaceName(namespace), new ServiceName(service)),
-                new InstanceId(id));
     }
 }

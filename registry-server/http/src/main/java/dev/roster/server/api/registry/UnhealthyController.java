@@ -7,14 +7,10 @@ import dev.roster.api.registry.Instance;
 import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.api.registry.UnhealthyRequest;
 import dev.roster.server.api.wire.RegistryRecords;
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.FailingIndicator;
-import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
 import dev.roster.server.registry.UnhealthyInstances;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -47,7 +43,7 @@ final class UnhealthyController {
     @Audited("instance.unhealthy")
     ResponseEntity<Instance> report(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id, @RequestBody UnhealthyRequest request) {
-        InstanceKey key = key(namespace, service, id);
+        InstanceKey key = InstanceKey.of(namespace, service, id);
         InstanceRegistration registration = request.registration();
         if (registration == null) {
             throw ProblemException.invalidArgument("registration", null, "the registration of the instance");
@@ -63,7 +59,7 @@ final class UnhealthyController {
     @NotAudited(because = "instances do it all the time")
     ResponseEntity<Void> renew(Caller caller, @PathVariable String namespace, @PathVariable String service,
             @PathVariable String id) {
-        instances.renew(caller, key(namespace, service, id));
+        instances.renew(caller, InstanceKey.of(namespace, service, id));
         return ResponseEntity.noContent().build();
     }
 
@@ -84,10 +80,5 @@ final class UnhealthyController {
         }
         dev.roster.api.registry.FailingIndicator masked = sent.masked();
         return new FailingIndicator(masked.name(), Objects.requireNonNullElse(masked.message(), ""));
-    }
-
-    private static InstanceKey key(String namespace, String service, String id) {
-        return new InstanceKey(new ServiceKey(new NamespaceName(namespace), new ServiceName(service)),
-                new InstanceId(id));
     }
 }
