@@ -54,9 +54,10 @@ final class RosterResolver extends NameResolver {
         return service;
     }
 
+    /** TLS checks it as a host name, which cannot have an underscore. */
     @Override
     public String getServiceAuthority() {
-        return service;
+        return service.replace('_', '-');
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.spring.testing.FakeRoster;
+import dev.roster.spring.testing.SelfSigned;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -51,12 +52,8 @@ class ConnectionTest {
     private final List<FakeRoster> servers = new ArrayList<>();
 
     @BeforeAll
-    static void makeCertificate() throws IOException, InterruptedException {
-        Process keytool = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "keytool").toString(),
-                "-genkeypair", "-alias", "roster", "-keyalg", "EC", "-dname", "CN=roster", "-ext", "san=ip:127.0.0.1",
-                "-storetype", "PKCS12", "-keystore", keys.resolve("roster.p12").toString(), "-storepass", PASSWORD)
-                .redirectErrorStream(true).start();
-        assertThat(keytool.waitFor()).as("keytool").isZero();
+    static void makeCertificate() throws Exception {
+        SelfSigned.create(keys.resolve("roster.p12"), PASSWORD, "ip:127.0.0.1");
     }
 
     @AfterEach

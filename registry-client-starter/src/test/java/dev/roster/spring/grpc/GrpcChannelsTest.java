@@ -2,14 +2,19 @@ package dev.roster.spring.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.spring.lane.Lane;
 import dev.roster.spring.testing.Applications;
 import dev.roster.spring.testing.FakeRoster;
+import dev.roster.spring.testing.SelfSigned;
 import dev.roster.spring.testing.TextCalls;
+import io.grpc.CallOptions;
+import io.grpc.ChannelCredentials;
 import io.grpc.Grpc;
 import io.grpc.InsecureChannelCredentials;
+import io.grpc.InsecureServerCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.ManagedChannelBuilder;
 import io.grpc.Metadata;
@@ -17,13 +22,19 @@ import io.grpc.NameResolverRegistry;
 import io.grpc.Server;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
+import io.grpc.ServerCredentials;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import io.grpc.TlsChannelCredentials;
+import io.grpc.TlsServerCredentials;
 import io.grpc.netty.NettyServerBuilder;
+import io.grpc.stub.ClientCalls;
 import io.micrometer.context.ContextSnapshot;
 import io.micrometer.context.ContextSnapshotFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,11 +43,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManagerFactory;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -62,6 +76,8 @@ class GrpcChannelsTest {
     private final Map<String, Server> servers = new HashMap<>();
     private final List<ManagedChannel> channels = new ArrayList<>();
     private volatile String baggage;
+    private ServerCredentials serverCredentials = InsecureServerCredentials.create();
+    private ChannelCredentials channelCredentials = InsecureChannelCredentials.create();
     private ConfigurableApplicationContext application;
 
     @Configuration(proxyBeanMethods = false)
@@ -210,6 +226,28 @@ class GrpcChannelsTest {
     }
 
     @Test
+    void withTlsTheCertificateMustNameTheService(@TempDir Path directory) throws Exception {
+        KeyStore store = SelfSigned.create(directory.resolve("stock.p12"), "secret", "dns:stock,dns:old-stock");
+        KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+        keys.init(store, "secret".toCharArray());
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        trust.init(store);
+        serverCredentials = TlsServerCredentials.newBuilder().keyManager(keys.getKeyManagers()).build();
+        channelCredentials = TlsChannelCredentials.newBuilder().trustManager(trust.getTrustManagers()).build();
+        int port = serve("a", 0);
+        List.of("stock", "Old_Stock", "shelf").forEach(service -> roster.register(service, "a", "127.0.0.1", port));
+        String shelf = "roster:///shelf";
+
+        assertThat(count(channel(), 1, "")).containsOnlyKeys("a");
+        assertThat(count(open(shelf, shelf, builder -> builder.overrideAuthority("stock")), 1, ""))
+                .containsOnlyKeys("a");
+        assertThat(count(open("roster:///Old_Stock", "roster:///Old_Stock", builder -> {}), 1, ""))
+                .containsOnlyKeys("a");
+        assertThatThrownBy(() -> ClientCalls.blockingUnaryCall(open(shelf, shelf, builder -> {}), TextCalls.GET,
+                CallOptions.DEFAULT, "")).hasStackTraceContaining("No subject alternative DNS name matching shelf");
+    }
+
+    @Test
     void explainsWhatIsWrongWithAChannel() {
         ManagedChannel channel = channel("--roster.discovery.enabled=false");
 
@@ -235,7 +273,7 @@ class GrpcChannelsTest {
 
     /** Starts a server that returns its name, and fails a request such as "a INTERNAL" that has its name. */
     private int serve(String name, int port) throws IOException {
-        Server server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", port))
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", port), serverCredentials)
                 .addService(TextCalls.service(TextCalls.GET, request -> {
                     if (request.startsWith(name + " ")) {
                         throw Status.Code.valueOf(request.substring(name.length() + 1)).toStatus().asRuntimeException();
@@ -266,7 +304,7 @@ class GrpcChannelsTest {
 
     @SuppressWarnings("unchecked")
     private ManagedChannel open(String name, String target, Consumer<ManagedChannelBuilder<?>> settings) {
-        ManagedChannelBuilder<?> builder = Grpc.newChannelBuilder(target, InsecureChannelCredentials.create());
+        ManagedChannelBuilder<?> builder = Grpc.newChannelBuilder(target, channelCredentials);
         application.getBean(ChannelSetup.class).customize(name, builder);
         settings.accept(builder);
         ManagedChannel channel = builder.build();
