@@ -134,10 +134,8 @@ class DeadInstanceIT {
                 Instant ready = Instant.now();
                 String port = Integer.toString(victim.address().getPort());
                 poll(() -> firstServed.containsKey(port));
-                // After the TTL of the last victim, which counts towards the share that Roster may suspect, and at any
-                // point between two heartbeats, checks or fetches.
-                await().pollDelay(Duration.ofMillis(30_000 + random.nextInt(30_000))).atMost(PATIENCE)
-                        .until(() -> true);
+                // At any point between two heartbeats, checks or fetches.
+                await().pollDelay(Duration.ofMillis(random.nextInt(30_000))).atMost(PATIENCE).until(() -> true);
                 failed.set(0);
                 victim.close();
                 Instant killed = Instant.now();

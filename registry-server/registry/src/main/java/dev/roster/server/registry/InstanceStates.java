@@ -15,6 +15,7 @@ import java.time.InstantSource;
 public final class InstanceStates {
     private final Store store;
     private final InstanceUpdates updates;
+    private final SuspectedInstances suspected;
     private final InstantSource clock;
 
     /**
@@ -25,6 +26,7 @@ public final class InstanceStates {
     public InstanceStates(Store store, InstantSource clock) {
         this.store = store;
         this.updates = new InstanceUpdates(store);
+        this.suspected = new SuspectedInstances(store, clock);
         this.clock = clock;
     }
 
@@ -37,6 +39,7 @@ public final class InstanceStates {
      */
     public RegisteredInstance say(Caller caller, InstanceKey instance, InstanceStatus status) {
         caller.require(Role.APPLICATION, instance.service().place());
+        suspected.restore(instance);
         Instant now = clock.instant();
         FlapRules rules = new RegistryView(store.view()).flapRules(instance.service());
         return updates.update(instance, present -> present.saying(status, now, rules)).after();

@@ -258,7 +258,7 @@ public final class ServiceCatalog {
      */
     public void renew(Caller caller, InstanceKey instance) {
         caller.require(Role.APPLICATION, instance.service().place());
-        if (!heartbeats.renew(instance) && !(suspected.restore(instance) && heartbeats.renew(instance))) {
+        if (!heartbeats.renew(instance) && !renewSuspected(instance)) {
             throw new InstanceNotFoundException(instance);
         }
     }
@@ -276,7 +276,11 @@ public final class ServiceCatalog {
             throw new InvalidArgumentException("instances", instances.size() + " entries",
                     "at most " + MAX_RENEWED_TOGETHER + " entries");
         }
-        return heartbeats.renew(instances);
+        return heartbeats.renew(instances).stream().filter(missing -> !renewSuspected(missing)).toList();
+    }
+
+    private boolean renewSuspected(InstanceKey instance) {
+        return suspected.isBack(instance) && heartbeats.renew(instance);
     }
 
     /**

@@ -11,12 +11,15 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Takes instances that seem to have crashed out of lookups, and brings them back. Thread-safe; writes block on the store.
@@ -31,7 +34,7 @@ public final class SuspectedInstances {
     static final FailingIndicator CONNECTION = new FailingIndicator("roster-connection",
             "Its connection to Roster closed and it has not reconnected, so it has probably crashed");
 
-    /** At most one in this many of a service's instances is suspected, rounded up. */
+    /** Suspicions shrink a service by at most one in this many of its instances, rounded up. */
     private static final int ONE_IN = 3;
 
     private final Store store;
@@ -56,20 +59,22 @@ public final class SuspectedInstances {
      * Stops offering an instance, unless that would take too much of its service out.
      *
      * @param seenAt the revision at which it was last known to run; a later change of it is a sign of life
-     * @return the revision of the change, empty if there was none
+     * @param ago how long ago that was
+     * @return whether it did
      */
-    public OptionalLong suspect(InstanceKey instance, long seenAt) {
-        return OptimisticChange.<OptionalLong>byThePresent(store, view -> {
-            Optional<Txn> change = suspicion(view, instance, seenAt);
+    public boolean suspect(InstanceKey instance, long seenAt, Duration ago) {
+        Instant since = clock.instant().minus(ago);
+        return OptimisticChange.<Boolean>byThePresent(store, view -> {
+            Optional<Txn> change = suspicion(view, instance, seenAt, since);
             if (change.isEmpty()) {
-                return Optional.of(OptionalLong.empty());
+                return Optional.of(false);
             }
             var result = Outcome.await(store.commit(change.get()));
-            return result.succeeded() ? Optional.of(OptionalLong.of(result.revision().value())) : Optional.empty();
-        }).orElse(OptionalLong.empty());
+            return result.succeeded() ? Optional.of(true) : Optional.empty();
+        }).orElse(false);
     }
 
-    private Optional<Txn> suspicion(ReadView view, InstanceKey key, long seenAt) {
+    private Optional<Txn> suspicion(ReadView view, InstanceKey key, long seenAt, Instant since) {
         KeyValue stored = view.find(RegistryKeys.of(key)).orElse(null);
         if (stored == null || stored.modified().value() > seenAt || stored.lease().isNone()
                 || SharedLease.isShared(view, stored.lease())) {
@@ -80,18 +85,53 @@ public final class SuspectedInstances {
             return Optional.empty();
         }
         List<RegisteredInstance> all = RegistryView.withUnhealthy(view).service(key.service()).instances();
-        List<RegisteredInstance> others = all.stream().filter(one -> !one.key().equals(key) && one.status().isHealthy()
-                && one.weight() > 0 && !FailoverInstances.isStandIn(one)).toList();
-        long suspected = all.stream().filter(RegisteredInstance::isSuspected).count() + 1;
-        if (others.isEmpty() || suspected > Math.ceilDiv(others.size() + suspected, ONE_IN)) {
+        if (!canSpareOne(all)) {
             return Optional.empty();
         }
         // Both bounds hold against other members: one instance must stay, and no other may have been suspected since.
-        Key stays = RegistryKeys.of(others.getFirst().key());
+        Key stays = RegistryKeys.of(
+                all.stream().filter(one -> serves(one) && !one.key().equals(key)).findFirst().orElseThrow().key());
         List<Compare> bounds = List.of(GuardedWrite.unchanged(stays, view.find(stays).orElseThrow()),
                 new Compare(RegistryKeys.unhealthy(key.service()), Compare.Field.MODIFIED, Compare.Relation.LESS,
                         view.revision().value() + 1, null));
-        return Optional.of(move(stored, with(instance, InstanceStatus.DOWN, List.of(CONNECTION)), bounds));
+        return Optional.of(move(stored, with(instance, InstanceStatus.DOWN, List.of(CONNECTION), since), bounds));
+    }
+
+    /** Returns whether the bounds allow another suspicion, going by the local replica. */
+    public boolean canSpareOne(ServiceKey service) {
+        return canSpareOne(RegistryView.withUnhealthy(store.view()).service(service).instances());
+    }
+
+    private static boolean canSpareOne(List<RegisteredInstance> all) {
+        long staying = all.stream().filter(SuspectedInstances::serves).count() - 1;
+        int size = mostAtOnce(all);
+        return staying > 0 && staying >= size - Math.ceilDiv(size, ONE_IN);
+    }
+
+    /** The size of a service. An instance and its successors count once, or a crash loop would use up the share. */
+    private static int mostAtOnce(List<RegisteredInstance> all) {
+        SortedMap<Instant, Integer> changes = new TreeMap<>();
+        for (RegisteredInstance one : all) {
+            if (serves(one) || one.isSuspected()) {
+                changes.merge(one.healthySince(), 1, Integer::sum);
+            }
+            if (one.isSuspected()) {
+                // The two times may be from the clocks of two members.
+                Instant last = Collections.max(List.of(one.healthySince(), one.statusSince()));
+                changes.merge(last.plusNanos(1), -1, Integer::sum);
+            }
+        }
+        int running = 0;
+        int most = 0;
+        for (int change : changes.values()) {
+            running += change;
+            most = Math.max(most, running);
+        }
+        return most;
+    }
+
+    private static boolean serves(RegisteredInstance instance) {
+        return instance.status().isHealthy() && instance.weight() > 0 && !FailoverInstances.isStandIn(instance);
     }
 
     /** Offers an instance again if the local replica has it as suspected, and returns whether it did. */
@@ -102,7 +142,7 @@ public final class SuspectedInstances {
             if (stored == null || view.find(live).isPresent()) {
                 return Optional.of(false);
             }
-            Txn txn = move(stored, with(InstanceRecord.read(stored), InstanceStatus.UP, List.of()),
+            Txn txn = move(stored, with(InstanceRecord.read(stored), InstanceStatus.UP, List.of(), clock.instant()),
                     List.of(Compare.absent(live)));
             return Outcome.await(AuditContext.outside(() -> store.commit(txn))).succeeded()
                     ? Optional.of(true)
@@ -110,16 +150,20 @@ public final class SuspectedInstances {
         }).orElse(false);
     }
 
+    /** Restores an instance that a request did not find, and returns whether it is there now, by any member's doing. */
+    boolean isBack(InstanceKey instance) {
+        return restore(instance) || store.view().find(RegistryKeys.of(instance)).isPresent();
+    }
+
     private static Optional<KeyValue> findSuspected(ReadView view, InstanceKey instance) {
         return view.find(RegistryKeys.unhealthy(instance)).filter(stored -> InstanceRecord.read(stored).isSuspected());
     }
 
     /** A false suspicion neither counts as flapping nor starts a slow start again. */
-    private RegisteredInstance with(RegisteredInstance instance, InstanceStatus status,
-            List<FailingIndicator> failing) {
-        Instant now = clock.instant();
+    private static RegisteredInstance with(RegisteredInstance instance, InstanceStatus status,
+            List<FailingIndicator> failing, Instant since) {
         return new RegisteredInstance(instance.key(), instance.registration().withStatus(status), instance.checks(),
-                instance.interventions(), instance.registeredAt(), now, instance.healthySince(), instance.stability(),
+                instance.interventions(), instance.registeredAt(), since, instance.healthySince(), instance.stability(),
                 0, failing);
     }
 

@@ -1,14 +1,11 @@
 package dev.roster.server.subscriber;
 
-import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.ClusterView.ClusterMember;
 import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
 import dev.roster.server.registry.SuspectedInstances;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -25,9 +22,9 @@ import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -49,6 +46,8 @@ import org.slf4j.LoggerFactory;
  * After the write all members are asked again, once they have applied it. So a stream that opens meanwhile is either
  * seen by that second request, or finds its instance suspected and restores it.
  *
+ * <p>While a service cannot spare an instance, the verdict waits, because a successor may register.
+ *
  * <p>Thread-safe. Only {@link #tick} blocks, and its calls must not overlap.
  */
 public final class CrashDetector {
@@ -60,7 +59,7 @@ public final class CrashDetector {
     static final int GRACE_TICKS = 10;
 
     /** A connection without a verdict by then is left to the TTL. */
-    private static final Duration GIVE_UP = Duration.ofSeconds(12);
+    static final Duration GIVE_UP = Duration.ofSeconds(30);
 
     /** Keeps a request to a few kilobytes. */
     private static final int ASKED_TOGETHER = 32;
@@ -79,6 +78,9 @@ public final class CrashDetector {
     private final Counter suspected;
     private final Map<InstanceKey, Closed> closed = new ConcurrentHashMap<>();
     private final Set<InstanceKey> returned = ConcurrentHashMap.newKeySet();
+
+    /** Those that may have been suspected, until the members have been asked again. */
+    private final Set<Closed> unconfirmed = ConcurrentHashMap.newKeySet();
     private volatile long ticks;
 
     /**
@@ -87,7 +89,11 @@ public final class CrashDetector {
      * @param address empty if an agent has reported it
      * @param revision of this member when it closed
      */
-    private record Closed(InstanceKey instance, String address, long at, long revision, long dueTick) {}
+    private record Closed(InstanceKey instance, String address, long at, long revision, long dueTick) {
+        Closed dueAt(long tick) {
+            return new Closed(instance, address, at, revision, tick);
+        }
+    }
 
     /** The stream of an instance. Only the first call counts. */
     public interface Connection {
@@ -172,7 +178,7 @@ public final class CrashDetector {
 
     /** Returns whether {@link #tick} has anything to do. */
     public boolean hasWork() {
-        return !closed.isEmpty() || !returned.isEmpty() || connections.remembersAny();
+        return !closed.isEmpty() || !returned.isEmpty() || !unconfirmed.isEmpty() || connections.remembersAny();
     }
 
     /** Restores the instances that have come back, and judges the connections whose time is up. */
@@ -182,41 +188,64 @@ public final class CrashDetector {
         connections.forgetOld();
         closed.values().removeIf(one -> age(one).compareTo(GIVE_UP) > 0
                 || connections.evidence(one.instance, one.address, age(one)).alive());
+        unconfirmed.removeIf(one -> age(one).compareTo(GIVE_UP.plusSeconds(10)) > 0);
         try {
             for (InstanceKey instance : List.copyOf(returned)) {
                 // If the write fails, its next heartbeat restores it.
                 returned.remove(instance);
                 restore(instance);
             }
-            closed.values().stream().filter(one -> one.dueTick <= tick).toList().stream()
-                    .gather(Gatherers.windowFixed(ASKED_TOGETHER)).forEach(this::judge);
+            confirm();
+            due(tick).stream().gather(Gatherers.windowFixed(ASKED_TOGETHER)).forEach(this::judge);
         } catch (StoreException | CorruptStateException e) {
             log.debug("Closed connections are judged again at the next tick", e);
         }
     }
 
+    /** Postpones those whose service can spare none, all to the same tick, so that it is read once a second. */
+    private List<Closed> due(long tick) {
+        Map<ServiceKey, Boolean> canSpare = new HashMap<>();
+        List<Closed> due = new ArrayList<>();
+        for (Closed one : closed.values().stream().filter(one -> one.dueTick <= tick).toList()) {
+            if (canSpare.computeIfAbsent(one.instance.service(), instances::canSpareOne)) {
+                due.add(one);
+            } else {
+                closed.replace(one.instance, one, one.dueAt(tick + GRACE_TICKS - tick % GRACE_TICKS));
+            }
+        }
+        return due;
+    }
+
     private void judge(List<Closed> due) {
         List<Evidence> evidence = ask(due, 0);
-        List<Closed> taken = new ArrayList<>();
-        long revision = 0;
         for (int i = 0; i < due.size(); i++) {
             Closed one = due.get(i);
             if (evidence.get(i).showsCrash() && age(one).compareTo(GIVE_UP) <= 0) {
-                OptionalLong written = instances.suspect(one.instance, one.revision);
-                if (written.isPresent()) {
+                if (!instances.canSpareOne(one.instance.service())) {
+                    continue;
+                }
+                // Before the write, whose outcome may be unknown.
+                unconfirmed.add(one);
+                if (instances.suspect(one.instance, one.revision, age(one))) {
                     suspected.increment();
                     log.info("Instance {} is no longer offered: its connection has closed", one.instance);
-                    taken.add(one);
-                    revision = written.getAsLong();
+                } else if (!instances.canSpareOne(one.instance.service())) {
+                    continue;
                 }
             }
             closed.remove(one.instance, one);
         }
-        if (!taken.isEmpty()) {
-            List<Evidence> since = ask(taken, revision);
-            IntStream.range(0, taken.size()).filter(i -> since.get(i).alive())
-                    .forEach(i -> restore(taken.get(i).instance));
+        confirm();
+    }
+
+    private void confirm() {
+        if (unconfirmed.isEmpty()) {
+            return;
         }
+        List<Closed> taken = List.copyOf(unconfirmed);
+        List<Evidence> since = ask(taken, Outcome.await(store.linearizableView()).revision().value());
+        IntStream.range(0, taken.size()).filter(i -> since.get(i).alive()).forEach(i -> restore(taken.get(i).instance));
+        unconfirmed.clear();
     }
 
     private void restore(InstanceKey instance) {
@@ -263,8 +292,7 @@ public final class CrashDetector {
         ReadView _ = Outcome.await(store.viewNotBefore(new Revision(reader.number("revision"))));
         ValueWriter response = new ValueWriter(VERSION);
         for (int left = reader.count("connections"); left > 0; left--) {
-            InstanceKey instance = new InstanceKey(new ServiceKey(new NamespaceName(reader.text("namespace")),
-                    new ServiceName(reader.text("service"))), new InstanceId(reader.text("id")));
+            InstanceKey instance = InstanceKey.of(reader.text("namespace"), reader.text("service"), reader.text("id"));
             Evidence known = connections.evidence(instance, reader.text("address"),
                     Duration.ofNanos(reader.number("age") + nanoTime.getAsLong() - received));
             response.flag(known.alive()).flag(known.othersClosed()).flag(known.othersSurvived());

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class InstanceConnections {
 
     /** Longer than a closed connection waits for its verdict. */
-    private static final Duration MEMORY = Duration.ofSeconds(15);
+    private static final Duration MEMORY = CrashDetector.GIVE_UP.plusSeconds(15);
 
     /** Two members, or a member and an agent, see one event up to this far apart. */
     private static final Duration SAME_TIME = Duration.ofSeconds(1);

@@ -24,6 +24,7 @@ import dev.roster.server.registry.SuspectedInstances;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.ValueWriter;
 import dev.roster.server.subscriber.CrashDetector.Connection;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -82,6 +84,7 @@ class CrashDetectorTest {
         register(2);
         RegisteredInstance before = listed().getFirst();
         List<Runnable> signs = List.of(() -> catalog.renew(APPLICATION, key(0)),
+                () -> assertThat(catalog.renew(APPLICATION, List.of(key(0), key(7)))).containsExactly(key(7)),
                 () -> two.reportAlive(APPLICATION, key(0)), () -> connect(two, 0));
         for (Runnable sign : signs) {
             pass(GRACE.multipliedBy(2));
@@ -158,6 +161,83 @@ class CrashDetectorTest {
         pass(GRACE);
 
         assertThat(offered()).hasSize(4);
+    }
+
+    @Test
+    void aCrashLoopWithNewIdsIsSuspectedEveryTime() {
+        register(1);
+        for (int id = 1; id < 6; id++) {
+            crashAtOnce(id);
+            assertThat(offered()).containsExactly("0");
+        }
+    }
+
+    @Test
+    void aCrashLoopCountsAsOneInstanceTowardsTheThird() {
+        register(8);
+        IntStream.range(8, 16).forEach(this::crashAtOnce);
+        assertThat(offered()).hasSize(8);
+        IntStream.range(0, 8).forEach(id -> connect(id % 2 == 0 ? one : two, id).ended(true));
+
+        pass(GRACE.multipliedBy(10));
+
+        assertThat(offered()).hasSize(6);
+    }
+
+    @Test
+    void aSparedInstanceIsSuspectedOnceItHasASuccessor() {
+        crashAtOnce(0);
+        pass(Duration.ofSeconds(15));
+        register(key(1));
+
+        pass(GRACE);
+
+        assertThat(offered()).containsExactly("1");
+    }
+
+    @Test
+    void aSparedInstanceThatHasComeBackStays() {
+        crashAtOnce(0);
+        two.reportAlive(APPLICATION, key(0));
+        pass(Duration.ofSeconds(25));
+        register(key(1));
+
+        pass(GRACE);
+
+        assertThat(offered()).containsExactly("0", "1");
+    }
+
+    @Test
+    void aStreamThatOpensDuringTheVerdictIsFoundAlthoughTheSecondRequestFails() {
+        register(2);
+        // The last member to be asked, which knows nothing itself.
+        AtomicBoolean first = new AtomicBoolean(true);
+        peers.join("m3").answer("instance-connections", _ -> {
+            if (first.getAndSet(false)) {
+                connect(two, 0);
+                peers.silent.add("m2");
+            }
+            return new ValueWriter(1).flag(false).flag(false).flag(false).toBytes();
+        });
+        connect(one, 0).ended(true);
+        pass(GRACE);
+        assertThat(offered()).containsExactly("1");
+
+        peers.silent.clear();
+        pass(CrashDetector.INTERVAL);
+
+        assertThat(offered()).containsExactly("0", "1");
+    }
+
+    @Test
+    void aSuspectedInstanceCanDrain() {
+        register(1);
+        crashAtOnce(1);
+
+        new InstanceStates(local.store, local.clock).say(APPLICATION, key(1), InstanceStatus.DRAINING);
+        catalog.renew(APPLICATION, key(1));
+
+        assertThat(listed().getLast().status()).isEqualTo(InstanceStatus.DRAINING);
     }
 
     @Test
@@ -248,6 +328,12 @@ class CrashDetectorTest {
             local.pass(CrashDetector.INTERVAL);
             Stream.of(one, two).filter(CrashDetector::hasWork).forEach(CrashDetector::tick);
         }
+    }
+
+    private void crashAtOnce(int id) {
+        register(key(id));
+        connect(one, id).ended(true);
+        pass(GRACE);
     }
 
     private void register(int count) {
