@@ -22,6 +22,7 @@ final class AnnouncedInstance {
 
     private final ScheduledExecutorService scheduler;
     private final AtomicBoolean streaming = new AtomicBoolean();
+    private final AtomicBoolean reporting = new AtomicBoolean();
     private volatile @Nullable InstanceKeeper keeper;
 
     /** What the current stream has announced, or the one that is being opened. */
@@ -67,22 +68,36 @@ final class AnnouncedInstance {
 
     void closed() {
         if (streaming.getAndSet(false)) {
-            try {
-                Future<?> unused = scheduler.schedule(this::reportUnlessOpen, REPORT_AFTER.toMillis(),
-                        TimeUnit.MILLISECONDS);
-            } catch (RejectedExecutionException e) {
-                LOG.debug("The client is closed", e);
-            }
+            reportSoon();
+        }
+    }
+
+    /** A slow member or agent may still open the stream, and then finds it closed. */
+    void abandoned() {
+        if (announced != null) {
+            reportSoon();
+        }
+    }
+
+    private void reportSoon() {
+        try {
+            Future<?> unused = scheduler.schedule(this::reportUnlessOpen, REPORT_AFTER.toMillis(),
+                    TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("The client is closed", e);
         }
     }
 
     private void reportUnlessOpen() {
         InstanceKeeper current = kept();
-        if (current != null && !streaming.get()) {
+        // One at a time: against a member that hangs, reports must not take the thread of the heartbeats.
+        if (current != null && !streaming.get() && reporting.compareAndSet(false, true)) {
             try {
                 current.reportAlive();
             } catch (RosterException e) {
                 LOG.debug("{} could not report that it is reconnecting", current, e);
+            } finally {
+                reporting.set(false);
             }
         }
     }

@@ -104,8 +104,11 @@ final class Transport {
     }
 
     static Attempt.Failed failure(URI address, IOException e) {
-        boolean connected = !(e instanceof ConnectException || e instanceof HttpConnectTimeoutException);
-        return new Attempt.Failed(Diagnosis.of(address, e), connected, true, false, null, e);
+        return new Attempt.Failed(Diagnosis.of(address, e), hadConnected(e), true, false, null, e);
+    }
+
+    static boolean hadConnected(IOException e) {
+        return !(e instanceof ConnectException || e instanceof HttpConnectTimeoutException);
     }
 
     /** Sends a call and returns the response without interpreting it. */

@@ -269,6 +269,9 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
         } else if (attempt instanceof Attempt.Refused refused) {
             refused(address, refused.exception());
         } else if (attempt instanceof Attempt.Failed failed) {
+            if (failed.cause() instanceof IOException e && Transport.hadConnected(e)) {
+                instance.abandoned();
+            }
             if (failed.problem() == null && !addresses.hasFresh(Set.of(address)) && request.configs() != null
                     && !request.configs().isEmpty()) {
                 // No member answers. They may return with a backup, whose revisions soon pass the one to resume from.

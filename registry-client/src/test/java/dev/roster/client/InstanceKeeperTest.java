@@ -68,6 +68,16 @@ class InstanceKeeperTest {
     }
 
     @Test
+    void reportsThatItRunsAfterAStreamGotNoResponse() {
+        server.watchAnswer(Answer.broken());
+        keep().enableCrashDetection();
+
+        client.watch().service("stock");
+
+        await().atMost(SOON).until(() -> lines().contains("PUT " + PATH + "/connection/heartbeat"));
+    }
+
+    @Test
     void registersAndSendsHeartbeats() {
         InstanceKeeper keeper = keep();
 
