@@ -16,9 +16,9 @@ final class RosterResolverProvider extends NameResolverProvider {
             return null;
         }
         String path = target.getPath();
-        if (target.getAuthority() != null || target.getQuery() != null || path == null || !path.matches("/[^/]+")) {
-            throw new IllegalArgumentException("gRPC target: expected roster:///SERVICE with three slashes, such as"
-                    + " roster:///orders, got '" + target + "'");
+        if (target.getAuthority() != null || target.getQuery() != null || path == null || !path.matches("/[\\w.-]+")) {
+            throw new IllegalArgumentException("gRPC target: expected roster:///SERVICE with three slashes and no"
+                    + " port, such as roster:///orders, got '" + target + "'");
         }
         String service = path.substring(1);
         ChannelSources sources = args.getArg(ChannelSources.KEY);

@@ -255,6 +255,8 @@ class GrpcChannelsTest {
                 .contains("roster.discovery.enabled");
         assertThatIllegalArgumentException().isThrownBy(() -> open("stock", "roster://stock", builder -> {}))
                 .withMessageContaining("expected roster:///SERVICE");
+        assertThatIllegalArgumentException().isThrownBy(() -> open("stock", TARGET + ":9090", builder -> {}))
+                .withMessageContaining("no port");
         assertThat(NameResolverRegistry.getDefaultRegistry().getDefaultScheme()).isEqualTo("dns");
     }
 
