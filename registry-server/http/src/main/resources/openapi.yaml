@@ -1200,12 +1200,13 @@ paths:
       tags: [registry]
       summary: Report that an instance runs while it has no stream
       description: |
-        For a client that has closed a stream with `Roster-Instance`, and needs longer than a moment for the next. It does not renew the TTL.
+        For a client that has closed a stream with `Roster-Instance`, and needs longer than a moment for the next. Only `hold` renews the TTL.
         Does nothing if the instance is not registered. Role application.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/service'
         - $ref: '#/components/parameters/id'
+        - {name: hold, in: query, description: 'With `true`, the member renews the instance for the next 30 seconds, unless it shares its lease. An agent sends it when it stops.', schema: {type: boolean, default: false}}
       responses:
         '204':
           description: Noted

@@ -39,6 +39,9 @@ public final class InstanceKeeper implements AutoCloseable {
     /** For so long another member is asked when one does not answer to an instance that leaves. */
     private static final Duration LEAVE_FOR = Duration.ofSeconds(1);
 
+    /** Longer than the server holds an announced instance whose agent restarts. */
+    private static final Duration HELD_FOR = Duration.ofSeconds(45);
+
     private final Session session;
     private final String service;
     private final String id;
@@ -60,6 +63,7 @@ public final class InstanceKeeper implements AutoCloseable {
     private boolean registerNext = true;
     private Instant lastSuccess = Instant.MIN;
     private volatile @Nullable Future<?> task;
+    private volatile boolean announced;
     private volatile boolean leaving;
     private volatile boolean closed;
     private volatile State state = State.STARTING;
@@ -145,6 +149,7 @@ public final class InstanceKeeper implements AutoCloseable {
      * which it is called, and not to one that shares its lease.
      */
     public void enableCrashDetection() {
+        announced = true;
         announce.accept(this);
     }
 
@@ -187,7 +192,8 @@ public final class InstanceKeeper implements AutoCloseable {
 
     private Duration attempt() {
         Duration heartbeat = ttl.dividedBy(HEARTBEATS_PER_TTL);
-        if (Duration.between(lastSuccess, clock.instant()).compareTo(ttl) > 0) {
+        // To register an instance that the server still has would begin its slow start again.
+        if (Duration.between(lastSuccess, clock.instant()).compareTo(announced ? ttl.plus(HELD_FOR) : ttl) > 0) {
             registerNext = true;
         }
         if (!leaving && updated.getAndSet(false)) {

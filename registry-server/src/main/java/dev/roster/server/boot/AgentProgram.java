@@ -168,6 +168,7 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         Relay relay = relay(host, cache);
         int port = listen("roster.agent.port", properties.port(),
                 address -> new Listener(address, relay, this::troubles, meters::scrape, executor));
+        started.push(relay::beforeStop);
         if (properties.etcd().enabled()) {
             serveEtcd(host, relay);
         }

@@ -10,6 +10,7 @@ import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.EmptyServices;
 import dev.roster.server.registry.ExpiredCheckReports;
 import dev.roster.server.registry.HealthSurvey;
+import dev.roster.server.registry.HeldInstances;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.InstanceHistory;
@@ -112,6 +113,17 @@ class RegistryConfiguration {
             InstantSource clock, MeterRegistry meters) {
         return new CrashDetector(properties.registry().crashDetection(), new SuspectedInstances(store, clock), peers,
                 cluster, store, System::nanoTime, meters);
+    }
+
+    @Bean
+    HeldInstances heldInstances(Store store) {
+        return new HeldInstances(store, System::nanoTime);
+    }
+
+    @Bean
+    Job heldInstancesJob(HeldInstances held) {
+        return Job.every("held-instances", HeldInstances.INTERVAL, held::renew).onlyIf(held::holdsAny)
+                .shutdown(Job.Shutdown.INTERRUPT);
     }
 
     @Bean

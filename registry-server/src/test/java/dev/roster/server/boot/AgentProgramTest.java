@@ -14,10 +14,12 @@ import dev.roster.api.security.Role;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.api.watch.ConfigState;
 import dev.roster.client.Credentials;
+import dev.roster.client.InstanceKeeper;
 import dev.roster.client.RosterClient;
 import dev.roster.client.Watched;
 import dev.roster.server.ServerTest;
 import dev.roster.server.protocol.Protocol;
+import dev.roster.server.registry.HeldInstances;
 import dev.roster.server.settings.AgentProperties;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -41,6 +43,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.DefaultApplicationArguments;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.MapPropertySource;
@@ -139,6 +142,23 @@ class AgentProgramTest extends ServerTest {
 
     private static String content(Watched<ConfigState> item) {
         return item.current().map(ConfigState::item).map(known -> known.content()).orElse("");
+    }
+
+    @Test
+    void hasTheServersHoldItsApplicationsWhenItStops(@Autowired HeldInstances held) {
+        startAgent();
+        try (RosterClient application = application(token(false).secret(), "a")) {
+            InstanceKeeper keeper = application.keep(name, "a",
+                    new InstanceRegistration("127.0.0.1", 9, null, Duration.ofMinutes(5), null, null));
+            keeper.enableCrashDetection();
+            Watched<ServiceInstances> service = application.watch().service(name);
+            soon(() -> assertThat(hosts(service)).hasSize(1));
+
+            stopAgent();
+
+            assertThat(held.holdsAny()).isTrue();
+        }
+        admin.registry().deregister(name, "a");
     }
 
     @Test

@@ -10,6 +10,7 @@ import dev.roster.api.security.TokenRequest;
 import dev.roster.system.JavaProcess;
 import dev.roster.system.Tools;
 import dev.roster.system.console.Nginx;
+import dev.roster.system.registry.Absences.Cause;
 import dev.roster.system.walkthrough.SampleProcess;
 import dev.roster.test.FreePorts;
 import dev.roster.test.RosterCluster;
@@ -24,12 +25,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -129,43 +127,55 @@ class CrashDetectionIT {
         }
         Map<String, Instant> registered = registrationTimes(sizes.keySet());
         assertThat(registered).hasSize(200);
-        Queue<String> empty = new ConcurrentLinkedQueue<>();
-        Queue<String> suspected = new ConcurrentLinkedQueue<>();
-        Map<String, Set<String>> seen = new ConcurrentHashMap<>();
-        sizes.keySet().forEach(service -> cluster.client().watch().service(service, state -> {
-            Set<String> now = offered(state);
-            seen.getOrDefault(service, now).stream().filter(id -> !now.contains(id))
-                    .forEach(id -> suspected.add(service + "/" + id));
-            seen.put(service, now);
-            if (now.isEmpty()) {
-                empty.add(service);
-            }
-        }));
+        Absences absences = observe(sizes.keySet(), 200);
 
         Map<Fault, Integer> caused = new TreeMap<>();
-        Map<Fault, Integer> suspicions = new TreeMap<>();
         for (Instant end = Instant.now().plus(SOAK); Instant.now().isBefore(end);) {
             List<Fault> round = new ArrayList<>(List.of(Fault.values()));
             Collections.shuffle(round, random);
             for (Fault fault : round) {
-                int before = suspected.size();
                 Instant began = Instant.now();
                 cause(fault, random);
-                // An agent that takes 20 s to return lets TTLs end.
-                System.out.printf("%s took %d ms%n", fault, Duration.between(began, Instant.now()).toMillis());
+                absences.fault(fault, began);
                 waitFor(Duration.ofMillis(2000 + random.nextInt(10_000)));
                 caused.merge(fault, 1, Integer::sum);
-                suspicions.merge(fault, suspected.size() - before, Integer::sum);
             }
         }
 
-        await().atMost(PATIENCE).untilAsserted(
-                () -> sizes.forEach((service, size) -> assertThat(seen.get(service)).as(service).hasSize(size)));
-        System.out.printf("%d s, faults %s; %d times a live instance was not offered, after %s%n", SOAK.toSeconds(),
-                caused,
-                suspected.size(), suspicions);
-        assertThat(empty).as("services left empty").isEmpty();
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(absences.offered()).isEqualTo(200));
+        absences.of(Cause.values()).forEach(System.out::println);
+        System.out.printf("%d s, faults %s; live instances were suspected %d times and expired %d times%n",
+                SOAK.toSeconds(), caused, absences.of(Cause.SUSPECTED).size(), absences.of(Cause.EXPIRED).size());
+        assertThat(absences.of(Cause.EXPIRED, Cause.EMPTY)).isEmpty();
         assertThat(registrationTimes(sizes.keySet())).as("none had to register again").isEqualTo(registered);
+    }
+
+    @Test
+    void liveInstancesOutlastAnAgentRestartThatTakesLongerThanTheirTtl() throws Exception {
+        startClients(Route.AGENT, "a", List.of("single", "pair"));
+        startClients(Route.DIRECT, "b", List.of("pair"));
+        Absences absences = observe(Set.of("single", "pair"), 3);
+        Map<String, Instant> registered = registrationTimes(Set.of("single", "pair"));
+
+        Instant began = Instant.now();
+        agent.process().destroy();
+        agent.awaitExit();
+        System.out.printf("The agent stopped in %d ms%n", Duration.between(began, Instant.now()).toMillis());
+        waitFor(Duration.ofSeconds(28));
+        startAgent();
+        absences.fault(Fault.AGENT_RESTART, began);
+        // Until only heartbeats can have kept them.
+        waitFor(Duration.ofSeconds(35));
+
+        assertThat(absences.of(Cause.values())).isEmpty();
+        assertThat(registrationTimes(Set.of("single", "pair"))).isEqualTo(registered);
+    }
+
+    private Absences observe(Set<String> services, int instances) {
+        Absences absences = new Absences();
+        services.forEach(service -> cluster.client().watch().service(service, state -> absences.see(service, state)));
+        await().atMost(PATIENCE).until(() -> absences.offered() == instances);
+        return absences;
     }
 
     private void cause(Fault fault, Random random) throws Exception {

@@ -10,6 +10,7 @@ import dev.roster.server.cluster.FakePeers;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.registry.HeldInstances;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.InstanceStates;
@@ -51,6 +52,7 @@ class CrashDetectorTest {
 
     private final LocalStore local = new LocalStore();
     private final ServiceCatalog catalog = new ServiceCatalog(local.store, local.clock, new Random(1));
+    private final HeldInstances held = new HeldInstances(local.store, this::nanoTime);
     private final FakePeers peers = new FakePeers();
     private final Set<String> unreachable = new HashSet<>();
     private final CrashDetector one = member(peers.join("m1"));
@@ -278,6 +280,23 @@ class CrashDetectorTest {
     }
 
     @Test
+    void aHoldAddsThirtySecondsToTheTtlUnlessTheInstanceCrashes() {
+        register(3);
+        assertThatThrownBy(() -> held.hold(Callers.of(Role.READER), key(2))).isInstanceOf(AccessException.class);
+        held.hold(APPLICATION, key(7));
+        assertThat(held.holdsAny()).isFalse();
+        held.hold(APPLICATION, key(0));
+        held.hold(APPLICATION, key(1));
+        one.reportClosed(APPLICATION, key(1));
+
+        pass(TTL.plusSeconds(29));
+        assertThat(listed()).extracting(RegisteredInstance::key).containsExactly(key(0));
+        pass(Duration.ofSeconds(3));
+        assertThat(listed()).isEmpty();
+        assertThat(held.holdsAny()).isFalse();
+    }
+
+    @Test
     void streamsOfUnknownInstancesLeaveNothingBehind() {
         connect(one, 0).ended(true);
         one.reportAlive(APPLICATION, key(1));
@@ -320,13 +339,18 @@ class CrashDetectorTest {
                         .map(id -> new ClusterMember(id, null, true, !unreachable.contains(id), null, null, false,
                                 false))
                         .toList(), 1, true),
-                local.store, () -> Duration.ofMillis(local.clock.millis()).toNanos(), new SimpleMeterRegistry());
+                local.store, this::nanoTime, new SimpleMeterRegistry());
+    }
+
+    private long nanoTime() {
+        return Duration.ofMillis(local.clock.millis()).toNanos();
     }
 
     private void pass(Duration time) {
         for (long left = time.dividedBy(CrashDetector.INTERVAL); left > 0; left--) {
             local.pass(CrashDetector.INTERVAL);
             Stream.of(one, two).filter(CrashDetector::hasWork).forEach(CrashDetector::tick);
+            held.renew();
         }
     }
 

@@ -73,6 +73,11 @@ public final class Relay {
         }
     }
 
+    /** Keeps the connected instances registered through a restart. Call it before the port closes; waits for the servers. */
+    public void beforeStop() throws InterruptedException {
+        crashes.holdAll();
+    }
+
     void serve(Exchange exchange) throws IOException, InterruptedException {
         try (Buffer buffer = new Buffer(room, MAX_BODY_BYTES)) {
             if (!API.matcher(exchange.path()).matches()) {

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
@@ -50,6 +51,7 @@ class RelayTest {
     private volatile String lent = "";
     private volatile Instant now = Instant.parse("2026-01-01T00:00:00Z");
     private Servers servers;
+    private Relay relay;
     private Callers callers;
     private Listener listener;
 
@@ -76,10 +78,8 @@ class RelayTest {
                 HTTP,
                 () -> now, new Random(1), Thread.ofVirtual().factory(), meters);
         callers = new Callers(servers, cache, () -> now);
-        listener = new Listener(any,
-                new Relay(servers, cache, callers, () -> lent, room, Thread::startVirtualThread, meters), servers,
-                () -> "",
-                Thread::startVirtualThread);
+        relay = new Relay(servers, cache, callers, () -> lent, room, Thread::startVirtualThread, meters);
+        listener = new Listener(any, relay, servers, () -> "", Thread::startVirtualThread);
     }
 
     @AfterEach
@@ -140,6 +140,37 @@ class RelayTest {
 
             await().during(Duration.ofMillis(600)).untilAsserted(() -> assertThat(reports).containsExactly(
                     "/api/v1/namespaces/default/services/orders/instances/crashed/connection Bearer own"));
+        }
+    }
+
+    @Test
+    void takesBackAReportThatTheNextStreamHasOvertakenAndHoldsInstancesWhenItStops() throws Exception {
+        String path = "/api/v1/namespaces/default/services/orders/instances/a/connection";
+        List<String> reports = new CopyOnWriteArrayList<>();
+        CompletableFuture<HttpExchange> slow = new CompletableFuture<>();
+        answer = exchange -> {
+            switch (exchange.getRequestMethod()) {
+                case "DELETE" -> slow.complete(exchange);
+                case "PUT" -> {
+                    reports.add(exchange.getRequestURI().toString());
+                    reply(exchange, 200, "");
+                }
+                default -> {
+                    exchange.sendResponseHeaders(200, 0);
+                    exchange.getResponseBody().write(":\n\n".getBytes(UTF_8));
+                    exchange.getResponseBody().flush();
+                }
+            }
+        };
+        streamOf("a").close();
+        await().atMost(Duration.ofSeconds(30)).until(slow::isDone);
+        try (Socket _ = streamOf("a")) {
+            reply(slow.join(), 200, "");
+            await().atMost(Duration.ofSeconds(30)).until(() -> !reports.isEmpty());
+
+            relay.beforeStop();
+
+            assertThat(reports).containsExactly(path + "/heartbeat", path + "/heartbeat?hold=true");
         }
     }
 
