@@ -90,6 +90,8 @@ class CrashDetectionIT {
         for (Route route : Route.values()) {
             victims.add(startClients(route, "victim", List.of("by-" + route)));
         }
+        // Shows that nginx still runs when the stream of its other client closes.
+        startClients(Route.NGINX, "neighbor", List.of("other"));
         startClients(Route.DIRECT, "survivor", List.of("by-DIRECT", "by-NGINX", "by-AGENT", "later"));
 
         for (Route route : Route.values()) {

@@ -89,9 +89,9 @@ public final class CrashDetector {
      * @param address empty if an agent has reported it
      * @param revision of this member when it closed
      */
-    private record Closed(InstanceKey instance, String address, long at, long revision, long dueTick) {
+    private record Closed(InstanceKey instance, String address, boolean proxied, long at, long revision, long dueTick) {
         Closed dueAt(long tick) {
-            return new Closed(instance, address, at, revision, tick);
+            return new Closed(instance, address, proxied, at, revision, tick);
         }
     }
 
@@ -130,8 +130,9 @@ public final class CrashDetector {
      * Records a stream of an instance that its caller {@linkplain #mayAnnounce may announce}.
      *
      * @param address the other end of its TCP connection, which may be a proxy
+     * @param proxied whether the request shows that it is one
      */
-    public Connection opened(InstanceKey instance, String address) {
+    public Connection opened(InstanceKey instance, String address, boolean proxied) {
         InstanceConnections.Stream stream = connections.opened(instance, address);
         restoreSoon(instance);
         AtomicBoolean ended = new AtomicBoolean();
@@ -140,7 +141,7 @@ public final class CrashDetector {
                 boolean registered = instances.isRegistered(instance);
                 connections.ended(stream, byClient, registered);
                 if (byClient && registered) {
-                    judgeSoon(instance, address);
+                    judgeSoon(instance, address, proxied);
                 }
             }
         };
@@ -159,14 +160,14 @@ public final class CrashDetector {
     public void reportClosed(Caller caller, InstanceKey instance) {
         caller.require(Role.APPLICATION, instance.service().place());
         if (instances.isRegistered(instance)) {
-            judgeSoon(instance, "");
+            judgeSoon(instance, "", false);
         }
     }
 
-    private void judgeSoon(InstanceKey instance, String address) {
+    private void judgeSoon(InstanceKey instance, String address, boolean proxied) {
         if (enabled) {
-            closed.put(instance, new Closed(instance, address, nanoTime.getAsLong(), store.view().revision().value(),
-                    ticks + GRACE_TICKS));
+            closed.put(instance, new Closed(instance, address, proxied, nanoTime.getAsLong(),
+                    store.view().revision().value(), ticks + GRACE_TICKS));
         }
     }
 
@@ -220,7 +221,7 @@ public final class CrashDetector {
         List<Evidence> evidence = ask(due, 0);
         for (int i = 0; i < due.size(); i++) {
             Closed one = due.get(i);
-            if (evidence.get(i).showsCrash() && age(one).compareTo(GIVE_UP) <= 0) {
+            if (evidence.get(i).showsCrash(one.proxied) && age(one).compareTo(GIVE_UP) <= 0) {
                 if (!instances.canSpareOne(one.instance.service())) {
                     continue;
                 }

@@ -69,9 +69,13 @@ final class InstanceConnections {
                     othersSurvived || other.othersSurvived);
         }
 
-        /** An address that loses all of its streams at once is more likely a proxy that restarts. */
-        boolean showsCrash() {
-            return !alive && (!othersClosed || othersSurvived);
+        /**
+         * An address that loses all of its streams at once is more likely a proxy that restarts.
+         *
+         * @param proxied whether it is known to be a proxy, so that this holds for a single stream too
+         */
+        boolean showsCrash(boolean proxied) {
+            return !alive && (othersSurvived || !(proxied || othersClosed));
         }
     }
 

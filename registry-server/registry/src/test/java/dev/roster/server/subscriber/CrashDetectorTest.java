@@ -134,10 +134,10 @@ class CrashDetectorTest {
     @Test
     void aProxyThatClosesAllItsStreamsTakesNoInstanceOut() {
         register(9);
-        List.of(one.opened(key(0), PROXY), two.opened(key(1), PROXY), two.opened(key(2), PROXY))
+        List.of(one.opened(key(0), PROXY, false), two.opened(key(1), PROXY, false), two.opened(key(2), PROXY, false))
                 .forEach(stream -> stream.ended(true));
         pass(GRACE.dividedBy(2));
-        two.opened(key(2), PROXY);
+        two.opened(key(2), PROXY, false);
 
         pass(GRACE.multipliedBy(2));
 
@@ -147,12 +147,25 @@ class CrashDetectorTest {
     @Test
     void crashesBehindAProxyCountWhileItKeepsAnotherStream() {
         register(9);
-        two.opened(key(2), PROXY);
-        List.of(one.opened(key(0), PROXY), one.opened(key(1), PROXY)).forEach(stream -> stream.ended(true));
+        two.opened(key(2), PROXY, false);
+        List.of(one.opened(key(0), PROXY, false), one.opened(key(1), PROXY, false))
+                .forEach(stream -> stream.ended(true));
 
         pass(GRACE);
 
         assertThat(offered()).hasSize(7).doesNotContain("0", "1");
+    }
+
+    @Test
+    void aSingleStreamThroughAKnownProxyCountsOnlyWhileThatKeepsAnother() {
+        register(9);
+        one.opened(key(0), "127.0.0.101", true).ended(true);
+        two.opened(key(2), PROXY, true);
+        one.opened(key(1), PROXY, true).ended(true);
+
+        pass(GRACE);
+
+        assertThat(offered()).hasSize(8).doesNotContain("1");
     }
 
     @Test
@@ -317,7 +330,7 @@ class CrashDetectorTest {
             int id = random.nextInt(size);
             Connection stream = open.remove(id);
             if (stream == null) {
-                open.put(id, (random.nextBoolean() ? one : two).opened(key(id), "127.0.0." + random.nextInt(4)));
+                open.put(id, (random.nextBoolean() ? one : two).opened(key(id), "127.0.0." + random.nextInt(4), false));
             } else {
                 stream.ended(random.nextInt(4) > 0);
             }
@@ -369,7 +382,7 @@ class CrashDetectorTest {
     }
 
     private static Connection connect(CrashDetector member, int id) {
-        return member.opened(key(id), "127.0.0." + id);
+        return member.opened(key(id), "127.0.0." + id, false);
     }
 
     private static InstanceKey key(int id) {

@@ -38,9 +38,9 @@ class CrashDetectionTest extends ServerTest {
         for (String id : List.of("crashed", "foreign", "merged", "a", "b", "c", "d")) {
             call("PUT", ORDERS + "/instances/" + id, "{\"host\":\"127.0.0.1\",\"port\":1,\"ttl\":\"PT1H\"}");
         }
-        watch(foreign, "foreign", "1.1 proxy").close();
-        watch(own, "merged", "1.1 roster-agent").close();
-        try (EventReader crashed = new EventReader(watch(own, "crashed", "1.1 proxy"))) {
+        watch(foreign, "foreign").close();
+        watch(own, "merged", "Via", "1.1 roster-agent").close();
+        try (EventReader crashed = new EventReader(watch(own, "crashed"))) {
             crashed.next(PATIENCE);
         }
 
@@ -54,6 +54,16 @@ class CrashDetectionTest extends ServerTest {
         call("PUT", ORDERS + "/instances/crashed/heartbeat", "");
 
         assertThat(offered()).hasSize(7);
+
+        try (EventReader behindSidecar = new EventReader(watch(own, "a", "X-Forwarded-For", "127.0.0.9"))) {
+            behindSidecar.next(PATIENCE);
+        }
+        // Two verdicts in turn, so that the one on the sidecar's stream is over.
+        for (String id : List.of("b", "c")) {
+            call("DELETE", ORDERS + "/instances/" + id + "/connection", "");
+            await().atMost(PATIENCE).until(() -> !offered().contains(id));
+        }
+        assertThat(offered()).contains("a");
     }
 
     private List<String> offered() {
@@ -74,11 +84,13 @@ class CrashDetectionTest extends ServerTest {
         return response;
     }
 
-    private InputStream watch(String token, String id, String via) throws Exception {
-        HttpRequest request = json(withToken(get("/api/v1/watch"), token), "POST", """
+    private InputStream watch(String token, String id, String... headers) throws Exception {
+        HttpRequest.Builder request = json(withToken(get("/api/v1/watch"), token), "POST", """
                 {"services":[{"namespace":"crashes","name":"orders"}]}""")
-                .header(WatchRequest.INSTANCE_HEADER, "crashes/orders/" + id).header("Via", via).build();
-        HttpResponse<InputStream> response = http.send(request, HttpResponse.BodyHandlers.ofInputStream());
+                .header(WatchRequest.INSTANCE_HEADER, "crashes/orders/" + id);
+        HttpResponse<InputStream> response = http.send(
+                (headers.length == 0 ? request : request.headers(headers)).build(),
+                HttpResponse.BodyHandlers.ofInputStream());
         assertThat(response.statusCode()).isEqualTo(200);
         return response.body();
     }

@@ -149,7 +149,9 @@ final class WatchController {
                 streams.allowMove(stream);
             }
             if (announced != null && !isFromAgent(request)) {
-                stream.standFor(address -> crashes.opened(announced, address));
+                boolean proxied = Stream.of("Forwarded", "X-Forwarded-For", "X-Forwarded-Proto", "Via")
+                        .anyMatch(header -> request.getHeader(header) != null);
+                stream.standFor(address -> crashes.opened(announced, address, proxied));
             }
             connect(stream, request, response);
             begun = true;
