@@ -55,8 +55,9 @@ final class ChangeSetActionController {
             @RequestBody ChangeSetActionRequest request) {
         AuditContext.addToTarget("step", request.action());
         ChangeSetKey key = ChangeSetController.key(namespace, changeSet);
-        return ChangeSetController.answer(HttpStatus.OK, fence.current(), VersionTag.changeSeen(ifMatch,
-                () -> sets.get(caller, key).number(), seen -> act(caller, key, seen, request)));
+        var changed = VersionTag.changeSeen(ifMatch,
+                () -> sets.get(caller, key).number(), seen -> act(caller, key, seen, request));
+        return ChangeSetController.answer(HttpStatus.OK, fence.current(), changed);
     }
 
     private dev.roster.server.config.changeset.ChangeSet act(Caller caller, ChangeSetKey key, long seen,

@@ -69,7 +69,7 @@ final class GrayController {
         if (changeSet == null) {
             Publication publication = PublicationReader.publication("", request.format(), request.content(),
                     request.comment());
-            return answer(caller, HttpStatus.CREATED, fence.current(), VersionTag.change(ifMatch, current(caller, key),
+            return changed(caller, HttpStatus.CREATED, VersionTag.change(ifMatch, current(caller, key),
                     seen -> releases.start(caller, key, seen, publication, plan)));
         }
         if (request.format() != null || request.content() != null || request.comment() != null) {
@@ -77,7 +77,7 @@ final class GrayController {
                     "either a change set or format, content and comment");
         }
         ChangeSetKey set = ChangeSetController.key(namespace, changeSet);
-        return answer(caller, HttpStatus.CREATED, fence.current(), VersionTag.change(ifMatch, current(caller, key),
+        return changed(caller, HttpStatus.CREATED, VersionTag.change(ifMatch, current(caller, key),
                 seen -> releases.start(caller, key, seen, set, plan)));
     }
 
@@ -118,7 +118,7 @@ final class GrayController {
             @RequestBody GrayActionRequest request) {
         AuditContext.addToTarget("step", request.action());
         ItemKey key = ConfigController.key(namespace, item);
-        return answer(caller, HttpStatus.OK, fence.current(), VersionTag.changeSeen(
+        return changed(caller, HttpStatus.OK, VersionTag.changeSeen(
                 ifMatch == null && request.action() == GrayActionRequest.Action.ABORT ? "*" : ifMatch,
                 () -> releases.get(caller, key, version).number(), seen -> act(caller, key, version, seen, request)));
     }
@@ -151,5 +151,10 @@ final class GrayController {
         return GrayRecords.release(caller, release, count, warnings,
                 analysis.of(caller, release, count, warnings.bakingSince(release)),
                 releases.together(caller, release).stream().map(one -> one.item().name().value()).toList());
+    }
+
+    private ResponseEntity<GrayRelease> changed(Caller caller, HttpStatus status,
+            dev.roster.server.config.gray.GrayRelease release) {
+        return answer(caller, status, fence.current(), release);
     }
 }
