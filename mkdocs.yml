@@ -71,6 +71,7 @@ nav:
           - guides/default-plan.md
           - guides/feature-flags.md
           - guides/secrets.md
+          - guides/secret-stores.md
           - guides/promotion.md
           - guides/undo.md
           - guides/import-export.md
@@ -126,6 +127,7 @@ nav:
   - Reference:
       - reference/starter.md
       - reference/live-properties.md
+      - reference/secret-stores.md
       - reference/api.md
       - reference/operations.md
       - reference/properties.md

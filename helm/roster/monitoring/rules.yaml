@@ -167,6 +167,13 @@ groups:
         annotations:
           summary: "A namespace is out of sync with its Git repository"
           runbook_url: docs/operating/monitoring.md#rostergitfailing
+      - alert: RosterSecretStoreFailing
+        expr: max without (instance, pod) (roster_config_references_failing{job="roster"}) > 0
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Secrets cannot be refreshed from their store: {{ $labels.cause }}"
+          runbook_url: docs/operating/monitoring.md#rostersecretstorefailing
       - alert: RosterSecretUnreadable
         expr: |-
           increase(roster_config_secrets_total{job="roster", outcome="failed"}[15m]) > 0

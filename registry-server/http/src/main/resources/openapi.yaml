@@ -3526,6 +3526,181 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/namespaces/{namespace}/secret-stores:
+    get:
+      operationId: listSecretStores
+      tags: [configuration]
+      summary: List the secret stores
+      description: |
+        Returns no credentials. Role admin.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The stores, by name
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SecretStorePage'}
+              example:
+                {revision: 42, items: [{name: vault, number: 1, connection: {type: vault_kv, address: 'https://127.0.0.1:8200', auth: token, mount: secret},
+                 access: [{items: [orders], paths: ['orders/*']}], pollInterval: PT30S, secrets: 1}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/secret-stores/{store}:
+    get:
+      operationId: getSecretStore
+      tags: [configuration]
+      summary: Get a secret store
+      description: |
+        Returns no credential. Role admin.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/store'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The store
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SecretStore'}
+              example:
+                {name: vault, number: 1, connection: {type: vault_kv, address: 'https://127.0.0.1:8200', auth: token, mount: secret},
+                 access: [{items: [orders], paths: ['orders/*']}], pollInterval: PT30S, secrets: 1}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/SecretStoreNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: bindSecretStore
+      tags: [configuration]
+      summary: Bind a secret store, or change it
+      description: |
+        Does not contact the store. `If-Match` names the current `number`; a new store needs none. Role admin; in the whole cluster for a new
+        store, for another `connection`, and for a store that uses the server's identity.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/store'
+        - $ref: '#/components/parameters/ifMatch'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SecretStoreRequest'}
+            example:
+              {connection: {type: vault_kv, address: 'https://127.0.0.1:8200', auth: token}, credential: the-token,
+               access: [{items: [orders], paths: ['orders/*']}]}
+      responses:
+        '200':
+          description: The store
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SecretStore'}
+              example:
+                {name: vault, number: 1, connection: {type: vault_kv, address: 'https://127.0.0.1:8200', auth: token, mount: secret},
+                 access: [{items: [orders], paths: ['orders/*']}], pollInterval: PT30S, secrets: 1}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '412': {$ref: '#/components/responses/VersionMismatch'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '428': {$ref: '#/components/responses/PreconditionRequired'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: unbindSecretStore
+      tags: [configuration]
+      summary: Remove a secret store
+      description: |
+        Fails while an item gets a value from it. Role admin in the whole cluster.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/store'
+      responses:
+        '204': {description: 'The store, its credential and its values are removed'}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/SecretStoreNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/secret-stores/{store}/refresh:
+    post:
+      operationId: refreshSecretStore
+      tags: [configuration]
+      summary: Poll a secret store now
+      description: |
+        Does not wait for the result. Role editor.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - $ref: '#/components/parameters/store'
+      responses:
+        '204': {description: The leader polls the store within about a second}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/SecretStoreNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/namespaces/{namespace}/secret-references:
+    get:
+      operationId: listSecretReferences
+      tags: [configuration]
+      summary: List the references to secret stores
+      description: |
+        Covers the current and staged versions of the items that the caller may read. Role reader.
+      parameters:
+        - $ref: '#/components/parameters/namespace'
+        - {name: item, in: query, description: Only those of this item, schema: {type: string}}
+        - {name: failing, in: query, description: Only those that cannot be refreshed, schema: {type: boolean, default: false}}
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The references, by item
+          headers:
+            Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ReferenceStatusPage'}
+              example:
+                {revision: 42, items: [{item: orders, reference: '{vault}orders/db#password', store: vault, state: current,
+                 changedAt: '2026-11-21T09:00:00Z', revision: 40}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RevisionCompacted'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/namespaces/{namespace}/git:
     get:
       operationId: getGit
@@ -8770,6 +8945,13 @@ components:
       in: query
       description: How long to wait for a change, PT0S to PT25S; of use together with `If-None-Match`
       schema: {type: string, format: duration, default: PT0S}
+    store:
+      name: store
+      in: path
+      required: true
+      description: The name of a secret store, which is `vault` or `aws` with an optional suffix
+      schema: {type: string, pattern: '^(vault|aws)(-[a-z0-9-]{1,32})?$'}
+      example: vault
     limit:
       name: limit
       in: query
@@ -8953,6 +9135,9 @@ components:
       content:
         application/problem+json:
           schema: {$ref: '#/components/schemas/Problem'}
+    SecretStoreNotFound:
+      description: '`secret-store-not-found`: the namespace has no store of that name'
+      content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
     GrayReleaseNotFound:
       description: '`gray-release-not-found`: there is none, or it is no longer kept'
       content: {application/problem+json: {schema: {$ref: '#/components/schemas/Problem'}}}
@@ -11066,6 +11251,84 @@ components:
     GitEdits: {type: string, enum: [refuse, commit]}
     GitFailureCause: {type: string, enum: [unreachable, refused, unconfirmed]}
 
+    StoreConnection:
+      type: object
+      additionalProperties: false
+      properties:
+        type: {$ref: '#/components/schemas/StoreConnectionType'}
+        address: {type: string, description: 'Required for Vault; by default the endpoint of the region for AWS'}
+        ca: {type: string, description: 'The certificates to trust, in PEM'}
+        auth: {$ref: '#/components/schemas/StoreConnectionAuth'}
+        authMount: {type: string, description: 'By default the name of the auth method'}
+        role: {type: string, description: 'The role id, the role for Kubernetes, or the id of the access key'}
+        vaultNamespace: {type: string}
+        mount: {type: string, description: 'By default `secret` or `database`'}
+        region: {type: string, description: Required for AWS}
+        prefix: {type: string, description: Put before the path of each reference}
+    StoreConnectionType: {type: string, enum: [vault_kv, vault_database, aws_secrets_manager]}
+    StoreConnectionAuth: {type: string, enum: [token, approle, kubernetes, access_key, aws_environment]}
+    StoreAccess:
+      type: object
+      additionalProperties: false
+      required: [items, paths]
+      properties:
+        items: {type: array, items: {type: string}, description: 'Names of items, which may end in `*`'}
+        paths: {type: array, items: {type: string}, description: 'The paths that they may refer to, which may end in `*`'}
+    SecretStoreRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        connection: {$ref: '#/components/schemas/StoreConnection'}
+        credential: {type: string, description: 'The token, secret id or secret access key; stays if left out, unless address or sign-in change'}
+        access: {type: array, items: {$ref: '#/components/schemas/StoreAccess'}}
+        pollInterval: {type: string, format: duration, description: '1 second to 1 day; 30 seconds by default'}
+    SecretStore:
+      type: object
+      required: [name, number, connection, access, pollInterval, secrets]
+      properties:
+        name: {type: string}
+        number: {type: integer, format: int64, description: 'For `If-Match`'}
+        connection: {$ref: '#/components/schemas/StoreConnection'}
+        access: {type: array, items: {$ref: '#/components/schemas/StoreAccess'}}
+        pollInterval: {type: string, format: duration}
+        secrets: {type: integer, description: How many of its secrets items refer to}
+        failure: {$ref: '#/components/schemas/StoreFailure'}
+    SecretStorePage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/SecretStore'}}
+        nextCursor: {type: string}
+    StoreFailure:
+      type: object
+      required: [cause, message, since]
+      properties:
+        cause: {$ref: '#/components/schemas/StoreFailureCause'}
+        message: {type: string}
+        since: {type: string, format: date-time}
+    StoreFailureCause:
+      {type: string, enum: [unreachable, sealed, timeout, unauthenticated, denied, not_found, too_large, invalid, not_allowed, no_master_key]}
+    ReferenceStatus:
+      type: object
+      required: [item, reference, store, state, revision]
+      properties:
+        item: {type: string}
+        reference: {type: string}
+        store: {type: string}
+        state: {$ref: '#/components/schemas/ReferenceStatusState'}
+        changedAt: {type: string, format: date-time, description: When Roster first read the present value}
+        revision: {type: integer, format: int64, description: An item with at least this revision has the present value}
+        failure: {$ref: '#/components/schemas/StoreFailure'}
+    ReferenceStatusState: {type: string, enum: [current, stale, unresolved]}
+    ReferenceStatusPage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/ReferenceStatus'}}
+        nextCursor: {type: string}
+
     ChangeSetRequest:
       type: object
       additionalProperties: false
@@ -12612,6 +12875,7 @@ components:
             - version-not-found
             - change-set-not-found
             - git-source-not-found
+            - secret-store-not-found
             - gray-release-not-found
             - draft-not-found
             - user-not-found

@@ -74,7 +74,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
                 .should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         platformAnd(in(part + ".."), in("store"), in("argument"), in("security"),
-                                "io.micrometer.core..", "dev.roster.routing"))
+                                "io.micrometer.core..", "dev.roster.routing", "dev.roster.api.secrets"))
                 .because("features change for different reasons; what two of them share is said in the store"));
     }
 
@@ -250,6 +250,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
                         platformAnd(in("notification"), in("capacity"), in("store"), in("argument"), in("security"),
                                 in("cluster"), in("registry"), in("config.."), "javax.net.ssl..", "tools.jackson..",
                                 in("rollout.."), "dev.roster.api.canary", "dev.roster.api.rollout",
+                                "dev.roster.api.secrets",
                                 "io.micrometer.core.."))
                 .because("events are read from the history, so that no feature has to know who listens"));
     }

@@ -230,6 +230,12 @@ import dev.roster.api.rollout.RolloutList;
 import dev.roster.api.rollout.RolloutSettings;
 import dev.roster.api.rollout.RolloutSettingsRequest;
 import dev.roster.api.rollout.RolloutStep;
+import dev.roster.api.secrets.ReferenceStatus;
+import dev.roster.api.secrets.SecretStore;
+import dev.roster.api.secrets.SecretStoreRequest;
+import dev.roster.api.secrets.StoreAccess;
+import dev.roster.api.secrets.StoreConnection;
+import dev.roster.api.secrets.StoreFailure;
 import dev.roster.api.security.AccessReport;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
@@ -304,6 +310,8 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             AdoptionOverview.class, AdoptionSummary.class, LabelCount.class,
             ItemDeliveryRequest.class, PendingClient.class, PropertyOrigin.class, PropertyReport.class,
             ForecastRequest.class, ForecastGroup.class, PropertyForecast.class, PublishRequest.class,
+            ReferenceStatus.class, SecretStore.class, SecretStoreRequest.class, StoreAccess.class,
+            StoreConnection.class, StoreFailure.class,
             GitCommit.class, GitFailure.class, GitRemark.class, GitSourceRequest.class, GitStatus.class,
             PublishRules.class, PublishRulesRequest.class, PublishedConfig.class, PublishedDraft.class,
             ReviewRequest.class, RollbackRequest.class,

@@ -6,8 +6,11 @@ import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.SealedVersions;
 import dev.roster.server.config.changeset.SealedDrafts;
 import dev.roster.server.config.git.SealedSources;
+import dev.roster.server.config.reference.OpenStores;
+import dev.roster.server.config.reference.SealedBindings;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.KeyWrapping;
+import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
 import dev.roster.server.settings.DataDirectory;
@@ -43,8 +46,8 @@ class SecretsConfiguration {
 
     @Bean
     SecretVault secretVault(Store store, Wrapping wrapping, SecureRandom random, InstantSource clock,
-            MeterRegistry meters) {
-        return new SecretVault(store, wrapping.keys(), random, clock, meters);
+            MeterRegistry meters, OpenStores stores) {
+        return new SecretVault(store, wrapping.keys(), random, clock, meters).with(stores);
     }
 
     @Bean
@@ -55,7 +58,9 @@ class SecretsConfiguration {
     @Bean
     KeyRotation keyRotation(Store store, SecretVault vault, Wrapping wrapping, InstantSource clock) {
         return new KeyRotation(store, vault, wrapping.keys(),
-                List.of(new SealedVersions(), new SealedDrafts(), new SealedSources()), clock);
+                List.of(new SealedVersions(), new SealedDrafts(), new SealedSources(), new SealedBindings(),
+                        new ReferenceValues.Records()),
+                clock);
     }
 
     @Bean

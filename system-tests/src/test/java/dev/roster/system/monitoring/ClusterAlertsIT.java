@@ -139,14 +139,15 @@ class ClusterAlertsIT {
     @Order(2)
     @Provokes({"RosterInstancesHeldBack", "RosterServiceProtected", "RosterPublicationFailed", "RosterGitFailing",
             "RosterOverloaded", "RosterDiskFills", "RosterBackupDamaged", "RosterBackupFailed",
-            "RosterNotificationsFail", "RosterNotificationsDropped"})
+            "RosterNotificationsFail", "RosterNotificationsDropped", "RosterSecretStoreFailing"})
     void troublesThatMembersLiveThrough() {
         neighbours.killTheDataCenter();
         neighbours.breakTheWebServer();
         Calls.sideBySide(
                 List.of(this::spoilTheStorage, this::notifyInVain, this::silenceACrowd, this::failTheChecksOfAService,
                         this::overtakeAScheduledChange,
-                        this::followABrokenRepository, this::sendLargeBodiesSlowly, this::fillTheDisk));
+                        this::followABrokenRepository, this::bindABrokenSecretStore, this::sendLargeBodiesSlowly,
+                        this::fillTheDisk));
         assumeTrue(cluster.hasSmallDisk(), "a file system of limited size can't be mounted here: that takes root");
     }
 
@@ -211,6 +212,16 @@ class ClusterAlertsIT {
         admin.expect(200, first.address(), "PUT", "/api/v1/namespaces/from-git/git",
                 "{\"url\": \"" + neighbours.repository() + "\"}");
         prometheus.awaitFiring("RosterGitFailing");
+    }
+
+    private void bindABrokenSecretStore() {
+        String namespace = "/api/v1/namespaces/from-vault";
+        admin.expect(201, first.address(), "PUT", namespace + "/configs/orders",
+                "{\"format\": \"properties\", \"content\": \"a={vault}db#password\"}");
+        admin.expect(200, first.address(), "PUT", namespace + "/secret-stores/vault", """
+                {"connection": {"type": "vault_kv", "auth": "token", "address": "%s"}, "credential": "token",
+                 "access": [{"items": ["*"], "paths": ["*"]}]}""".formatted(neighbours.url("/vault")));
+        prometheus.awaitFiring("RosterSecretStoreFailing");
     }
 
     /** Each takes memory until it is complete, which none becomes. */

@@ -66,7 +66,7 @@ final class Neighbours implements AutoCloseable {
         return url("/config.git");
     }
 
-    private String url(String path) {
+    String url(String path) {
         return "http://127.0.0.1:" + web.getAddress().getPort() + path;
     }
 

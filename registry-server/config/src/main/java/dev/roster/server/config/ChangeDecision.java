@@ -8,6 +8,8 @@ import dev.roster.server.config.ConfigException.VersionRequiredException;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.secret.ReferenceRules;
+import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.platform.Sha256;
@@ -30,9 +32,10 @@ import org.jspecify.annotations.Nullable;
  * @param content its document with secrets encrypted, empty for a deletion
  * @param compares preconditions in addition to the item being unchanged
  * @param forgotten operations that delete versions beyond the retention policy
+ * @param values those of the item's references, null if they stay as they are
  */
 record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, String content, List<Compare> compares,
-        List<Operation> forgotten) {
+        List<Operation> forgotten, @Nullable ReferenceValues values) {
 
     /**
      * Decides a change.
@@ -42,6 +45,7 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
      * @throws ConfigException if the item's state does not match the change's expectation
      */
     static ChangeDecision of(ReadView view, ItemChange change, String author, Instant now, SecretVault vault,
+            ReferenceRules references,
             @Nullable DefaultPlan rollout) {
         ItemState state = ItemState.read(view, change.item());
         if (state.hasGrayRelease() && !(change instanceof ItemChange.Promote)
@@ -72,8 +76,11 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
                 next.restored, next.comment, now, author, ReleaseEntry.NOT_YET);
         List<Compare> compares = new ArrayList<>(sealed.compares());
         compares.add(restore.unchanged());
+        ReferenceRules.Decision referenced = references.decide(place, next.format, next.content,
+                next.action == Action.STAGED ? ReferenceValues.Use.STAGED : ReferenceValues.Use.CURRENT, now);
+        compares.addAll(referenced.compares());
         return new ChangeDecision(state, entry, requested.action, sealed.content(), compares,
-                Pruning.operations(view, state, entry, restore));
+                Pruning.operations(view, state, entry, restore), referenced.values());
     }
 
     /** Notes the change in the audit log. */
@@ -90,7 +97,7 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
 
     /** Returns the bytes that count against {@link ChangePlan#MAX_CONTENT_BYTES}. */
     int weight() {
-        return ChangePlan.weight(content, entry.comment());
+        return ChangePlan.weight(content, entry.comment()) + (values == null ? 0 : values.toValue().size());
     }
 
     /** Returns the change in the namespace's item count: 1, 0 or -1. */
@@ -102,7 +109,7 @@ record ChangeDecision(ItemState state, ReleaseEntry entry, Action requested, Str
         return new ChangeDecision(state,
                 new ReleaseEntry(entry.version(), entry.action(), entry.format(), entry.contentHash(),
                         entry.restoredVersion(), comment, entry.publishedAt(), entry.publishedBy(), entry.revision()),
-                requested, content, compares, forgotten);
+                requested, content, compares, forgotten, values);
     }
 
     /** Returns the version as all clients get it in the end, for a preview and for Git. */

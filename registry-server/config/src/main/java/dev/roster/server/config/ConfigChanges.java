@@ -2,12 +2,15 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ReleaseEntry.Action;
+import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.ReadView;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Key ranges and event decoding for store watches on configuration. */
@@ -17,6 +20,23 @@ public final class ConfigChanges {
     /** Returns the range to watch for all changes of an item: its versions, which carry the content. */
     public static KeyRange range(ItemKey item) {
         return ConfigKeys.versions(item);
+    }
+
+    /** Returns the range to watch for rotations of an item's references. */
+    public static KeyRange rotations(ItemKey item) {
+        return KeyRange.of(ReferenceValues.key(item.secretPlace()));
+    }
+
+    /** Returns the item whose references an event has given new values. */
+    public static Optional<ItemKey> rotated(KeyEvent event) {
+        return ReferenceValues.rotation(event).map(values -> ItemKey.of(values.place()));
+    }
+
+    /** Like {@link #decode(KeyEvent)}, with the values of references from a view of that revision or a later one. */
+    public static Optional<ItemStatus> decode(KeyEvent event, Supplier<ReadView> view) {
+        return decode(event).map(status -> Optional.ofNullable(status.release())
+                .map(release -> new ItemStatus(status.item(), new ConfigView(view.get()).withReferences(release)))
+                .orElse(status));
     }
 
     /** Returns the range to watch for all item changes in a namespace. */
@@ -42,9 +62,9 @@ public final class ConfigChanges {
         return Optional.of(new ItemStatus(item, gone ? null : release));
     }
 
-    /** Returns the ranges that affect what clients receive: current versions, details and gray releases. */
+    /** Returns the ranges that affect what clients receive: current versions, details, gray releases and values. */
     public static List<KeyRange> deliveryRanges() {
-        return List.of(ConfigKeys.details(), GrayMark.all(), ConfigKeys.heads());
+        return List.of(ConfigKeys.details(), GrayMark.all(), ConfigKeys.heads(), ReferenceValues.ALL);
     }
 
     /** Returns the part of {@link #deliveryRanges} with one key for each item whose name has a prefix. */
@@ -54,6 +74,9 @@ public final class ConfigChanges {
 
     /** Returns the item of a key of {@link #deliveryRanges}. */
     public static ItemKey item(Key key) {
+        if (ReferenceValues.ALL.contains(key)) {
+            return ItemKey.of(ReferenceValues.place(key));
+        }
         if (GrayMark.all().contains(key)) {
             return GrayMark.item(key);
         }

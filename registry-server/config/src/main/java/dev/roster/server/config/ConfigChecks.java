@@ -10,6 +10,8 @@ import dev.roster.server.config.check.ItemReaders;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.KeptSecrets;
+import dev.roster.server.config.secret.ReferenceReader;
+import dev.roster.server.config.secret.ReferenceRules;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretText;
@@ -166,10 +168,14 @@ public final class ConfigChecks {
                         text -> hints.add(new DocumentError(text.line(), text.column(), text.path() + " stays a secret",
                                 SecretText.MARK + " before the value, or " + SecretText.NOT_SECRET
                                         + " to store it as plain text")));
+        if (!ReferenceReader.hasStore(view, item.namespace())) {
+            ReferenceRules.warning(document.format(), document.content()).ifPresent(hints::add);
+        }
         if (caller.may(Role.EDITOR, item.place())) {
             try {
-                var _ = vault.previewing().seal(view, item.secretPlace(), document.format(),
-                        secrets.mark(document).content());
+                String kept = secrets.mark(secrets.restoreReferences(document)).content();
+                var _ = vault.previewing().seal(view, item.secretPlace(), document.format(), kept);
+                vault.previewing().references(view).require(item.secretPlace(), document.format(), kept);
             } catch (MisplacedSecretException e) {
                 DocumentError flaw = e.flaw();
                 findings.add(CheckFinding.ofSchema(flaw.line(), flaw.column(), "", flaw.problem(), flaw.expected()));

@@ -64,6 +64,41 @@ public abstract sealed class ConfigException extends RuntimeException {
         }
     }
 
+    /** The namespace has no secret store of a name. */
+    public static final class SecretStoreNotFoundException extends ConfigException {
+        private static final long serialVersionUID = 1L;
+
+        public SecretStoreNotFoundException(NamespaceName namespace, String name) {
+            super("Namespace " + namespace + " has no secret store " + name);
+        }
+    }
+
+    /** The settings of a secret store are not the ones that the caller has seen. */
+    public static final class SecretStoreMismatchException extends ConfigException {
+        private static final long serialVersionUID = 1L;
+
+        private final long currentNumber;
+
+        public SecretStoreMismatchException(String name, long currentNumber) {
+            super("The settings of the secret store " + name + " have number " + currentNumber
+                    + ": name it in If-Match, unless it is 0");
+            this.currentNumber = currentNumber;
+        }
+
+        public long currentNumber() {
+            return currentNumber;
+        }
+    }
+
+    /** A secret store cannot be bound or removed now; the message says what to do. */
+    public static final class SecretStoreException extends ConfigException {
+        private static final long serialVersionUID = 1L;
+
+        public SecretStoreException(String message) {
+            super(message);
+        }
+    }
+
     /** The namespace is not backed by a Git repository. */
     public static final class NotFollowingException extends ConfigException {
         private static final long serialVersionUID = 1L;

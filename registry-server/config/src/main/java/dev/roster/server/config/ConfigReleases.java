@@ -14,6 +14,7 @@ import dev.roster.server.config.ConfigView.ItemPage;
 import dev.roster.server.config.HistoryPolicies.HistoryPolicy;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.WriteRules.Exemption;
+import dev.roster.server.config.secret.SecretReference;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.AccessScope.Kind;
@@ -136,7 +137,7 @@ public final class ConfigReleases {
     public boolean isLight(ItemKey item, String content) {
         if (content.length() > LIGHT_CHARACTERS
                 || MAY_TAKE_LONG.stream().anyMatch(content.toLowerCase(Locale.ROOT)::contains)
-                || SecretText.concerns(content)) {
+                || SecretText.concerns(content) || SecretReference.mayBeIn(content)) {
             return false;
         }
         ReadView view = store.view();
@@ -278,6 +279,7 @@ public final class ConfigReleases {
         RecordingView view = new RecordingView(store.view());
         String content = publish.publication().content();
         if (content.length() > SPECULATIVE_CHARACTERS || SecretText.concerns(content)
+                || SecretReference.mayBeIn(content)
                 || view.find(GitMark.of(publish.item().namespace())).isPresent()) {
             return Optional.empty();
         }

@@ -2,9 +2,11 @@ package dev.roster.server.config;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.Caller;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -44,8 +46,26 @@ public final class ConfigSecrets {
         return show(release, form(caller, release.item().namespace(), wanted));
     }
 
-    /** Returns a version in the given form. Checks no access. */
+    /**
+     * Returns a version in the given form. Checks no access. After a rotation it has that revision, and in plain form another
+     * hash, by which clients notice new values.
+     */
     public Release show(Release release, SecretForm form) {
+        ReferenceValues values = release.references();
+        if (values != null) {
+            ReleaseEntry entry = release.entry();
+            if (release.rotation() > 0) {
+                entry = entry.at(release.rotation())
+                        .withHash(form == SecretForm.PLAIN
+                                ? Sha256.hex(entry.contentHash() + release.rotationSuffix())
+                                : entry.contentHash());
+            }
+            return new Release(release.item(), entry, switch (form) {
+                case MASKED -> release.masked();
+                case CIPHER -> release.content();
+                case PLAIN -> values.fill(vault, entry.format(), release.content());
+            });
+        }
         String content = show(release.item(), release.entry().format(), release.content(), form);
         return content.equals(release.content()) ? release : new Release(release.item(), release.entry(), content);
     }

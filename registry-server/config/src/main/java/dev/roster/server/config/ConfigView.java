@@ -4,6 +4,10 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.ItemNotFoundException;
 import dev.roster.server.config.ConfigException.VersionNotFoundException;
 import dev.roster.server.config.ReleaseEntry.Action;
+import dev.roster.server.config.secret.ReferenceReader;
+import dev.roster.server.config.secret.ReferenceValues;
+import dev.roster.server.config.secret.SecretReference;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -14,6 +18,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -34,15 +39,21 @@ public final class ConfigView {
         return view.revision().value();
     }
 
-    /** Returns the store revision at which the item's current version was written, if the item exists. */
+    /** Returns the store revision at which the item's current version or its references' values were written, if the item exists. */
     public OptionalLong currentSince(ItemKey item) {
         Optional<KeyValue> head = view.find(ConfigKeys.head(item));
-        return head.isPresent() ? OptionalLong.of(head.get().modified().value()) : OptionalLong.empty();
+        return head.isPresent()
+                ? OptionalLong.of(Math.max(head.get().modified().value(),
+                        view.find(ReferenceValues.key(item.secretPlace())).map(values -> values.modified().value())
+                                .orElse(0L)))
+                : OptionalLong.empty();
     }
 
-    /** Returns the store revisions at which an item was last published or deleted, and last got details. */
+    /** Returns the store revisions at which an item was last published or deleted, and last got details or values. */
     public LongStream changeRevisions(ItemKey item) {
-        return Stream.of(ConfigKeys.head(item), ConfigKeys.deleted(item), ConfigKeys.details(item))
+        return Stream
+                .of(ConfigKeys.head(item), ConfigKeys.deleted(item), ConfigKeys.details(item),
+                        ReferenceValues.key(item.secretPlace()))
                 .flatMap(key -> view.find(key).stream()).mapToLong(stored -> stored.modified().value());
     }
 
@@ -236,6 +247,36 @@ public final class ConfigView {
         return Math.max(staged, findLast(item).map(ReleaseEntry::version).orElse(0L));
     }
 
+    /** Returns a version with the values that its item's references have here. */
+    public Release withReferences(Release release) {
+        if (!SecretReference.mayBeIn(release.content())) {
+            return release;
+        }
+        ReferenceValues values = ReferenceValues.of(view, release.item().secretPlace());
+        return values.areUsedIn(release.entry().format(), release.content())
+                ? new Release(release.item(), release.entry(), release.content(), values)
+                : release;
+    }
+
+    /** Returns a reference of a document that has no value here, although its namespace has a secret store. */
+    public Optional<SecretReference> missingValue(Release release) {
+        Set<SecretReference> resolved = ReferenceValues.of(view, release.item().secretPlace()).resolved();
+        return hasSecretStore(release.item().namespace())
+                ? SecretReference.allIn(release.entry().format(), release.content()).stream()
+                        .filter(one -> !resolved.contains(one)).findFirst()
+                : Optional.empty();
+    }
+
+    public boolean hasSecretStore(NamespaceName namespace) {
+        return ReferenceReader.hasStore(view, namespace);
+    }
+
+    /** Returns the compares that hold while an item has the same versions and values as here. */
+    public List<Compare> deliveryUnchanged(ItemKey item) {
+        return Stream.of(ConfigKeys.head(item), ConfigKeys.staged(item), ReferenceValues.key(item.secretPlace()))
+                .map(key -> Compare.unchanged(view, key)).toList();
+    }
+
     /** Returns how many items a namespace has. */
     public long countItems(NamespaceName namespace) {
         return view.count(ConfigKeys.heads(namespace, ""));
@@ -258,7 +299,8 @@ public final class ConfigView {
     }
 
     private Optional<Release> storedVersion(ItemKey item, long version) {
-        return view.find(ConfigKeys.version(item, version)).map(stored -> ReleaseRecord.readRelease(item, stored));
+        return view.find(ConfigKeys.version(item, version))
+                .map(stored -> withReferences(ReleaseRecord.readRelease(item, stored)));
     }
 
     private static KeyRange behind(KeyRange range, KeyRange part) {

@@ -13,6 +13,10 @@ import dev.roster.server.security.AccessScope.Kind;
  */
 public record ItemKey(NamespaceName namespace, ItemName name) {
 
+    public static ItemKey of(SecretPlace place) {
+        return new ItemKey(place.namespace(), new ItemName(place.item()));
+    }
+
     /** Returns the item's scope for access checks. */
     public AccessScope place() {
         return AccessScope.of(Kind.ITEMS, namespace, name.value());

@@ -3,7 +3,10 @@ package dev.roster.server.config;
 import dev.roster.server.config.ReleaseEntry.Action;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.secret.KeptReferences;
 import dev.roster.server.config.secret.KeptSecrets;
+import dev.roster.server.config.secret.ReferenceValues;
+import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.store.ReadView;
@@ -11,8 +14,11 @@ import dev.roster.server.store.RecordingView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Applies {@link KeptSecrets} to an item as it is stored. */
 final class ItemSecrets {
@@ -20,7 +26,11 @@ final class ItemSecrets {
     /** Limit (Configuration): Recent versions of an item whose secrets stay secrets. */
     static final int RECENT_VERSIONS = 10;
 
+    /** A shorter value of a reference, such as a user name, may equal other values by chance. */
+    private static final int DISTINCT_CHARACTERS = 8;
+
     private final KeptSecrets kept;
+    private final @Nullable KeptReferences references;
     private final DocumentFormat format;
     private final String content;
 
@@ -46,7 +56,32 @@ final class ItemSecrets {
                     .ifPresent(version -> earlier
                             .add(new KeptSecrets.Stored(version.entry().format(), version.content(), overridesPlain)));
         }
-        this.kept = new KeptSecrets(vault, item.secretPlace(), readsSecrets, earlier);
+        ReferenceValues stored = current.map(Release::references).orElse(null);
+        Map<String, String> values = stored != null && readsSecrets ? opened(stored, vault) : Map.of();
+        this.references = stored == null
+                ? null
+                : new KeptReferences(item.secretPlace(), new KeptSecrets.Stored(format, content, false), values,
+                        new ItemHistory(items, item).releases().limit(RECENT_VERSIONS)
+                                .map(one -> new KeptSecrets.Stored(one.entry().format(), one.content(), false))
+                                .toList());
+        this.kept = new KeptSecrets(vault, item.secretPlace(), readsSecrets, earlier,
+                values.values().stream()
+                        .filter(value -> value.length() >= DISTINCT_CHARACTERS && !content.contains(value))
+                        .collect(Collectors.toSet()));
+    }
+
+    private static Map<String, String> opened(ReferenceValues stored, SecretVault vault) {
+        try {
+            return stored.open(vault);
+        } catch (SecretException e) {
+            // The item must remain editable.
+            return Map.of();
+        }
+    }
+
+    /** Applies {@link KeptReferences}, which comes before the rule for secrets. */
+    Publication restoreReferences(Publication document) {
+        return references == null ? document : document.with(references.restore(document.format(), document.content()));
     }
 
     /** Returns whether none of the versions that are searched for secrets takes more than a number of bytes. */

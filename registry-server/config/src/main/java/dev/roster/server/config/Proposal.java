@@ -1,12 +1,14 @@
 package dev.roster.server.config;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Operation;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -87,6 +89,7 @@ final class Proposal {
         for (ChangeDecision decision : decisions) {
             operations.addAll(decision.state().next(decision.entry(), decision.content()));
             operations.addAll(decision.forgotten());
+            Optional.ofNullable(decision.values()).map(ReferenceValues::store).ifPresent(operations::add);
             if (emergency != null) {
                 operations.add(Emergencies.put(decision.state().item(), decision.entry(), emergency));
             }

@@ -48,6 +48,11 @@ public record ReleaseEntry(long version, Action action, DocumentFormat format, S
                 storeRevision);
     }
 
+    ReleaseEntry withHash(String hash) {
+        return new ReleaseEntry(version, action, format, hash, restoredVersion, comment, publishedAt, publishedBy,
+                revision);
+    }
+
     /** Returns whether it has ended a gray release, which may have tried a deletion. */
     boolean isPromotion() {
         return restoredVersion != null && action != Action.ROLLED_BACK;

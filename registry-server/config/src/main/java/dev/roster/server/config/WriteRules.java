@@ -5,6 +5,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.TooManyItemsException;
 import dev.roster.server.config.check.DocumentChecks;
 import dev.roster.server.config.secret.KeptSecrets;
+import dev.roster.server.config.secret.ReferenceRules;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Caller;
@@ -14,12 +15,13 @@ import dev.roster.server.store.ReadView;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The one decision that every write of an item passes, whichever way it comes, and that a preview shows. It covers review,
- * secrets, schema, kind, quota, size and the {@link DefaultPlan}. Thread-safe.
+ * secrets, references, schema, kind, quota, size and the {@link DefaultPlan}. Thread-safe.
  *
  * <p>These are all the exceptions:
  * <ul>
@@ -161,6 +163,7 @@ public final class WriteRules {
         private final Predicate<NamespaceName> readsSecrets;
         private final boolean keepsSecrets;
         private final DocumentChecks checks;
+        private final ReferenceRules references;
 
         /** One time for all changes, so that a restore to a time never splits them. */
         private final Instant now = clock.instant();
@@ -169,6 +172,7 @@ public final class WriteRules {
             this.view = view;
             this.readsSecrets = namespace -> caller != null && caller.readsSecrets(namespace);
             this.keepsSecrets = keepsSecrets;
+            this.references = vault.references(view);
             this.checks = ConfigChecks.of(view, ConfigChecks.tokens(vault, readsSecrets));
         }
 
@@ -189,6 +193,7 @@ public final class WriteRules {
                         keptSecrets(item).mark(replaced.format(), replaced.content(), kept.format(), kept.content()));
             }
             unmarked(kept).requireAllowed(item, checks);
+            references.require(item.secretPlace(), kept.format(), kept.content());
             return vault.seal(view, item.secretPlace(), kept.format(), kept.content());
         }
 
@@ -208,7 +213,7 @@ public final class WriteRules {
                     new ItemChange.Repair(item, repaired(item, document), expected);
                 case ItemChange.RollBack _,ItemChange.Delete _,ItemChange.Undelete _,ItemChange.Promote _ -> change;
             };
-            return ChangeDecision.of(view, allowed, author, now, vault, rollout);
+            return ChangeDecision.of(view, allowed, author, now, vault, references, rollout);
         }
 
         private Publication allowed(ItemKey item, Publication document) {
@@ -227,15 +232,20 @@ public final class WriteRules {
                             throw document.rejection(flaw);
                         });
             }
-            return keepingSecrets(item, document);
+            return secrets(item).mark(document);
         }
 
         private Publication keepingSecrets(ItemKey item, Publication document) {
-            return new ItemSecrets(view, vault, item, readsSecrets.test(item.namespace())).mark(document);
+            ItemSecrets secrets = secrets(item);
+            return secrets.mark(secrets.restoreReferences(document));
+        }
+
+        private ItemSecrets secrets(ItemKey item) {
+            return new ItemSecrets(view, vault, item, readsSecrets.test(item.namespace()));
         }
 
         private KeptSecrets keptSecrets(ItemKey item) {
-            return new KeptSecrets(vault, item.secretPlace(), readsSecrets.test(item.namespace()), List.of());
+            return new KeptSecrets(vault, item.secretPlace(), readsSecrets.test(item.namespace()), List.of(), Set.of());
         }
 
         private static Publication unmarked(Publication document) {

@@ -42,7 +42,8 @@ public final class SpaceCensus {
     /** Configuration records that are not named after an item. */
     private static final Map<Key, String> GROUPS = Map.of(Key.of("config/draft/"), "change sets",
             Key.of("config/changeset"), "change sets", Key.of("config/metadata"), "metadata", Key.of("config/supplied"),
-            "metadata", Key.of("config/secret-"), "data keys", Key.of("config/git/"), "Git state");
+            "metadata", Key.of("config/secret-"), "data keys and secret stores", Key.of("config/references/"),
+            "values of references", Key.of("config/git/"), "Git state");
 
     private final Supplier<ReadView> views;
     private final Reserve reserve;

@@ -59,6 +59,8 @@ public enum ProblemKind {
     CHANGE_SET_NOT_FOUND(404, "There is no such change set", Level.DEBUG),
     /** The namespace is not synced with a Git repository. */
     GIT_SOURCE_NOT_FOUND(404, "The namespace follows no Git repository", Level.DEBUG),
+    /** No secret store of that name is bound to the namespace. */
+    SECRET_STORE_NOT_FOUND(404, "There is no such secret store", Level.DEBUG),
     /** The gray release does not exist, or is no longer retained. */
     GRAY_RELEASE_NOT_FOUND(404, "There is no such gray release", Level.DEBUG),
     /** The change set has no draft of the item. */
@@ -184,8 +186,8 @@ public enum ProblemKind {
      */
     STATE_FULL(503, "The store is full", Level.WARN),
     /**
-     * This member lacks the required master key, or a stored secret was damaged or moved. Fix: See {@code detail} and
-     * docs/operating/security.md.
+     * This member lacks the required master key, a stored secret was damaged or moved, or the store of a new reference is
+     * unavailable. Fix: See {@code detail} and docs/operating/security.md.
      */
     SECRETS_UNAVAILABLE(503, "Secrets cannot be encrypted or decrypted", Level.WARN),
     /**

@@ -208,10 +208,10 @@ public final class ChangeExport {
     }
 
     /** Reads whole revisions until the page is full; returns whether more remain that will trigger no wake-up. */
-    private static boolean read(ChangeCursor cursor, Revision end, ExportPage page) {
+    private boolean read(ChangeCursor cursor, Revision end, ExportPage page) {
         while (!page.isFull()) {
             boolean more = cursor.read(end.value(), (_, events) -> {
-                events.stream().takeWhile(_ -> !page.isTooLarge()).forEach(page::add);
+                events.stream().takeWhile(_ -> !page.isTooLarge()).forEach(event -> page.add(event, store.view()));
                 return !page.isFull();
             });
             if (!end.isAfter(cursor.position())) {
@@ -247,7 +247,7 @@ public final class ChangeExport {
         StringBuilder last = new StringBuilder();
         if (!rest.isEmpty()) {
             view.scan(rest, stored -> {
-                page.add(new KeyEvent(stored.key(), stored, null));
+                page.add(new KeyEvent(stored.key(), stored, null), view);
                 if (page.isFull()) {
                     last.append(stored.key().utf8());
                 }

@@ -9,7 +9,6 @@ import dev.roster.api.federation.ItemOffer;
 import dev.roster.server.config.ConfigChanges;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
-import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.registry.Endpoint;
 import dev.roster.server.registry.FailoverInstances;
 import dev.roster.server.registry.ForeignRegistration;
@@ -20,6 +19,7 @@ import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.Traits;
 import dev.roster.server.store.KeyEvent;
+import dev.roster.server.store.ReadView;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,8 +51,8 @@ final class ExportPage {
     }
 
     /** Adds what a change of a key means for followers, which may be nothing. */
-    void add(KeyEvent event) {
-        ConfigChanges.decode(event).ifPresent(status -> add(status.item(), status.release()));
+    void add(KeyEvent event, ReadView view) {
+        ConfigChanges.decode(event, () -> view).ifPresent(status -> add(status.item(), status.release()));
         RegistryChanges.decodeInstance(event).ifPresent(change -> {
             InstanceOffer offer = offer(change.instance());
             InstanceOffer before = RegistryChanges.decodeInstance(new KeyEvent(event.key(), event.previous(), null))
@@ -71,7 +71,7 @@ final class ExportPage {
         ItemOffer offer = release == null
                 ? null
                 : new ItemOffer(release.entry().version(), release.entry().format().name().toLowerCase(Locale.ROOT),
-                        SecretText.mask(release.content()), release.entry().comment(), release.entry().publishedBy());
+                        release.masked(), release.entry().comment(), release.entry().publishedBy());
         items.put(item, new FollowedItem(item.namespace().value(), item.name().value(), offer));
         bytes += ENTRY_BYTES + (offer == null ? 0 : offer.content().length());
     }

@@ -4,6 +4,7 @@ import dev.roster.server.config.Release;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.format.ReferenceMarker;
 import dev.roster.server.config.format.TextQuotes;
 import dev.roster.server.config.secret.SecretText;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Replaces the masks in another data center's document with the item's local secrets. Decrypts nothing. */
+/** Replaces the masks in another data center's document with the item's local secrets and references. Decrypts nothing. */
 final class LocalSecrets {
     private static final String ENCRYPTED = "{cipher}";
     private static final String END = "{/cipher}";
@@ -49,7 +50,12 @@ final class LocalSecrets {
             throws HeldException {
         Map<String, List<DocumentText>> secrets = local == null || !hasProperties(local.entry().format())
                 ? Map.of()
-                : byPath(DocumentTexts.find(local.entry().format(), local.content(), SecretText::hasToken).texts());
+                : byPath(
+                        DocumentTexts
+                                .find(local.entry().format(), local.content(),
+                                        value -> SecretText.hasToken(value)
+                                                || (local.references() != null && ReferenceMarker.begins(value)))
+                                .texts());
         List<DocumentText> masks = DocumentTexts.find(format, masked, SecretText.MASK::equals).texts();
         Map<String, List<DocumentText>> wanted = byPath(masks);
         List<String> missing = wanted.keySet().stream().filter(path -> !secrets.containsKey(path)).sorted().toList();

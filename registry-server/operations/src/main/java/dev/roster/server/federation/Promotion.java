@@ -220,7 +220,7 @@ public final class Promotion {
                     .orElseThrow(() -> new HeldException(
                             "This cluster does not know the format " + offer.format() + ": upgrade it."));
             if (local != null && local.entry().format() == format
-                    && SecretText.mask(local.content()).equals(offer.content())) {
+                    && local.masked().equals(offer.content())) {
                 return null;
             }
             String comment = shortened(

@@ -2,6 +2,7 @@ package dev.roster.server.feed;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigChanges;
+import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemStatus;
 import dev.roster.server.config.gray.GrayChanges;
 import dev.roster.server.config.gray.GrayClient;
@@ -108,13 +109,20 @@ public final class ChangeFeed {
 
     /**
      * Subscribes for several clients at once. The listener is {@linkplain ChangeListener#onDismissed dismissed} before
-     * any change that may differ between them: a step of a gray release, or the log levels of one.
+     * any change that may differ between them: a step of a gray release, a rotation during one, or the log levels of one.
      */
     public Subscription followMerged(Caller caller, WatchSelection interest, List<InstanceKey> logLevels, long after,
             ChangeListener listener) {
         logLevels.forEach(instance -> caller.require(Role.APPLICATION, instance.service().place()));
-        return follow(caller, interest, Stream.concat(interest.items().stream().map(GrayChanges::range),
-                logLevels.stream().map(LogLevels::range)).toList(), after, listener);
+        ConfigView config = new ConfigView(store.view());
+        return follow(caller, interest,
+                Stream.concat(
+                        interest.items().stream()
+                                .flatMap(item -> config.grayVersion(item).isPresent()
+                                        ? Stream.of(GrayChanges.range(item), ConfigChanges.rotations(item))
+                                        : Stream.of(GrayChanges.range(item))),
+                        logLevels.stream().map(LogLevels::range)).toList(),
+                after, listener);
     }
 
     /** @param ending keys whose change dismisses the listener */
@@ -128,6 +136,7 @@ public final class ChangeFeed {
         interest.items().forEach(item -> {
             ranges.add(ConfigChanges.range(item));
             ranges.add(GrayChanges.range(item));
+            ranges.add(ConfigChanges.rotations(item));
         });
         interest.keys().forEach(keys -> ranges.add(keys.tree().stored(keys.range())));
         InstanceKey instance = interest.logLevels();
@@ -272,14 +281,16 @@ public final class ChangeFeed {
                     .flatMap(Optional::stream).toList();
             List<InstanceEvent> instances = events.stream().map(RegistryChanges::decodeInstance)
                     .flatMap(Optional::stream).toList();
-            List<ItemStatus> items = items(events);
+            List<ItemStatus> items = items(revision, events);
             List<KeyChange> keys = trees.isEmpty() ? List.of() : events.stream().flatMap(this::keyChange).toList();
             if (services.isEmpty() && instances.isEmpty() && items.isEmpty() && keys.isEmpty()) {
                 return null;
             }
             Change change = new Change(revision.value(), services, instances, items, keys);
-            // The effect of a gray release depends on the subscriber.
-            if (trees.isEmpty() && events.stream().noneMatch(event -> GrayChanges.item(event).isPresent())) {
+            // The effect of a gray release depends on the subscriber, and the values of references on the time.
+            if (trees.isEmpty() && events.stream().noneMatch(event -> GrayChanges.item(event).isPresent())
+                    && items.stream().map(ItemStatus::release).noneMatch(one -> one != null && one.references() != null)
+                    && events.stream().noneMatch(event -> ConfigChanges.rotated(event).isPresent())) {
                 shared.keep(events, change);
             }
             return change;
@@ -290,14 +301,23 @@ public final class ChangeFeed {
                     .map(tree -> new KeyChange(tree.namespace(), tree.relative(event)));
         }
 
-        /** Decodes new versions, which all subscribers get, and then gray release steps of the other items. */
-        private List<ItemStatus> items(List<KeyEvent> events) {
+        /** Decodes new versions, which all subscribers get, and then gray release steps and rotations of the other items. */
+        private List<ItemStatus> items(Revision revision, List<KeyEvent> events) {
             List<ItemStatus> items = new ArrayList<>();
-            events.forEach(event -> ConfigChanges.decode(event).ifPresent(items::add));
+            events.forEach(event -> ConfigChanges.decode(event, view).ifPresent(items::add));
             for (KeyEvent event : events) {
                 GrayChanges.item(event)
                         .filter(item -> items.stream().noneMatch(status -> status.item().equals(item)))
                         .flatMap(_ -> GrayChanges.decode(event, client, view)).ifPresent(items::add);
+            }
+            for (KeyEvent event : events) {
+                // A newer version has an event of its own, which is yet to come.
+                ConfigChanges.rotated(event)
+                        .filter(item -> items.stream().noneMatch(status -> status.item().equals(item)))
+                        .flatMap(item -> new GrayView(view.get(), client).findRelease(item))
+                        .filter(release -> release.references() != null
+                                && release.entry().revision() <= revision.value())
+                        .ifPresent(release -> items.add(new ItemStatus(release.item(), release)));
             }
             return items;
         }

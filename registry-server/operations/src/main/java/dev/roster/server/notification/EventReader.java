@@ -1,6 +1,8 @@
 package dev.roster.server.notification;
 
 import dev.roster.server.config.GrayMark;
+import dev.roster.server.config.reference.StoreState;
+import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.rollout.canary.CanaryState;
@@ -23,7 +25,8 @@ import org.slf4j.LoggerFactory;
 /** Reads events from the history of this member's replica. For one thread, once the member has caught up. */
 final class EventReader {
     private static final List<KeyRange> RANGES = Stream
-            .concat(Stream.of(CanaryState.ALL, Regression.ALL, GrayMark.all()), ConfigEvents.ranges().stream())
+            .concat(Stream.of(CanaryState.ALL, Regression.ALL, GrayMark.all(), ReferenceValues.ALL, StoreState.ALL),
+                    ConfigEvents.ranges().stream())
             .toList();
     private static final Logger log = LoggerFactory.getLogger(EventReader.class);
 
@@ -77,6 +80,7 @@ final class EventReader {
                         .or(() -> CanaryEvents.decode(view, revision.value(), change))
                         .or(() -> RolloutEvents.regression(revision.value(), change))
                         .or(() -> RolloutEvents.progress(revision.value(), change))
+                        .or(() -> SecretEvents.decode(revision.value(), change))
                         .filter(event -> !event.at().isBefore(started) && event.at().isAfter(stale)).ifPresent(sink));
                 return true;
             });

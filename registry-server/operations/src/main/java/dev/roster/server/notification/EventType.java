@@ -31,7 +31,13 @@ public enum EventType {
     STORE_FILLING("store.filling"),
 
     /** The store is full, or the disk of the leader nearly so. */
-    STORE_FULL("store.full");
+    STORE_FULL("store.full"),
+    /** A secret that an item refers to has a new value. */
+    SECRET_ROTATED("secret.rotated"),
+    /** Secrets cannot be refreshed from their store, for a new reason. */
+    SECRET_FAILING("secret.failing"),
+    /** All secrets of a store are current again. */
+    SECRET_RECOVERED("secret.recovered");
 
     private final String label;
 
@@ -46,7 +52,7 @@ public enum EventType {
 
     /** Returns the events of a receiver that names none: those that need attention. */
     public static Set<EventType> defaults() {
-        return EnumSet.complementOf(EnumSet.of(ROLLOUT_PROGRESSED));
+        return EnumSet.complementOf(EnumSet.of(ROLLOUT_PROGRESSED, SECRET_ROTATED));
     }
 
     /** Returns the type of a {@link #label}. */

@@ -63,6 +63,9 @@ final class Messages {
             case REVIEW_REQUESTED -> "requests for review: ";
             case EMERGENCY_PUBLISHED -> "changes without review: ";
             case STORE_FILLING, STORE_FULL -> "warnings about space: ";
+            case SECRET_ROTATED -> "items with rotated secrets: ";
+            case SECRET_FAILING -> "failures of secret stores: ";
+            case SECRET_RECOVERED -> "secret stores that work again: ";
         } + count.getValue()).collect(Collectors.joining(", ", events.size() + " events (", ")."));
     }
 

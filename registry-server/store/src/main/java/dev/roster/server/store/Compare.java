@@ -38,6 +38,11 @@ public record Compare(KeyRange range, Field field, Relation relation, long numbe
         return new Compare(KeyRange.of(key), Field.VERSION, Relation.EQUAL, 0, null);
     }
 
+    /** Holds while a key is as it is in a view, present or not. */
+    public static Compare unchanged(ReadView view, Key key) {
+        return view.find(key).map(stored -> modifiedAt(key, stored.modified())).orElseGet(() -> absent(key));
+    }
+
     /** Holds when the key exists. */
     public static Compare exists(Key key) {
         return new Compare(KeyRange.of(key), Field.VERSION, Relation.GREATER, 0, null);

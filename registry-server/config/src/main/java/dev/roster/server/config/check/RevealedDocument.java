@@ -1,5 +1,6 @@
 package dev.roster.server.config.check;
 
+import dev.roster.server.config.format.ReferenceMarker;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -39,7 +40,7 @@ final class RevealedDocument {
         return revealed.contains(path);
     }
 
-    /** Returns whether a value is a secret that could not be decrypted and so cannot be validated. */
+    /** Returns whether a value is a secret that could not be decrypted, or a reference, and so cannot be validated. */
     boolean isClosed(String path) {
         return closed.contains(path);
     }
@@ -62,6 +63,10 @@ final class RevealedDocument {
                 Optional<String> secret = tokens.apply(path, text);
                 (secret.isPresent() ? revealed : closed).add(path);
                 yield secret.orElse(text);
+            }
+            case String text when ReferenceMarker.begins(text) -> {
+                closed.add(path);
+                yield text;
             }
             case null, default -> value;
         };

@@ -1,5 +1,6 @@
 package dev.roster.server.config.check;
 
+import dev.roster.server.config.format.ReferenceMarker;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Locale;
@@ -42,7 +43,7 @@ final class ValueTypes {
         Type known = TYPES.get(type);
         String value = text.strip();
         if (known == null || value.isEmpty() || value.contains("${") || value.startsWith("{cipher}")
-                || value.startsWith("{secret}")) {
+                || value.startsWith("{secret}") || ReferenceMarker.begins(value)) {
             return Optional.empty();
         }
         return known.test.test(value) ? Optional.empty() : Optional.of(known.expected);

@@ -27,11 +27,8 @@ public final class DocumentSecrets {
         try {
             List<DocumentText> texts = SecretVault.texts(format, content, true);
             SecretVault.refuseStrays(new SecretPlace(NamespaceName.DEFAULT, ""), content, texts);
-            String mask = SecretVault.isMarkedUp(format)
-                    ? SecretText.MASK + SecretText.TOKEN_END
-                    : TextQuotes.quote(format, SecretText.MASK);
             return isReplaceable(texts)
-                    ? Optional.of(SecretVault.replace(content, texts, _ -> mask))
+                    ? Optional.of(SecretVault.replace(content, texts, _ -> mask(format)))
                     : Optional.empty();
         } catch (InvalidArgumentException | MisplacedSecretException e) {
             return Optional.empty();
@@ -83,5 +80,11 @@ public final class DocumentSecrets {
             end = text.end();
         }
         return true;
+    }
+
+    static String mask(DocumentFormat format) {
+        return SecretVault.isMarkedUp(format)
+                ? SecretText.MASK + SecretText.TOKEN_END
+                : TextQuotes.quote(format, SecretText.MASK);
     }
 }

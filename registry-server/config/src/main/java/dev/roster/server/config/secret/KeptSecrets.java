@@ -24,8 +24,10 @@ import java.util.function.UnaryOperator;
  *
  * @param comparesValues whether the caller may read the secrets; any other could find them out by guessing
  * @param earlier other recent versions, whose text may be tried again after a rollback, an abort or a deletion
+ * @param referenced values of the item's references, which are recognized like those of its secrets
  */
-public record KeptSecrets(SecretVault vault, SecretPlace place, boolean comparesValues, List<Stored> earlier) {
+public record KeptSecrets(SecretVault vault, SecretPlace place, boolean comparesValues, List<Stored> earlier,
+        Set<String> referenced) {
 
     /**
      * A text with encrypted secrets.
@@ -36,9 +38,9 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
     public record Stored(DocumentFormat format, String content, boolean overridesPlain) {}
 
     /** A property, in any spelling, under the activation conditions of its document. */
-    private record Slot(String conditions, String name) {}
+    record Slot(String conditions, String name) {}
 
-    private record Property(int document, String path, String value) {}
+    record Property(int document, String path, String value) {}
 
     /**
     * Returns the next text with the secrets of the stored one marked.
@@ -47,7 +49,7 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
     * @throws MisplacedSecretException if a comment shows a secret
     */
     public String mark(DocumentFormat storedFormat, String stored, DocumentFormat format, String content) {
-        if (!SecretText.hasToken(stored) && earlier.isEmpty()) {
+        if (!SecretText.hasToken(stored) && earlier.isEmpty() && referenced.isEmpty()) {
             return content;
         }
         Set<String> plaintexts = plaintexts(storedFormat, stored);
@@ -64,7 +66,8 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
     /** Returns the values of a text in a format with properties that {@link #mark} marks. */
     public List<DocumentText> exposed(DocumentFormat storedFormat, String stored, DocumentFormat format,
             String content) {
-        if ((!SecretText.hasToken(stored) && earlier.isEmpty()) || SecretVault.isMarkedUp(format)) {
+        if ((!SecretText.hasToken(stored) && earlier.isEmpty() && referenced.isEmpty())
+                || SecretVault.isMarkedUp(format)) {
             return List.of();
         }
         Set<String> plaintexts = plaintexts(storedFormat, stored);
@@ -125,7 +128,7 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
     }
 
     private Set<String> plaintexts(DocumentFormat format, String stored) {
-        Set<String> plaintexts = new HashSet<>();
+        Set<String> plaintexts = new HashSet<>(referenced);
         earlier.forEach(version -> plaintexts.addAll(decrypted(version.format, version.content)));
         if (!plaintexts.isEmpty()) {
             // A value that is plain by now has been declared to be no secret.
@@ -146,7 +149,7 @@ public record KeptSecrets(SecretVault vault, SecretPlace place, boolean compares
         }
     }
 
-    private static Map<Property, Slot> slots(DocumentFormat format, String content) {
+    static Map<Property, Slot> slots(DocumentFormat format, String content) {
         if (SecretVault.isMarkedUp(format) || content.isEmpty()) {
             return Map.of();
         }

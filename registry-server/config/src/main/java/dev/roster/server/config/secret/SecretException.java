@@ -29,17 +29,28 @@ public abstract sealed class SecretException extends RuntimeException
         }
     }
 
-    /** A document has a secret in a form or at a place that is not allowed. */
+    /** A document has a secret in a form or at a place that is not allowed, or a reference without a value. */
     public static final class MisplacedSecretException extends SecretException {
         private static final long serialVersionUID = 1L;
 
         private final transient SecretPlace place;
         private final transient DocumentError flaw;
+        private final boolean temporary;
 
         MisplacedSecretException(SecretPlace place, DocumentError flaw) {
+            this(place, flaw, false);
+        }
+
+        MisplacedSecretException(SecretPlace place, DocumentError flaw, boolean temporary) {
             super("item " + place + ", line " + flaw.line() + ", column " + flaw.column() + ": " + flaw.problem());
             this.place = place;
             this.flaw = flaw;
+            this.temporary = temporary;
+        }
+
+        /** Returns whether the document may be right, and a secret store is unavailable. */
+        public boolean isTemporary() {
+            return temporary;
         }
 
         public SecretPlace place() {

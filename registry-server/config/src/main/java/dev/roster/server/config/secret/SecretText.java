@@ -1,5 +1,6 @@
 package dev.roster.server.config.secret;
 
+import dev.roster.server.config.format.ReferenceMarker;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -29,10 +30,10 @@ public final class SecretText {
 
     private SecretText() {}
 
-    /** Returns whether a value would expose the secret that it replaces. An empty one or a mere placeholder does not. */
+    /** Returns whether a value would expose the secret that it replaces. An empty one, a placeholder or a reference does not. */
     public static boolean exposes(String value) {
         return !value.isEmpty() && !value.startsWith(MARK) && !value.startsWith("{cipher}")
-                && !value.startsWith(NOT_SECRET)
+                && !value.startsWith(NOT_SECRET) && !ReferenceMarker.begins(value)
                 && !PLACEHOLDER.matcher(value).matches();
     }
 

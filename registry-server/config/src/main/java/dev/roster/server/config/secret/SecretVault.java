@@ -20,11 +20,13 @@ import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encrypts and decrypts the secrets of documents. Checks no access. Thread-safe; encrypting a namespace's first secret
@@ -49,6 +51,7 @@ public final class SecretVault {
     private final Counter decrypted;
     private final Counter failed;
     private final boolean createsKeys;
+    private final ReferenceReader.@Nullable Factory stores;
 
     /**
      * Creates the vault.
@@ -65,21 +68,44 @@ public final class SecretVault {
         this.decrypted = counter(meters, "decrypted");
         this.failed = counter(meters, "failed");
         this.createsKeys = true;
+        this.stores = null;
     }
 
-    private SecretVault(SecretVault vault) {
+    private SecretVault(SecretVault vault, boolean createsKeys, ReferenceReader.@Nullable Factory stores) {
         this.keys = vault.keys;
         this.wrapping = vault.wrapping;
         this.random = vault.random;
         this.encrypted = vault.encrypted;
         this.decrypted = vault.decrypted;
         this.failed = vault.failed;
-        this.createsKeys = false;
+        this.createsKeys = createsKeys;
+        this.stores = stores;
     }
 
     /** Returns a vault for previews, which never writes: it encrypts a namespace's first secret with a key that is thrown away. */
     public SecretVault previewing() {
-        return new SecretVault(this);
+        return new SecretVault(this, false, stores);
+    }
+
+    /** Returns a vault that also resolves references to secret stores. */
+    public SecretVault with(ReferenceReader.Factory secretStores) {
+        return new SecretVault(this, createsKeys, secretStores);
+    }
+
+    /** Returns the rules for the references of documents that are written in a view. */
+    public ReferenceRules references(ReadView view) {
+        return new ReferenceRules(view, this, stores);
+    }
+
+    /** Encrypts data that is no document, as a plain text with one secret. */
+    public Sealed sealBytes(ReadView view, SecretPlace place, byte[] data) {
+        return seal(view, place, DocumentFormat.TEXT,
+                SecretText.MARK + Base64.getEncoder().encodeToString(data) + SecretText.MARK_END);
+    }
+
+    /** Decrypts the result of {@link #sealBytes}. */
+    public byte[] openBytes(SecretPlace place, String sealed) {
+        return Base64.getDecoder().decode(open(place, DocumentFormat.TEXT, sealed));
     }
 
     private DataKeys.Current currentKey(ReadView view, NamespaceName namespace) {

@@ -14,6 +14,7 @@
  * <li>{@code config/secret-current/<namespace>}: the id of the current data key. Every write of a secret compares this
  * key, so nothing is encrypted with an old key after a rotation
  * <li>{@code config/secret-rotation/<namespace>}: the progress of re-encryption with the current key
+ * <li>{@code config/references/<namespace>/<item>}: the values of references to secret stores, see package {@code reference}
  * </ul>
  * Values are records of {@link dev.roster.server.store.ValueWriter}, version 1.
  *

@@ -71,6 +71,11 @@ final class ConfigProblems implements ProblemMapping<ConfigException> {
                     .withCurrentVersion(e.currentNumber());
             case FollowsGitException e -> ProblemReport.of(ProblemKind.FOLLOWS_GIT, e.getMessage());
             case NotFollowingException e -> ProblemReport.of(ProblemKind.GIT_SOURCE_NOT_FOUND, e.getMessage());
+            case ConfigException.SecretStoreNotFoundException e ->
+                ProblemReport.of(ProblemKind.SECRET_STORE_NOT_FOUND, e.getMessage());
+            case ConfigException.SecretStoreMismatchException e ->
+                ProblemReport.of(ProblemKind.VERSION_MISMATCH, e.getMessage()).withCurrentVersion(e.currentNumber());
+            case ConfigException.SecretStoreException e -> ProblemReport.of(ProblemKind.CONFLICT, e.getMessage());
             case GitMismatchException e ->
                 ProblemReport.of(ProblemKind.VERSION_MISMATCH, e.getMessage()).withCurrentVersion(e.currentNumber());
             case GitUnavailableException e ->

@@ -7,7 +7,6 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.SharedRelease;
-import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.Caller;
 import dev.roster.server.web.KnownRequests;
@@ -135,7 +134,7 @@ final class DocumentShortcut implements Shortcut {
     /** Never called concurrently for the same item. */
     private Prepared encode(SharedRelease shown) {
         Release release = shown.read();
-        if (SecretText.hasToken(release.content())) {
+        if (release.hasSecrets()) {
             return new Prepared(shown.since(), null, NOTHING);
         }
         encoded.increment();

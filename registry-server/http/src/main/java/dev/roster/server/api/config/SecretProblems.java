@@ -34,7 +34,7 @@ final class SecretProblems implements ProblemMapping<SecretException> {
     private static ProblemReport misplaced(MisplacedSecretException e) {
         DocumentError flaw = e.flaw();
         return ProblemReport
-                .of(ProblemKind.INVALID_DOCUMENT,
+                .of(e.isTemporary() ? ProblemKind.SECRETS_UNAVAILABLE : ProblemKind.INVALID_DOCUMENT,
                         "Item " + e.place() + ", line " + flaw.line() + ", column " + flaw.column() + ": "
                                 + flaw.problem())
                 .withViolation(new Violation("content", null, flaw.expected(), flaw.line(), flaw.column()));

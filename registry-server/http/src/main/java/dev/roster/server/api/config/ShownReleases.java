@@ -7,7 +7,6 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.format.DocumentFormat;
-import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.security.Caller;
 import dev.roster.server.web.RevisionHeader;
 import org.jspecify.annotations.Nullable;
@@ -33,12 +32,12 @@ final class ShownReleases {
      */
     ResponseEntity<ConfigItem> answer(HttpStatus status, long revision, Caller caller, Release release,
             @Nullable SecretForm wanted) {
-        boolean secret = SecretText.hasToken(release.content());
+        boolean secret = release.hasSecrets();
         SecretForm form = ConfigSecrets.form(caller, release.item().namespace(), wanted);
         ResponseEntity.BodyBuilder answer = ResponseEntity.status(status)
                 .header(RevisionHeader.NAME, Long.toString(revision))
                 .eTag(secret
-                        ? VersionTag.of(release.entry().version(), form)
+                        ? VersionTag.of(release, form)
                         : VersionTag.of(release.entry().version()));
         if (secret) {
             answer.header(HttpHeaders.CACHE_CONTROL, "no-store").header(HttpHeaders.VARY, HttpHeaders.AUTHORIZATION);

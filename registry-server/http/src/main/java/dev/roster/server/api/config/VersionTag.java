@@ -1,9 +1,11 @@
 package dev.roster.server.api.config;
 
+import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ConfigException.GitMismatchException;
 import dev.roster.server.config.ConfigException.RulesMismatchException;
 import dev.roster.server.config.ConfigException.VersionMismatchException;
 import dev.roster.server.config.ItemChange.Expectation;
+import dev.roster.server.config.Release;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetMismatchException;
 import dev.roster.server.config.check.CheckMismatchException;
@@ -27,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * lists, the current number is looked up and matched first.
  */
 final class VersionTag {
-    private static final Pattern NUMBER = Pattern.compile("([1-9][0-9]{0,17})(?:-(?:masked|cipher|plain))?");
+    private static final Pattern NUMBER = Pattern
+            .compile("([1-9][0-9]{0,17})(?:-(?:[0-9]{1,18}-)?(?:masked|cipher|plain))?");
     private static final String IF_MATCH = "If-Match";
     private static final String IF_NONE_MATCH = "If-None-Match";
 
@@ -43,9 +46,10 @@ final class VersionTag {
         return "\"" + version + "\"";
     }
 
-    /** Returns the tag of a document with secrets; each form of the secrets has its own tag. */
-    static String of(long version, SecretForm form) {
-        return "\"" + version + "-" + form.name().toLowerCase(Locale.ROOT) + "\"";
+    /** Returns the tag of a document with secrets; each rotation and each form of the secrets has its own tag. */
+    static String of(Release release, SecretForm form) {
+        return "\"" + release.entry().version() + release.rotationSuffix() + "-" + form.name().toLowerCase(Locale.ROOT)
+                + "\"";
     }
 
     /**
@@ -129,7 +133,8 @@ final class VersionTag {
             try {
                 return change.get();
             } catch (VersionMismatchException | RulesMismatchException | ChangeSetMismatchException
-                    | GrayReleaseMismatchException | CheckMismatchException | GitMismatchException e) {
+                    | GrayReleaseMismatchException | CheckMismatchException | GitMismatchException
+                    | ConfigException.SecretStoreMismatchException e) {
                 if (left <= 1) {
                     throw e;
                 }

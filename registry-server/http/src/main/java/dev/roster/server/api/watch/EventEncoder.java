@@ -65,10 +65,11 @@ final class EventEncoder {
     @SuppressWarnings("ArrayRecordComponent") // never compared
     private record Written(Change change, byte[] event) {}
 
-    private record ItemVersion(ItemKey item, long version) {
+    private record ItemVersion(ItemKey item, long version, long rotation) {
         static ItemVersion of(ItemStatus status) {
             Release release = status.release();
-            return new ItemVersion(status.item(), release == null ? 0 : release.entry().version());
+            return new ItemVersion(status.item(), release == null ? 0 : release.entry().version(),
+                    release == null ? 0 : release.rotation());
         }
     }
 

@@ -3,7 +3,6 @@ package dev.roster.server.api.watch;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.SecretForm;
-import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.feed.WatchSelection;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.security.Caller;
@@ -36,7 +35,7 @@ record SecretsAccess(Caller caller, @Nullable SecretForm wanted) {
 
     /** Returns how a version is shown; one without secrets as it is. */
     SecretForm form(Release release) {
-        return SecretText.hasToken(release.content())
+        return release.hasSecrets()
                 ? ConfigSecrets.form(caller, release.item().namespace(), wanted)
                 : SecretForm.CIPHER;
     }

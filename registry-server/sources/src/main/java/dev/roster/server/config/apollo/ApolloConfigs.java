@@ -16,7 +16,6 @@ import dev.roster.server.config.format.DocumentProperties;
 import dev.roster.server.config.format.DocumentProperty;
 import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.config.gray.GrayView;
-import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.transfer.ApolloName;
 import dev.roster.server.config.transfer.DocumentFile;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
@@ -60,7 +59,7 @@ public final class ApolloConfigs {
 
         /** Returns a key that changes with the content and is the same on all members. */
         public String releaseKey() {
-            return releases.stream().map(release -> release.entry().version() + "-"
+            return releases.stream().map(release -> release.entry().version() + release.rotationSuffix() + "-"
                     + UUID.nameUUIDFromBytes(release.content().getBytes(UTF_8))).collect(Collectors.joining("+"));
         }
 
@@ -156,7 +155,7 @@ public final class ApolloConfigs {
                     .forEach(app -> requireKey(view, client, app));
         }
         Release release = new GrayView(view, gray).getRelease(match.item);
-        if (SecretText.hasToken(release.content())) {
+        if (release.hasSecrets()) {
             client.caller().requireSecrets(home, "item " + match.item);
         }
         return release;

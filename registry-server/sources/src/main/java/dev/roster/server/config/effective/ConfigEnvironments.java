@@ -9,6 +9,7 @@ import dev.roster.server.config.Release;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.effective.ConfigEnvironment.Source;
 import dev.roster.server.config.effective.ConfigFiles.Footprint;
+import dev.roster.server.config.format.ReferenceMarker;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.spring.FileSearch.Taken;
@@ -174,7 +175,7 @@ public final class ConfigEnvironments {
             Map<String, TypedValue> values = new LinkedHashMap<>();
             taken.document().values().forEach((name, value) -> {
                 String text = value.value().toString();
-                if (SecretText.hasToken(text)) {
+                if (SecretText.hasToken(text) || (release.references() != null && ReferenceMarker.begins(text))) {
                     SpringDocuments clear = opened.computeIfAbsent(release.item(),
                             _ -> documents.read(plain(files, release)));
                     values.put(name,
@@ -207,7 +208,7 @@ public final class ConfigEnvironments {
 
         private Release plain(ConfigFiles files, Release release) {
             noteServed(files, release);
-            if (SecretText.hasToken(release.content())) {
+            if (release.hasSecrets()) {
                 files.requireSecrets(release);
             }
             return secrets.show(release, SecretForm.PLAIN);

@@ -167,7 +167,9 @@ final class ConfigFiles implements FileSearch.Tree {
                 ? git.commit()
                 : Long.toString(
                         tried.keySet().stream().flatMap(item -> view.findLast(item).stream())
-                                .mapToLong(ReleaseEntry::revision).max().orElse(0));
+                                .mapToLong(ReleaseEntry::revision)
+                                .reduce(found.values().stream().mapToLong(Release::rotation).max().orElse(0),
+                                        Math::max));
     }
 
     /** Returns false for a tag or commit, whose files are no versions of items. */
@@ -177,7 +179,8 @@ final class ConfigFiles implements FileSearch.Tree {
 
     /** Returns a text that changes with a file and is the same on all members. */
     String state(Release release) {
-        return release.item() + " " + (snapshot == null ? Long.toString(release.entry().version()) : snapshot.commit());
+        return release.item() + " " + (snapshot == null ? Long.toString(release.entry().version()) : snapshot.commit())
+                + release.rotationSuffix();
     }
 
     Footprint footprint() {
@@ -200,7 +203,7 @@ final class ConfigFiles implements FileSearch.Tree {
         }
         if (snapshot != null) {
             return Optional.ofNullable(snapshot.files().get(GitRevisions.lookupPath(path)))
-                    .map(release -> take(path, release.item(), () -> release));
+                    .map(release -> take(path, release.item(), () -> withValues(path, release)));
         }
         if (git != null) {
             return git.item(path).filter(this::exists).map(item -> take(path, item));
@@ -228,6 +231,14 @@ final class ConfigFiles implements FileSearch.Tree {
                             : flaw.expected() + " in line " + flaw.line());
         }
         return read.documents();
+    }
+
+    /** A tag or commit has passed no access rule, so it gets only the values that the published item has. */
+    private Release withValues(String path, Release release) {
+        view.missingValue(release).ifPresent(reference -> {
+            throw unusable(path, "refers to " + reference + ", which the followed branch does not");
+        });
+        return view.withReferences(release);
     }
 
     private GitUnavailableException unusable(String path, String why) {

@@ -99,7 +99,7 @@ public final class EffectiveConfigs {
      */
     public EffectiveConfig get(Caller caller, Target target, String prefix, @Nullable SecretForm wanted) {
         requireAll(caller, target);
-        return resolve(store.view(), target, prefix, form(caller, target.namespace(), wanted));
+        return resolve(store.view(), target, prefix, ConfigSecrets.form(caller, target.namespace(), wanted));
     }
 
     /**
@@ -110,7 +110,7 @@ public final class EffectiveConfigs {
     public EffectiveConfig get(Caller caller, Target target, String prefix, @Nullable SecretForm wanted, Instant at) {
         requireAll(caller, target);
         ReadView view = store.view();
-        return resolve(view, target, prefix, form(caller, target.namespace(), wanted),
+        return resolve(view, target, prefix, ConfigSecrets.form(caller, target.namespace(), wanted),
                 item -> new ItemHistory(new ConfigView(view), item).findAt(at));
     }
 

@@ -27,6 +27,9 @@ import dev.roster.server.config.git.GitSource.Settings;
 import dev.roster.server.config.git.Layout.Slot;
 import dev.roster.server.config.git.Repositories.Branch;
 import dev.roster.server.config.git.Repositories.Entry;
+import dev.roster.server.config.secret.ReferenceRules;
+import dev.roster.server.config.secret.SecretException;
+import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.transfer.UnrelatedFiles;
 import dev.roster.server.security.Application;
@@ -64,6 +67,7 @@ final class CommitReader {
     private final Layout layout;
     private final ConfigView items;
     private final DocumentChecks checks;
+    private final ReferenceRules references;
     private final @Nullable AppliedCommit applied;
     private final Map<String, TrackedFile> before;
     private final Map<String, TrackedFile> after = new TreeMap<>();
@@ -107,6 +111,7 @@ final class CommitReader {
         this.items = new ConfigView(view);
         // A user with push access must not be able to probe encrypted secrets through schema validation.
         this.checks = ConfigChecks.of(view);
+        this.references = vault.previewing().references(view);
         this.applied = AppliedCommit.find(view, namespace).orElse(null);
         this.before = TrackedFile.all(view, namespace);
         this.overrides = GitOverrides.read(view, namespace);
@@ -257,9 +262,15 @@ final class CommitReader {
         try {
             if (current(item).filter(release -> isSame(release, publication)).isEmpty()) {
                 publication.requireAllowed(new ItemKey(namespace, item), checks);
+                references.require(new ItemKey(namespace, item).secretPlace(), publication.format(),
+                        publication.content());
             }
         } catch (InvalidDocumentException e) {
             reject(path, FileWarning.of(path, e.flaw()));
+        } catch (MisplacedSecretException e) {
+            reject(path, FileWarning.of(path, e.flaw()));
+        } catch (SecretException e) {
+            reject(path, FileWarning.of(path, "has a reference whose value cannot be encrypted: " + e.getMessage()));
         } catch (InvalidArgumentException e) {
             reject(path, FileWarning.of(path, "expected " + e.expected()));
         }

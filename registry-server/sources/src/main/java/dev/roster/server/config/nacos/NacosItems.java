@@ -13,7 +13,7 @@ import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.gray.GrayClient;
 import dev.roster.server.config.gray.GrayView;
-import dev.roster.server.config.secret.SecretText;
+import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.transfer.NacosName;
 import dev.roster.server.config.transfer.NacosType;
 import dev.roster.server.security.AccessScope.Kind;
@@ -166,10 +166,16 @@ public final class NacosItems {
         /** Returns the content with decrypted secrets. A caller who may not read them is denied, not given masks. */
         public String content(Document document) {
             Release release = new ConfigView(view).getRelease(document.item, document.entry.version());
-            if (SecretText.hasToken(release.content())) {
+            if (release.hasSecrets()) {
                 caller.requireSecrets(namespace, "item " + document.item);
             }
             return secrets.show(release, SecretForm.PLAIN).content();
+        }
+
+        /** Returns a number that changes when the references of a document get other values. */
+        public long valuesRevision(Document document) {
+            return view.find(ReferenceValues.key(document.item.secretPlace())).map(stored -> stored.modified().value())
+                    .orElse(0L);
         }
 
         public Caller caller() {
@@ -183,7 +189,7 @@ public final class NacosItems {
         /** Returns whether the caller may see the digest of a version, from which weak secrets could be guessed. */
         public boolean showsDigest(Document document, long version) {
             return showsSecrets() || (version > 0 && new ConfigView(view).findVersion(document.item, version)
-                    .filter(release -> !SecretText.hasToken(release.content())).isPresent());
+                    .filter(release -> !release.hasSecrets()).isPresent());
         }
 
         public boolean showsSecrets() {

@@ -25,6 +25,7 @@ import dev.roster.server.config.secret.MasterKey;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.fixture.MemorySecretStore;
 import dev.roster.server.fixture.git.GitHost;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
@@ -67,7 +68,9 @@ abstract class GitFixture {
     final GitMetrics metrics = new GitMetrics(meters);
     final LocalKeyWrapping wrapping = new LocalKeyWrapping(() -> List.of(new MasterKey(new byte[32])), () -> {},
             new SecureRandom());
-    final SecretVault vault = new SecretVault(local.store, wrapping, new SecureRandom(), local.clock, meters);
+    final MemorySecretStore remote = new MemorySecretStore();
+    final SecretVault vault = new SecretVault(local.store, wrapping, new SecureRandom(), local.clock, meters)
+            .with(remote.clients);
     final DeliveryReports reports = new DeliveryReports(local.store, "a", local.clock, meters);
     final Member member = new Member(RULES);
 

@@ -18,6 +18,7 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.specific.SpecificProperties;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.fixture.MemorySecretStore;
 import dev.roster.server.fixture.Vaults;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -37,7 +38,8 @@ abstract class PromotionFixture {
     static final Route ORDERS = route(List.of(), List.of());
 
     final LocalStore local = new LocalStore();
-    final SecretVault vault = Vaults.open(local);
+    final MemorySecretStore remote = new MemorySecretStore();
+    final SecretVault vault = Vaults.open(local).with(remote.clients);
     final ConfigReleases releases = new ConfigReleases(local.store, local.clock, new SimpleMeterRegistry(), vault);
     final ChangeSets sets = new ChangeSets(local.store, local.clock, vault);
     final SpecificProperties specific = new SpecificProperties(local.store);

@@ -31,9 +31,10 @@ final class ConfigContents {
             literal -> 2 * literal.charLength() + literal.asUnquotedUTF8().length);
 
     /** A denial is not cached, so a document with secrets has no entry for callers who may not read them. */
-    private record Shown(ItemKey item, String contentHash, DocumentFormat format, boolean withSecrets) {
+    private record Shown(ItemKey item, String contentHash, long values, DocumentFormat format, boolean withSecrets) {
         Shown(Reading reading, Document document) {
-            this(document.item(), document.entry().contentHash(), document.entry().format(), reading.showsSecrets());
+            this(document.item(), document.entry().contentHash(), reading.valuesRevision(document),
+                    document.entry().format(), reading.showsSecrets());
         }
     }
 

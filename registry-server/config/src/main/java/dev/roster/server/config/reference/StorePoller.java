@@ -1,0 +1,232 @@
+package dev.roster.server.config.reference;
+
+import dev.roster.api.secrets.StoreConnection;
+import dev.roster.api.secrets.StoreFailure;
+import dev.roster.server.config.reference.OpenStores.Read;
+import dev.roster.server.config.secret.SecretException;
+import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Store;
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MeterRegistry;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
+
+/** Polls the secret stores on the leader, each in a thread of its own. Call it from one thread. */
+public final class StorePoller {
+
+    /** After so many failures in a row, the other secrets of a round are taken to fail too. */
+    private static final int MAX_OUTAGES = 3;
+
+    private static final Duration REST = Duration.ofSeconds(1);
+    private static final Duration RETRY = Duration.ofSeconds(10);
+
+    /** Vault rotates static roles on a timer, some seconds after their TTL has ended. It is polled closely for so long. */
+    private static final Duration OVERDUE = Duration.ofSeconds(30);
+
+    private static final Logger log = LoggerFactory.getLogger(StorePoller.class);
+
+    private final Store store;
+    private final SecretVault vault;
+    private final OpenStores clients;
+    private final AuditLog audit;
+    private final Executor threads;
+    private final InstantSource clock;
+    private final Counter reads;
+    private final Map<Key, Schedule> schedules = new HashMap<>();
+
+    public StorePoller(Store store, SecretVault vault, OpenStores clients, AuditLog audit, Executor threads,
+            InstantSource clock,
+            MeterRegistry meters) {
+        this.store = store;
+        this.vault = vault;
+        this.clients = clients;
+        this.audit = audit;
+        this.threads = threads;
+        this.clock = clock;
+        this.reads = Counter.builder("roster.config.references.reads")
+                .description("Secrets that polls have asked their stores for")
+                .register(meters);
+        for (StoreFailure.Cause cause : StoreFailure.Cause.values()) {
+            Gauge.builder("roster.config.references.failing",
+                    () -> failures(store).filter(one -> one.cause() == cause).count())
+                    .description("References whose values cannot be refreshed from their secret stores")
+                    .tag("cause", StoreSettings.label(cause)).register(meters);
+        }
+        Gauge.builder("roster.config.references.stale",
+                () -> failures(store).mapToLong(one -> Duration.between(one.since(), clock.instant()).toSeconds()).max()
+                        .orElse(0))
+                .baseUnit("seconds").description("The longest time for which a reference has not been refreshed")
+                .register(meters);
+    }
+
+    private static Stream<StoreFailure> failures(Store store) {
+        return store.view().read(StoreState.ALL, Integer.MAX_VALUE).keys().stream()
+                .flatMap(stored -> StoreState.read(stored).failures().values().stream());
+    }
+
+    /** Starts the polls that are due. */
+    public void round() {
+        ReadView view = store.view();
+        clients.keepOnly(key -> view.find(key).isPresent());
+        schedules.keySet().removeIf(key -> view.find(key).isEmpty());
+        for (KeyValue stored : view.read(StoreBinding.ALL, Integer.MAX_VALUE).keys()) {
+            Schedule schedule = schedules.get(stored.key());
+            if (schedule == null || (!schedule.running && !schedule.settings.equals(stored.modified()))) {
+                schedule = new Schedule(stored);
+                schedules.put(stored.key(), schedule);
+            }
+            schedule.startIfDue(view);
+        }
+    }
+
+    /** For a follower, in place of a round. It polls everything at once when it becomes the leader. */
+    public void follow() {
+        schedules.clear();
+        clients.keepOnly(key -> store.view().find(key).isPresent());
+    }
+
+    /** When the secrets of one store are due. It belongs to the polling thread while that is running. */
+    private final class Schedule {
+        private final StoreBinding binding;
+        private final Revision settings;
+        private final Map<String, Instant> rotations = new HashMap<>();
+        private final Map<String, Instant> failedAt = new HashMap<>();
+        private Set<String> known = Set.of();
+        private Revision polled = Revision.ZERO;
+        private Instant lastRound = Instant.EPOCH;
+        private Instant lastStart = Instant.EPOCH;
+        private Duration pause = Duration.ZERO;
+        private boolean adopted;
+        private volatile boolean running;
+
+        Schedule(KeyValue stored) {
+            this.binding = StoreBinding.read(stored);
+            this.settings = stored.modified();
+        }
+
+        void startIfDue(ReadView view) {
+            if (running) {
+                return;
+            }
+            Instant now = clock.instant();
+            boolean all = hasPassed(pause, lastRound, now) || (hasPassed(REST, lastRound, now)
+                    && view.find(binding.refreshKey()).filter(request -> request.modified().isAfter(polled))
+                            .isPresent());
+            if (all || hasPassed(REST, lastStart, now)
+                    || rotations.keySet().stream().anyMatch(path -> isRotating(path, now))) {
+                running = true;
+                lastStart = now;
+                threads.execute(() -> run(view, all, now));
+            }
+        }
+
+        private void run(ReadView view, boolean all, Instant now) {
+            try {
+                if (all) {
+                    lastRound = now;
+                    polled = view.revision();
+                    pause = binding.pollInterval();
+                }
+                // The old password of a static role stops working at once, so a new reference cannot wait to learn its TTL.
+                if ((all || binding.connection().type() == StoreConnection.Type.VAULT_DATABASE)
+                        && !AuditContext.outside(() -> poll(view, all, now))) {
+                    pause = Duration.ZERO;
+                }
+                if (!known.isEmpty()) {
+                    clients.client(vault, binding).keepSignedIn();
+                }
+            } catch (RuntimeException e) {
+                // Top of the thread: nothing above handles this.
+                retrySoon();
+                log.atLevel(all && !(e instanceof SecretException) ? Level.WARN : Level.DEBUG).setCause(e)
+                        .log("The poll of {} in namespace {} has failed and is tried again", binding.name(),
+                                binding.namespace());
+            } finally {
+                running = false;
+            }
+        }
+
+        private boolean poll(ReadView view, boolean all, Instant now) {
+            StorePoll poll = new StorePoll(store, vault, audit, view, binding, !adopted, now);
+            Set<String> paths = poll.paths();
+            // Those that have failed come last, so that they do not keep the others from being read.
+            List<String> due = paths.stream().filter(path -> all || !known.contains(path) || isRotating(path, now))
+                    .sorted(Comparator.comparing(path -> failedAt.getOrDefault(path, Instant.EPOCH))).toList();
+            known = paths;
+            rotations.keySet().retainAll(paths);
+            failedAt.keySet().retainAll(paths);
+            if (!all && due.isEmpty()) {
+                return true;
+            }
+            boolean stored = poll.finish(read(due), clock.instant());
+            adopted |= stored;
+            return stored;
+        }
+
+        private Map<String, Read> read(List<String> paths) {
+            Map<String, Read> results = new HashMap<>();
+            Read last = null;
+            int outages = 0;
+            for (String path : paths) {
+                if (last == null || outages < MAX_OUTAGES) {
+                    reads.increment();
+                    last = clients.read(vault, binding, path);
+                    outages = last.isOutage() ? outages + 1 : 0;
+                    note(path, last);
+                }
+                results.put(path, last);
+            }
+            return results;
+        }
+
+        private void note(String path, Read read) {
+            Instant now = clock.instant();
+            if (read.isOutage()) {
+                failedAt.put(path, now);
+                retrySoon();
+            } else {
+                failedAt.remove(path);
+            }
+            Duration left = read.rotatesIn();
+            if (left == null) {
+                rotations.remove(path);
+            } else if (left.isPositive() || !rotations.containsKey(path)) {
+                rotations.put(path, now.plus(left));
+            }
+        }
+
+        private void retrySoon() {
+            pause = Collections.min(List.of(pause, RETRY));
+        }
+
+        private boolean isRotating(String path, Instant now) {
+            Instant due = rotations.get(path);
+            // The TTL is rounded to seconds.
+            return due != null && now.isAfter(due.minusSeconds(1)) && now.isBefore(due.plus(OVERDUE));
+        }
+
+        /** A time in the future comes from a clock that was set back, and is not waited for. */
+        private static boolean hasPassed(Duration time, Instant since, Instant now) {
+            return Duration.between(since, now).abs().compareTo(time) >= 0;
+        }
+    }
+}

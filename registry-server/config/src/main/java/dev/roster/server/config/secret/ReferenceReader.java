@@ -1,0 +1,54 @@
+package dev.roster.server.config.secret;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.ReadView;
+
+/** The secret stores, as one decision about writes sees them. It reads each secret at most once. Not thread-safe. */
+public interface ReferenceReader {
+
+    /** Where the stores' settings are kept, by namespace and name. */
+    String STORES = "config/secret-store/";
+
+    /** Creates a reader for each decision. */
+    interface Factory {
+        ReferenceReader open(ReadView view, SecretVault vault);
+    }
+
+    static Key storeKey(NamespaceName namespace, String store) {
+        return Key.of(STORES + namespace + '/' + store);
+    }
+
+    static KeyRange storeKeys(NamespaceName namespace) {
+        return KeyRange.prefix(STORES + namespace + '/');
+    }
+
+    /** Returns whether a namespace has a store. Without one, references are ordinary text. */
+    static boolean hasStore(ReadView view, NamespaceName namespace) {
+        return !view.read(storeKeys(namespace), 1).keys().isEmpty();
+    }
+
+    /** Throws {@link RejectedException} unless an item may have a reference. Does not contact the store. */
+    void requireAllowed(SecretPlace place, SecretReference reference);
+
+    /** Returns the value of an allowed reference, or throws {@link RejectedException}. */
+    String read(NamespaceName namespace, SecretReference reference);
+
+    /** A reference cannot be used. */
+    final class RejectedException extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        final String problem;
+        final String expected;
+        final boolean temporary;
+
+        /** Takes what is wrong, the fix, and whether the store is at fault. */
+        public RejectedException(String problem, String expected, boolean temporary) {
+            super(problem, null, false, false);
+            this.problem = problem;
+            this.expected = expected;
+            this.temporary = temporary;
+        }
+    }
+}

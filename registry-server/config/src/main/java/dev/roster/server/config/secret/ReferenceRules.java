@@ -1,0 +1,160 @@
+package dev.roster.server.config.secret;
+
+import dev.roster.server.config.check.DocumentChecks;
+import dev.roster.server.config.format.DocumentError;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.DocumentTexts.DocumentText;
+import dev.roster.server.config.secret.ReferenceValues.Use;
+import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
+import dev.roster.server.store.Compare;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RecordingView;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides the references of new versions. A store is asked only for values that the item lacks, so other edits work while it is
+ * down. For one view; not thread-safe.
+ */
+public final class ReferenceRules {
+
+    private final ReadView view;
+    private final SecretVault vault;
+    private final ReferenceReader.@Nullable Factory stores;
+    private @Nullable ReferenceReader reader;
+
+    /**
+     * What the transaction of a version has to include.
+     *
+     * @param values null if they stay as they are
+     */
+    public record Decision(List<Compare> compares, @Nullable ReferenceValues values) {}
+
+    ReferenceRules(ReadView view, SecretVault vault, ReferenceReader.@Nullable Factory stores) {
+        // The decision has its own preconditions.
+        this.view = RecordingView.covered(view);
+        this.vault = vault;
+        this.stores = stores;
+    }
+
+    /** Returns whether an item can have references. Flags and routing rules are for every reader. */
+    public static boolean applyTo(String item) {
+        return DocumentChecks.kindOf(item).isEmpty();
+    }
+
+    /** Returns the warning for a document with references in a namespace without a store. */
+    public static Optional<DocumentError> warning(DocumentFormat format, String content) {
+        return ReferenceValues.valid(format, content).stream().findFirst()
+                .map(text -> DocumentError.at(content, text.start(),
+                        "the namespace has no secret store, so clients get this reference as text",
+                        "a store that an admin has bound to the namespace"));
+    }
+
+    /** Rejects a document as {@link #decide} would. */
+    public void require(SecretPlace place, DocumentFormat format, String content) {
+        var _ = decide(place, format, content, Use.CURRENT, Instant.EPOCH);
+    }
+
+    /**
+     * Decides a version.
+     *
+     * @throws MisplacedSecretException if a reference is malformed, not allowed, or has no value
+     */
+    public Decision decide(SecretPlace place, DocumentFormat format, String content, Use use, Instant now) {
+        if (stores == null || !applyTo(place.item())) {
+            return new Decision(List.of(), null);
+        }
+        if (!ReferenceReader.hasStore(view, place.namespace())) {
+            return new Decision(SecretReference.mayBeIn(content)
+                    ? List.of(new Compare(ReferenceReader.storeKeys(place.namespace()), Compare.Field.VERSION,
+                            Compare.Relation.EQUAL, 0, null))
+                    : List.of(), null);
+        }
+        if (reader == null) {
+            reader = stores.open(view, vault);
+        }
+        return new Version(reader, place, content).decide(SecretReference.find(format, content), use, now);
+    }
+
+    private final class Version {
+        private final ReferenceReader stores;
+        private final SecretPlace place;
+        private final String content;
+        private final Map<SecretReference, DocumentText> places = new LinkedHashMap<>();
+        private final Set<Compare> compares = new LinkedHashSet<>();
+
+        Version(ReferenceReader stores, SecretPlace place, String content) {
+            this.stores = stores;
+            this.place = place;
+            this.content = content;
+        }
+
+        Decision decide(List<DocumentText> texts, Use use, Instant now) {
+            if (texts.size() > SecretVault.MAX_SECRETS) {
+                throw rejection(texts.getLast(), "found too many references", "at most " + SecretVault.MAX_SECRETS,
+                        false);
+            }
+            ReferenceValues before = ReferenceValues.of(view, place);
+            ReferenceValues next = before.usedBy(texts.stream().map(this::allowed).toList(), use, now);
+            compares.add(Compare.unchanged(view, ReferenceValues.key(place)));
+            if (!texts.isEmpty() && !(next.equals(before) && before.resolved().containsAll(places.keySet()))) {
+                Set<SecretReference> earlier = before.entries().stream().map(ReferenceValues.Entry::reference)
+                        .collect(Collectors.toSet());
+                next = next
+                        .updated(vault, view, readMissing(before), entry -> earlier.contains(entry.reference()), now,
+                                compares)
+                        .orElseThrow(() -> rejection(texts.getLast(), "the values of the references are too large",
+                                "at most " + ReferenceValues.MAX_BYTES + " bytes together", false));
+            }
+            return new Decision(List.copyOf(compares), next.equals(before) ? null : next);
+        }
+
+        private SecretReference allowed(DocumentText text) {
+            SecretReference reference = SecretReference.at(text).orElseThrow(() -> text.value().isEmpty()
+                    ? rejection(text, "found too many properties", "fewer in a document with references", false)
+                    : rejection(text, "found a malformed reference to a secret store", SecretReference.SYNTAX, false));
+            try {
+                stores.requireAllowed(place, reference);
+            } catch (ReferenceReader.RejectedException e) {
+                throw rejection(text, e.problem, e.expected, e.temporary);
+            }
+            places.putIfAbsent(reference, text);
+            compares.add(Compare.unchanged(view, ReferenceReader.storeKey(place.namespace(), reference.store())));
+            return reference;
+        }
+
+        /** The other fields of a secret are taken from the same response, or a user name could miss its password. */
+        private Map<SecretReference, String> readMissing(ReferenceValues before) {
+            Set<SecretReference> known = before.resolved();
+            List<SecretReference> missing = places.keySet().stream().filter(one -> !known.contains(one)).toList();
+            Map<SecretReference, String> values = new HashMap<>();
+            Stream.concat(places.keySet().stream(), known.stream()).distinct()
+                    .filter(one -> missing.stream().anyMatch(one::isBeside)).forEach(reference -> {
+                        try {
+                            values.put(reference, stores.read(place.namespace(), reference));
+                        } catch (ReferenceReader.RejectedException e) {
+                            DocumentText text = places.get(reference);
+                            if (text != null) {
+                                throw rejection(text, e.problem, e.expected, e.temporary);
+                            }
+                        }
+                    });
+            return values;
+        }
+
+        private MisplacedSecretException rejection(DocumentText text, String problem, String expected,
+                boolean temporary) {
+            return new MisplacedSecretException(place, DocumentError.at(content, text.start(), problem, expected),
+                    temporary);
+        }
+    }
+}

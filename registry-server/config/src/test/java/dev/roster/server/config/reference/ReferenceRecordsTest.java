@@ -1,0 +1,82 @@
+package dev.roster.server.config.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.api.secrets.SecretStoreRequest;
+import dev.roster.api.secrets.StoreConnection;
+import dev.roster.api.secrets.StoreFailure;
+import dev.roster.server.config.secret.ReferenceValues;
+import dev.roster.server.config.secret.SecretPlace;
+import dev.roster.server.config.secret.SecretReference;
+import dev.roster.server.fixture.MemorySecretStore;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Txn;
+import dev.roster.server.store.Value;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Samples of the stored formats, which every later release must read. */
+class ReferenceRecordsTest extends ReferenceFixture {
+
+    private static final Instant TIME = Instant.parse("2027-01-02T03:04:05Z");
+
+    @Test
+    void binding() {
+        SecretStoreRequest request = MemorySecretStore.request(StoreConnection.Type.VAULT_KV, "prod/", "orders",
+                "db/*");
+        StoreBinding binding = new StoreBinding(HERE, "vault", 2, TIME, StoreSettings.connection(request.connection()),
+                request.access(),
+                Duration.ofSeconds(30), "sealed");
+
+        assertThat(StoreBinding.read(stored("config/secret-store/default/vault", binding.toValue(),
+                "AQTKpMOzDQAIVkFVTFRfS1YBEmh0dHA6Ly8xMjcuMC4wLjE6MQAFVE9LRU4AAAABBnNlY3JldAABBXByb2QvAQEGb3JkZXJzAQRkYi8qPAAGc2VhbGVk")))
+                .isEqualTo(binding);
+    }
+
+    @Test
+    void state() {
+        StoreState state = new StoreState(HERE, "vault", TIME,
+                Map.of("{vault}db#key", new StoreFailure(StoreFailure.Cause.SEALED, "why", TIME)));
+
+        assertThat(StoreState.read(stored("config/secret-store-state/default/vault", state.toValue(),
+                "Acqkw7MNAAENe3ZhdWx0fWRiI2tleQZTRUFMRUQDd2h5yqTDsw0A"))).isEqualTo(state);
+    }
+
+    @Test
+    void values() {
+        ReferenceValues values = new ReferenceValues(ORDERS.secretPlace(), 7,
+                List.of(new ReferenceValues.Entry(new SecretReference("vault", "db", "key"), ReferenceValues.Use.STAGED,
+                        TIME, 2, TIME)),
+                "sealed");
+
+        assertThat(ReferenceValues.read(stored("config/references/default/orders", values.toValue(),
+                "AQ4BBXZhdWx0AmRiA2tleQZTVEFHRUTKpMOzDQAEAcqkw7MNAAZzZWFsZWQ="))).isEqualTo(values);
+    }
+
+    @Test
+    void encryptedParts() {
+        publish("a={vault}orders/db#username");
+        ReadView view = local.store.view();
+
+        assertThat(vault.openBytes(new SecretPlace(HERE, "orders (references)"),
+                ReferenceValues.of(view, ORDERS.secretPlace()).sealed()))
+                .asString().isEqualTo("\1\1\31{vault}orders/db#username\2u1");
+        assertThat(vault.openBytes(new SecretPlace(HERE, "(secret store vault)"),
+                StoreBinding.find(view, HERE, "vault").orElseThrow().sealed()))
+                .asString().isEqualTo("the-store-token");
+    }
+
+    private KeyValue stored(String key, Value written, String sample) {
+        assertThat(Base64.getEncoder().encodeToString(written.toBytes())).isEqualTo(sample);
+        Outcome.await(local.store.commit(Txn.when(List.of(), new PutKey(Key.of(key), written))));
+        return local.store.view().find(Key.of(key)).orElseThrow();
+    }
+}

@@ -1,0 +1,25 @@
+package dev.roster.server.config.promotion;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class PromotedReferencesTest extends PromotionFixture {
+
+    @Test
+    void aReferenceNeedsAStoreInTheTargetAndGetsItsValueThere() {
+        remote.secrets.put("staging/db", Map.of("password", "for-tests"));
+        remote.secrets.put("production/db", Map.of("password", "for-real"));
+        remote.bind(local, vault, STAGING, "staging/", "orders", "db");
+        publish(STAGING, "orders", "password: '{vault}db#password'\n");
+        assertThatThrownBy(() -> promote(EDITOR, ORDERS, properties("password")))
+                .hasMessageContaining("production has no secret store");
+
+        remote.bind(local, vault, PRODUCTION, "production/", "orders", "db");
+        apply(EDITOR, ORDERS, properties("password"));
+        assertThat(stored(PRODUCTION, "orders")).contains("{vault}db#password");
+        assertThat(plain("orders")).contains("for-real");
+    }
+}
