@@ -1,12 +1,10 @@
 package dev.roster.server.agent.relay;
 
 import dev.roster.server.agent.cache.AnswerCache;
-import dev.roster.server.agent.cache.AnswerCache.Kept;
 import dev.roster.server.agent.cache.TokenIdentity;
 import dev.roster.server.agent.cache.TokenIdentity.Slot;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
 /** Serves Consul's lookups from a server, caching the response, or else from the cache. Thread-safe. */
@@ -25,14 +23,12 @@ final class ConsulLookups {
     private final Servers servers;
     private final AnswerCache cache;
     private final Callers callers;
-    private final Semaphore room;
     private final Lookups lookups;
 
-    ConsulLookups(Servers servers, AnswerCache cache, Callers callers, Semaphore room, Lookups lookups) {
+    ConsulLookups(Servers servers, AnswerCache cache, Callers callers, Lookups lookups) {
         this.servers = servers;
         this.cache = cache;
         this.callers = callers;
-        this.room = room;
         this.lookups = lookups;
     }
 
@@ -49,15 +45,10 @@ final class ConsulLookups {
         Slot slot = holder.slot(exchange.question("index", "token", "stale", "cached"));
         long seen = indexOf(exchange.parameter("index").orElse(""));
         boolean blocks = seen > 0;
-        try (UpstreamResponse reply = servers
-                .send(request.within(cache.has(slot) && !blocks ? Lookups.PATIENCE : null))) {
-            if (!reply.isUnavailable() || !cache.has(slot)) {
-                pass(exchange, reply, slot);
+        try {
+            if (lookups.tryServers(servers, request, slot, blocks ? null : Lookups.PATIENCE,
+                    reply -> pass(exchange, reply, slot))) {
                 return Outcome.PASSED;
-            }
-        } catch (RelayError away) {
-            if (!cache.has(slot)) {
-                throw away;
             }
         } finally {
             if (!anonymous) {
@@ -90,21 +81,17 @@ final class ConsulLookups {
     }
 
     private void answerStale(Exchange exchange, Slot slot, long seen) throws IOException, RelayError {
-        try (Buffer held = new Buffer(room, cache.limits().maxAnswerBytes())) {
-            held.reserve(cache.sizeOf(slot));
-            Kept kept = cache.find(slot).orElseThrow(RelayError::lostAnswer);
-            Lookups.Answer answer = Lookups.Answer.read(kept);
+        lookups.fromCache(exchange, slot, (answer, age) -> {
             if (indexOf(answer.tag()) < seen) {
                 throw new RelayError(RelayError.Kind.NO_SERVER,
                         "No server is reachable, and the cached response is older than the caller's index");
             }
-            exchange.markStale(kept.age());
             if (!answer.tag().isEmpty()) {
                 exchange.setHeader(INDEX, answer.tag());
             }
             exchange.setHeader("X-Consul-KnownLeader", "false");
-            exchange.setHeader("X-Consul-LastContact", Long.toString(kept.age().toMillis()));
-            exchange.respond(answer.status(), answer.type().isEmpty() ? "text/plain" : answer.type(), answer.body());
-        }
+            exchange.setHeader("X-Consul-LastContact", Long.toString(age.toMillis()));
+            return true;
+        });
     }
 }

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Serves lookups and configuration reads from a server, caching the response, or else from the cache. Thread-safe. */
 final class Lookups {
@@ -52,6 +53,15 @@ final class Lookups {
         }
     }
 
+    interface ResponseHandler {
+        void handle(UpstreamResponse reply) throws IOException, RelayError;
+    }
+
+    /** Sets a protocol's headers for a cached response, and returns whether to send it. */
+    interface CacheHeaders {
+        boolean set(Answer answer, Duration age) throws RelayError;
+    }
+
     Lookups(Servers servers, AnswerCache cache, Callers callers, Semaphore room) {
         this.servers = servers;
         this.cache = cache;
@@ -68,23 +78,38 @@ final class Lookups {
             throws IOException, RelayError, InterruptedException {
         Slot slot = holder.slot(exchange.question());
         Duration wait = waitOf(exchange);
-        try (UpstreamResponse reply = servers.send(request.within(cache.has(slot) ? PATIENCE.plus(wait) : null))) {
-            if (!reply.leavesItToTheCache() || !cache.has(slot)) {
-                pass(exchange, reply, slot);
+        try {
+            if (tryServers(servers, request, slot, PATIENCE.plus(wait), reply -> pass(exchange, reply, slot))) {
                 return Outcome.PASSED;
+            }
+        } finally {
+            callers.remember(holder, request);
+        }
+        if (!fromCache(exchange, slot, (answer, _) -> isModified(exchange, answer))) {
+            awaitServer(wait);
+            exchange.respond(304, "application/json", ByteBuffer.allocate(0));
+        }
+        return Outcome.STALE;
+    }
+
+    /**
+     * Hands a server's response on; returns false if the cache is to respond instead.
+     *
+     * @param patience the timeout while there is a cached response, null for none
+     */
+    boolean tryServers(Servers ports, UpstreamRequest request, Slot slot, @Nullable Duration patience,
+            ResponseHandler handler) throws IOException, RelayError {
+        try (UpstreamResponse reply = ports.send(request.within(cache.has(slot) ? patience : null))) {
+            if (!reply.leavesItToTheCache() || !cache.has(slot)) {
+                handler.handle(reply);
+                return true;
             }
         } catch (RelayError away) {
             if (!cache.has(slot)) {
                 throw away;
             }
-        } finally {
-            callers.remember(holder, request);
         }
-        if (!answerStale(exchange, slot)) {
-            awaitServer(wait);
-            exchange.respond(304, "application/json", ByteBuffer.allocate(0));
-        }
-        return Outcome.STALE;
+        return false;
     }
 
     private void pass(Exchange exchange, UpstreamResponse reply, Slot slot) throws IOException, RelayError {
@@ -140,22 +165,28 @@ final class Lookups {
         }
     }
 
-    /** Responds from the cache; if the caller's ETag matches, only sets the headers and returns false. */
-    private boolean answerStale(Exchange exchange, Slot slot) throws IOException, RelayError {
+    /** Responds from the cache, or only sets the headers and returns false. */
+    boolean fromCache(Exchange exchange, Slot slot, CacheHeaders headers) throws IOException, RelayError {
         try (Buffer held = new Buffer(room, cache.limits().maxAnswerBytes())) {
             held.reserve(cache.sizeOf(slot));
             Kept kept = cache.find(slot).orElseThrow(RelayError::lostAnswer);
             Answer answer = Answer.read(kept);
+            boolean sends = headers.set(answer, kept.age());
             exchange.markStale(kept.age());
-            if (!answer.tag.isEmpty()) {
-                exchange.setHeader("ETag", answer.tag);
-                if (exchange.header("If-None-Match").contains(answer.tag)) {
-                    return false;
-                }
+            if (sends) {
+                exchange.respond(answer.status, answer.type.isEmpty() ? "text/plain" : answer.type, answer.body);
             }
-            exchange.respond(answer.status, answer.type, answer.body);
+            return sends;
+        }
+    }
+
+    /** Sets the ETag, and compares it with the caller's. */
+    private static boolean isModified(Exchange exchange, Answer answer) {
+        if (answer.tag.isEmpty()) {
             return true;
         }
+        exchange.setHeader("ETag", answer.tag);
+        return !exchange.header("If-None-Match").contains(answer.tag);
     }
 
     /** Holds a long poll until a server is back, since the client would retry at once. */

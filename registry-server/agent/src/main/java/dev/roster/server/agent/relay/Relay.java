@@ -139,7 +139,7 @@ public final class Relay {
     }
 
     ConsulLookups consulLookups(Servers consulPorts) {
-        return new ConsulLookups(consulPorts, cache, callers, room, lookups);
+        return new ConsulLookups(consulPorts, cache, callers, lookups);
     }
 
     private static UpstreamRequest request(Exchange exchange, String authorization, byte[] body, boolean reads)
