@@ -11,6 +11,7 @@ import dev.roster.server.agent.dns.ServiceMirror;
 import dev.roster.server.agent.relay.Callers;
 import dev.roster.server.agent.relay.ConsulRelay;
 import dev.roster.server.agent.relay.ConsulReports;
+import dev.roster.server.agent.relay.ConsulSessions;
 import dev.roster.server.agent.relay.EtcdRelay;
 import dev.roster.server.agent.relay.Listener;
 import dev.roster.server.agent.relay.Relay;
@@ -234,13 +235,16 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         List<URI> urls = properties.serversOr(properties.consul().servers(), AgentProperties.Consul.DEFAULT_PORT);
         Servers servers = start(new Servers(ServerPort.CONSUL, urls, host.http(), clock, new Random(), threads));
         String node = host.host();
-        ConsulServices services = start(new ConsulServices(new ConsulReports(servers, node),
-                start(host.cache("consul", meters)), host::ownAuthorization, InetAddress::getAllByName,
-                System::nanoTime, threads));
-        services.noteCaller(host.anonymousAuthorization());
-        jobs.add(Job.every("agent-consul", Duration.ofSeconds(2), services::flush));
+        ConsulReports reports = new ConsulReports(servers, node);
+        AnswerCache store = start(host.cache("consul", meters));
+        ConsulServices services = start(new ConsulServices(reports, store, host::ownAuthorization,
+                InetAddress::getAllByName, System::nanoTime, threads));
+        ConsulSessions sessions = start(new ConsulSessions(reports, store, host::ownAuthorization, threads));
+        ConsulRelay consul = new ConsulRelay(relay, servers, services, sessions, node);
+        consul.noteCaller(host.anonymousAuthorization());
+        jobs.add(Job.every("agent-consul", Duration.ofSeconds(2), consul::flush));
         int port = listen("roster.agent.consul.port", properties.consul().port(),
-                address -> new Listener(address, relay, new ConsulRelay(relay, servers, services, node), executor));
+                address -> new Listener(address, relay, consul, executor));
         log.info("The agent serves Consul's clients at {} on port {} for the servers {}", node, port, urls);
     }
 

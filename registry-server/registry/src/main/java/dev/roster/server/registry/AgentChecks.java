@@ -24,6 +24,12 @@ public final class AgentChecks {
     /** Takes a {@link Report} by PUT, and returns a {@link Receipt}. */
     public static final String REPORT_PATH = "/v1/agent/roster/report";
 
+    /** The response header that marks a session as one that ends unless the agent reports. */
+    public static final String SESSION_HEADER = "Roster-Agent-Session";
+
+    /** Takes an empty PUT as the report for all sessions of the node that the caller may renew, and returns their number. */
+    public static final String SESSIONS_PATH = "/v1/agent/roster/sessions";
+
     public static final Duration REPORT_EVERY = Duration.ofSeconds(3);
 
     /** How long a host counts as alive after a report. Covers a failover from a silent server, or an agent restart. */

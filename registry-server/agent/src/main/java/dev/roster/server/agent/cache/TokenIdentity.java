@@ -17,6 +17,7 @@ import javax.crypto.spec.SecretKeySpec;
  * password. Immutable.
  */
 public final class TokenIdentity {
+    private static final String BEARER = "Bearer ";
     private static final int ID_BYTES = 16;
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
@@ -37,6 +38,18 @@ public final class TokenIdentity {
         secret = new SecretKeySpec(("roster-agent:" + authorization).getBytes(StandardCharsets.UTF_8), "HmacSHA256");
         key = new SecretKeySpec(derive("key"), "AES");
         id = name("holder");
+    }
+
+    /** Returns the identity of an Authorization header; empty for a password, which files would expose to guessing. */
+    public static Optional<TokenIdentity> of(String authorization) {
+        return authorization.isEmpty() || authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
+                ? Optional.of(new TokenIdentity(authorization))
+                : Optional.empty();
+    }
+
+    /** Identifies a token without revealing it; "" for a password. */
+    public static String idOf(String authorization) {
+        return of(authorization).map(TokenIdentity::id).orElse("");
     }
 
     /** Returns its name in the cache. */

@@ -66,12 +66,9 @@ public final class Callers {
         this.clock = clock;
     }
 
-    /** Returns a request's cache identity; empty for a password, which cache files would expose to guessing. */
+    /** Returns a request's cache identity; empty for a password. */
     static Optional<TokenIdentity> holderOf(UpstreamRequest request) {
-        String authorization = request.authorization();
-        return authorization.isEmpty() || authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
-                ? Optional.of(new TokenIdentity(authorization))
-                : Optional.empty();
+        return TokenIdentity.of(request.authorization());
     }
 
     /** Starts re-validating a token, if it has cache entries. */

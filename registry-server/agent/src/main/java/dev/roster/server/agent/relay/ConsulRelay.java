@@ -27,6 +27,7 @@ public final class ConsulRelay extends ProtocolRelay {
     private final Servers servers;
     private final ConsulLookups lookups;
     private final ConsulServices services;
+    private final ConsulSessions sessions;
     private final String host;
 
     /**
@@ -36,18 +37,31 @@ public final class ConsulRelay extends ProtocolRelay {
      * @param servers their Consul ports
      * @param host the address by which other machines reach this one; it names the node
      */
-    public ConsulRelay(Relay relay, Servers servers, ConsulServices services, String host) {
+    public ConsulRelay(Relay relay, Servers servers, ConsulServices services, ConsulSessions sessions, String host) {
         this.relay = relay;
         this.servers = servers;
         this.lookups = relay.consulLookups(servers);
         this.services = services;
+        this.sessions = sessions;
         this.host = host;
+    }
+
+    /** After a restart, resumes the work that waits for these credentials. */
+    public void noteCaller(String authorization) {
+        services.noteCaller(authorization);
+        sessions.noteCaller(authorization);
+    }
+
+    /** Saves what outlasts a restart. Call it periodically. */
+    public void flush() {
+        services.flush();
+        sessions.flush();
     }
 
     @Override
     void serve(Exchange exchange) throws IOException, RelayError, InterruptedException {
         relay.forward(exchange, credentials(exchange), relayed -> {
-            services.noteCaller(relayed.authorization());
+            noteCaller(relayed.authorization());
             UpstreamRequest request = relayed.withHeader(AgentChecks.HOST_HEADER, host);
             if (ConsulLookups.isOne(exchange) && Callers.holderOf(request).isPresent()) {
                 return lookups.serve(exchange, request);
@@ -80,6 +94,10 @@ public final class ConsulRelay extends ProtocolRelay {
         if (reply.status() == 200 && exchange.method().equals("PUT")
                 && REGISTRATION.matcher(exchange.path()).matches()) {
             services.noteOlderServer();
+        }
+        if (!reply.header(AgentChecks.SESSION_HEADER).isEmpty() && !sessions.keepAlive(request.authorization())) {
+            throw new RelayError(RelayError.Kind.OVERLOADED, "The agent already keeps the sessions of "
+                    + ConsulSessions.MAX_CALLERS + " tokens alive: destroy some, or share a token");
         }
         exchange.pass(reply);
     }

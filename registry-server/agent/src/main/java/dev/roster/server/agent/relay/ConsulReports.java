@@ -26,14 +26,24 @@ public final class ConsulReports implements ConsulServices.Sender {
 
     @Override
     public Optional<AgentChecks.Receipt> send(AgentChecks.Report report, String authorization) throws IOException {
-        UpstreamRequest request = new UpstreamRequest("PUT", AgentChecks.REPORT_PATH,
+        return put(AgentChecks.REPORT_PATH, Wire.JSON.writeValueAsBytes(report), authorization,
+                AgentChecks.Receipt.class);
+    }
+
+    /** Returns the number of sessions that the report has kept alive, empty if the credentials are denied. */
+    Optional<Integer> sendForSessions(String authorization) throws IOException {
+        return put(AgentChecks.SESSIONS_PATH, new byte[0], authorization, Integer.class);
+    }
+
+    private <T> Optional<T> put(String path, byte[] report, String authorization, Class<T> type) throws IOException {
+        UpstreamRequest request = new UpstreamRequest("PUT", path,
                 List.of(Map.entry(AgentChecks.HOST_HEADER, host)), authorization,
-                BodyPublishers.ofByteArray(Wire.JSON.writeValueAsBytes(report)), true, AgentChecks.REPORT_EVERY);
+                BodyPublishers.ofByteArray(report), true, AgentChecks.REPORT_EVERY);
         // A server of an older version does not know the path.
         try (UpstreamResponse reply = servers.send(request, response -> response.status() == 404)) {
             byte[] body = reply.body().readNBytes(MAX_RESPONSE_BYTES);
             return switch (reply.status()) {
-                case 200 -> Optional.of(Wire.JSON.readValue(body, AgentChecks.Receipt.class));
+                case 200 -> Optional.of(Wire.JSON.readValue(body, type));
                 case 403 -> Optional.empty();
                 default -> throw new IOException(reply.status() + " " + new String(body, StandardCharsets.UTF_8));
             };

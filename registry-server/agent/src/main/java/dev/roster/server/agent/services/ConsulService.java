@@ -34,7 +34,6 @@ final class ConsulService {
     /** After a day of denials the checks end: the agent cannot learn that the service was removed. */
     private static final long MAX_DENIALS = Duration.ofDays(1).dividedBy(RETRY_WHEN_DENIED);
 
-    private static final String BEARER = "Bearer ";
     private static final Logger log = LoggerFactory.getLogger(ConsulService.class);
 
     private final String service;
@@ -70,7 +69,7 @@ final class ConsulService {
     /**
      * What outlasts a restart.
      *
-     * @param registrant the {@linkplain #idOf id} of the credentials that registered it
+     * @param registrant the {@linkplain TokenIdentity#idOf id} of the credentials that registered it
      */
     record Saved(String service, String instance, String registrant, List<LocalDefinition> checks) {
 
@@ -117,13 +116,6 @@ final class ConsulService {
         saved.checks().forEach(check -> checks.put(check.check().id(), new Running(check, true)));
     }
 
-    /** Identifies a token without revealing it. A password gets no id, since that would allow guessing it. */
-    static String idOf(String authorization) {
-        return authorization.isEmpty() || authorization.regionMatches(true, 0, BEARER, 0, BEARER.length())
-                ? new TokenIdentity(authorization).id()
-                : "";
-    }
-
     void start() {
         thread.start();
     }
@@ -132,7 +124,7 @@ final class ConsulService {
     synchronized void assign(List<LocalDefinition> definitions, String credentials) {
         version++;
         authorization = credentials;
-        registrant = idOf(credentials);
+        registrant = TokenIdentity.idOf(credentials);
         for (LocalDefinition definition : definitions) {
             Running before = checks.get(definition.check().id());
             if (before == null || !before.definition.equals(definition)) {

@@ -1,8 +1,8 @@
 package dev.roster.server.agent.services;
 
 import dev.roster.server.agent.FailureSource;
-import dev.roster.server.agent.Wire;
 import dev.roster.server.agent.cache.AnswerCache;
+import dev.roster.server.agent.cache.SavedList;
 import dev.roster.server.agent.cache.TokenIdentity;
 import dev.roster.server.agent.services.ConsulService.LocalDefinition;
 import dev.roster.server.agent.services.ConsulService.Saved;
@@ -23,9 +23,6 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import tools.jackson.core.JacksonException;
 
 /**
  * The services that Consul's clients have registered through this agent. It runs only checks that a server has
@@ -40,12 +37,7 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
     /** For callers that are not on loopback, such as containers, which must not reach what listens only there. */
     private static final CallPolicy WITHOUT_LOOPBACK = new CallPolicy(new AddressPolicy(List.of(), List.of()), true);
 
-    /** Only file permissions protect it: it must outlast any token. */
-    private static final TokenIdentity.Slot SAVED = new TokenIdentity("consul").slot("services-1");
-
-    private static final Logger log = LoggerFactory.getLogger(ConsulServices.class);
-
-    private final AnswerCache store;
+    private final SavedList<Saved> store;
     private final Probe withLoopback;
     private final Probe withoutLoopback;
     private final ConsulService.Context context;
@@ -67,12 +59,12 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
     /**
      * Resumes the checks of an earlier run.
      *
-     * @param store keeps the definitions, and nothing else
+     * @param store keeps the definitions, and no responses that could evict them
      * @param own gives the agent's own Authorization header, or ""
      */
     public ConsulServices(Sender sender, AnswerCache store, Supplier<String> own, Probe.Resolver resolver,
             LongSupplier nanos, ThreadFactory threads) {
-        this.store = store;
+        this.store = new SavedList<>(store, "services-1", Saved[].class);
         this.withLoopback = new Probe(Registrations.POLICY, resolver, nanos);
         this.withoutLoopback = new Probe(WITHOUT_LOOPBACK, resolver, nanos);
         this.context = new ConsulService.Context(sender, own, this::probe, threads, this::onReceipt);
@@ -80,13 +72,7 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
     }
 
     private synchronized void restore() {
-        try {
-            store.find(SAVED).stream()
-                    .flatMap(kept -> Stream.of(Wire.JSON.readValue(kept.content().array(), Saved[].class)))
-                    .forEach(saved -> services.put(saved.key(), new ConsulService(saved, context)));
-        } catch (JacksonException e) {
-            log.warn("The saved Consul checks cannot be read: register the services again");
-        }
+        store.read().forEach(saved -> services.put(saved.key(), new ConsulService(saved, context)));
         awaitsCallers = !services.isEmpty();
         services.values().forEach(ConsulService::start);
     }
@@ -121,7 +107,7 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
     /** After a restart, gives a caller's token to the services that were registered with it. */
     public void noteCaller(String authorization) {
         if (awaitsCallers) {
-            String id = ConsulService.idOf(authorization);
+            String id = TokenIdentity.idOf(authorization);
             awaitsCallers = all().stream().filter(service -> !service.offer(id, authorization)).count() > 0;
         }
     }
@@ -133,7 +119,6 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
 
     /** Writes changes to disk, and keeps the saved definitions from expiring. Call it periodically. */
     public void flush() {
-        var _ = store.confirm(SAVED);
         store.flush();
     }
 
@@ -154,8 +139,7 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
     }
 
     private void save() {
-        store.put(SAVED, Wire.JSON.writeValueAsBytes(services.values().stream().map(ConsulService::saved).toList()), 0);
-        isSaved = store.has(SAVED);
+        isSaved = store.write(services.values().stream().map(ConsulService::saved).toList());
     }
 
     private synchronized List<ConsulService> all() {

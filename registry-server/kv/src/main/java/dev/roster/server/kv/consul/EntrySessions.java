@@ -37,6 +37,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
@@ -51,6 +52,8 @@ public final class EntrySessions {
      * <p>A longer lock delay is cut to this, as in Consul.
      */
     private static final Duration MAX_LOCK_DELAY = Duration.ofMinutes(1);
+
+    private static final int MAX_RENEWED_TOGETHER = 1000;
 
     private final Store store;
     private final Layout layout;
@@ -76,16 +79,50 @@ public final class EntrySessions {
      * @param timeout after which it ends unless it is renewed; zero for never
      */
     public String create(Caller caller, Session.Terms terms, Duration timeout) {
+        return create(caller, terms, timeout, Duration.ZERO);
+    }
+
+    /**
+     * Creates a session that may depend on the agent of its node.
+     *
+     * @param agentTimeout after which it ends without a {@linkplain #reportAgent report}; zero for never
+     */
+    public String create(Caller caller, Session.Terms terms, Duration timeout, Duration agentTimeout) {
         layout.tree.requireSomewhere(caller, Tree.WRITE);
         quota.admitLease(layout.tree);
         Outcome.await(store.agreeOn(DataVersion.ORIGINS));
         String id = new UUID(random.getAsLong(), random.getAsLong()).toString();
         AuditContext.note("session " + id, "", "created");
-        withLease(timeout,
-                lease -> store
-                        .commit(Txn.of(Layout.put(layout.sessions.key(id), Session.encode(id, caller.name(), terms)),
-                                Layout.mark(layout.alive.key(id), lease), Layout.mark(layout.sessionsChanged))));
+        // If the session is rejected, this short lease expires by itself.
+        LeaseId ofAgent = withLease(agentTimeout, CompletableFuture::completedFuture);
+        withLease(timeout, lease -> {
+            Operation session = Layout.put(layout.sessions.key(id), Session.encode(id, caller.name(), terms));
+            Operation changed = Layout.mark(layout.sessionsChanged);
+            return store.commit(ofAgent.isNone()
+                    ? Txn.of(session, Layout.mark(layout.alive.key(id), lease), changed)
+                    : Txn.of(session, new Operation.PutKey(layout.alive.key(id), Layout.WITH_AGENT, lease, false),
+                            Layout.mark(layout.agentOf(terms.node()).key(id), ofAgent), changed));
+        });
         return id;
+    }
+
+    /** Notes that a node's agent is alive, for its sessions that the caller may renew. Returns their number. */
+    public int reportAgent(Caller caller, String node) {
+        layout.tree.requireSomewhere(caller, Tree.WRITE);
+        // An agent stops reporting at 0, so a lagging replica must not decide that.
+        ReadView view = Outcome.await(store.linearizableView());
+        Layout.Area area = layout.agentOf(node);
+        List<LeaseId> usable = Outcome.await(scans.run(view, List.of(area.below("")), () -> {
+            List<LeaseId> found = new ArrayList<>();
+            view.scan(area.below(""), marker -> {
+                find(view, area.nameOf(marker.key())).filter(session -> session.isUsableBy(caller, layout.tree))
+                        .ifPresent(_ -> found.add(marker.lease()));
+                return true;
+            });
+            return found;
+        }));
+        return usable.stream().gather(Gatherers.windowFixed(MAX_RENEWED_TOGETHER))
+                .mapToInt(batch -> batch.size() - Outcome.await(store.keepAlive(batch)).size()).sum();
     }
 
     private <T> T withLease(Duration ttl, Function<LeaseId, CompletableFuture<T>> attach) {
@@ -190,6 +227,10 @@ public final class EntrySessions {
         if (ended && !delaying.isNone()) {
             // The delay is to count from now, and not from when its lease was granted.
             var _ = store.keepAlive(List.of(delaying));
+        }
+        if (ended) {
+            view.find(layout.agentOf(session.terms().node()).key(session.id())).map(KeyValue::lease)
+                    .ifPresent(leases::discard);
         }
         LeaseId unused = ended ? own : delaying;
         if (!unused.isNone()) {

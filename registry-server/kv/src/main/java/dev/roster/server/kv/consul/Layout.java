@@ -18,6 +18,7 @@ import dev.roster.server.store.ValueWriter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -31,6 +32,7 @@ import java.util.Optional;
  * !cleared/PREFIX  see Tombstones
  * !session/ID      the terms of a session; on no lease, since it must be there until its locks are released
  * !lease/ID        there while the session lives, on its lease if it has one; KeyQuota counts it
+ * !agent/NODE/ID   for a session whose !lease is WITH_AGENT: on a lease that the agent of its node renews
  * !held/ID         all keys that the session holds, and perhaps some that it has held; written with each new lock
  * !sessions        written whenever a session begins or ends
  * !query/ID        see StoredQueries
@@ -46,6 +48,9 @@ final class Layout {
     /** The value of a marker key, of which only the existence matters. */
     private static final Value MARK = new ValueWriter(VERSION).toValue();
 
+    /** Marks a session that also needs its agent's key. Older members read no marker's value, and ignore that key. */
+    static final Value WITH_AGENT = new ValueWriter(VERSION).flag(true).toValue();
+
     final Tree tree;
     final Area values;
     final Area attributes;
@@ -54,6 +59,7 @@ final class Layout {
     final Area cleared;
     final Area sessions;
     final Area alive;
+    final Area agents;
     final Area held;
     final Key sessionsChanged;
     final Area queries;
@@ -86,6 +92,7 @@ final class Layout {
         cleared = new Area(tree.own("cleared/"));
         sessions = new Area(tree.own("session/"));
         alive = new Area(tree.own("lease/"));
+        agents = new Area(tree.own("agent/"));
         held = new Area(tree.own("held/"));
         sessionsChanged = tree.own("sessions");
         queries = new Area(tree.own("query/"));
@@ -111,6 +118,11 @@ final class Layout {
 
     Entry.Attributes attributesOf(ReadView view, String key) {
         return view.find(attributes.key(key)).map(Entry.Attributes::decode).orElse(Entry.Attributes.NONE);
+    }
+
+    /** Returns the keys by which a node's agent keeps sessions alive, named by session id. */
+    Area agentOf(String node) {
+        return new Area(agents.key(node.toLowerCase(Locale.ROOT) + "/"));
     }
 
     /** Returns the keys that a session holds. */

@@ -53,7 +53,7 @@ public record Session(String id, String owner, Terms terms, long created) {
             List<String> nodeChecks,
             List<String> serviceChecks) {
 
-        /** The check of the node's Consul agent. There is no agent, so it never fails. */
+        /** The check of the node's agent. It can fail only for a session that was created through that agent. */
         public static final String AGENT_CHECK = "serfHealth";
 
         public Terms {
@@ -66,7 +66,7 @@ public record Session(String id, String owner, Terms terms, long created) {
                     .forEach(check -> KeyLimits.checkMost("CheckID", check.length(), MAX_TEXT_LENGTH, " characters"));
         }
 
-        /** Returns the checks that can fail. */
+        /** Returns the checks that the registry has. */
         public List<String> checks() {
             return Stream.concat(nodeChecks.stream(), serviceChecks.stream())
                     .filter(check -> !check.equals(AGENT_CHECK)).toList();
@@ -77,9 +77,13 @@ public record Session(String id, String owner, Terms terms, long created) {
         return ID.matcher(text).matches();
     }
 
+    boolean isUsableBy(Caller caller, Tree tree) {
+        return caller.name().equals(owner) || tree.allows(caller, Tree.WRITE, KeyRange.ALL);
+    }
+
     /** Denies a caller that may not use, renew or end it. The id is no secret: readers of a locked key see it. */
     void requireUser(Caller caller, Tree tree) {
-        if (!caller.name().equals(owner)) {
+        if (!isUsableBy(caller, tree)) {
             tree.require(caller, Tree.WRITE, KeyRange.ALL);
         }
     }

@@ -99,9 +99,10 @@ public final class SessionReaper {
                 return true;
             });
         } else {
-            for (Layout.Area area : List.of(layout.sessions, layout.alive)) {
+            for (Layout.Area area : List.of(layout.sessions, layout.alive, layout.agents)) {
                 view.changes(area.below(""), followed, (_, events) -> {
-                    events.forEach(event -> note(view, area.nameOf(event.key())));
+                    events.stream().map(event -> area.nameOf(event.key()))
+                            .forEach(name -> note(view, name.substring(name.lastIndexOf('/') + 1)));
                     return true;
                 });
             }
@@ -116,9 +117,16 @@ public final class SessionReaper {
             checked.remove(id);
         } else if (view.find(layout.alive.key(id)).isEmpty()) {
             doomed.put(id, lapsed);
+        } else if (hasLostAgent(view, id, terms.get())) {
+            doomed.put(id, failed);
         } else if (!terms.get().checks().isEmpty()) {
             checked.add(id);
         }
+    }
+
+    private boolean hasLostAgent(ReadView view, String id, Session.Terms terms) {
+        return view.find(layout.alive.key(id)).filter(alive -> alive.value().equals(Layout.WITH_AGENT)).isPresent()
+                && view.find(layout.agentOf(terms.node()).key(id)).isEmpty();
     }
 
     private Optional<Session.Terms> termsOf(ReadView view, String id) {

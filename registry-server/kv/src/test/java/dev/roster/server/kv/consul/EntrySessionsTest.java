@@ -65,6 +65,42 @@ class EntrySessionsTest extends EntriesFixture {
         assertThat(all()).containsExactly("lasting=");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSessionEndsWhenNoPermittedCallerReportsItsAgent(boolean newLeader) {
+        Caller owner = granted("owner", "application kv/a*");
+        lock("lasting", sessions.create(owner, terms(Behavior.DELETE, DELAY), Duration.ZERO, DELAY));
+        lock("timed", sessions.create(owner, terms(Behavior.DELETE, DELAY), TIMEOUT, DELAY));
+        lock("without", session());
+        pass(DELAY.minus(MOMENT));
+        assertThat(sessions.reportAgent(owner, "node")).isEqualTo(2);
+        pass(DELAY.minus(MOMENT));
+        reaper.reap();
+        assertThat(all()).containsExactly("lasting=", "without=");
+
+        assertThat(sessions.reportAgent(granted("other", "application kv/a*"), "node")).isZero();
+        assertThat(sessions.reportAgent(owner, "nod")).isZero();
+        pass(MOMENT);
+        if (newLeader) {
+            reaper.reset();
+        }
+        reaper.reap();
+
+        assertThat(all()).containsExactly("without=");
+    }
+
+    @Test
+    void theMarkersOfAnAgentsSessionKeepTheirFormatAndEndWithIt() {
+        String id = sessions.create(ADMIN, terms(Behavior.DELETE, DELAY), TIMEOUT, DELAY);
+
+        assertThat(Stream.of("lease/" + id, "agent/node/" + id)
+                .map(name -> store.view().find(sessions.layout().tree.own(name)).orElseThrow().value().toBytes()))
+                .containsExactly(new byte[]{1, 1}, new byte[]{1});
+
+        sessions.destroy(ADMIN, id);
+        assertThat(store.leases()).isEmpty();
+    }
+
     @Test
     void thereIsNoDelayAfterAReleaseOrIfNoneWasAskedFor() {
         String first = session();

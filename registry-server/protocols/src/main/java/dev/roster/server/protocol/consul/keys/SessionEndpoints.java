@@ -11,6 +11,7 @@ import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.protocol.consul.Responses;
 import dev.roster.server.protocol.consul.catalog.NodeChecks;
 import dev.roster.server.protocol.port.Response;
+import dev.roster.server.registry.AgentChecks;
 import dev.roster.server.security.Caller;
 import java.time.Duration;
 import java.util.List;
@@ -43,6 +44,7 @@ public final class SessionEndpoints {
                 Endpoint.of("PUT", PATH + "destroy/", Operation.write("session.destroy", "session.end"), this::destroy)
                         .about(request -> Map.of("session", request.rest())),
                 Endpoint.of("PUT", PATH + "renew/", Operation.unaudited("session.renew"), this::renew),
+                Endpoint.of("PUT", AgentChecks.SESSIONS_PATH, Operation.unaudited("agent.sessions"), this::reportAgent),
                 Endpoint.async("GET", PATH + "info/", Operation.read("session.info"), this::info),
                 Endpoint.async("GET", PATH + "list", Operation.read("session.list"), this::list),
                 Endpoint.async("GET", PATH + "node/", Operation.read("session.node"), this::ofNode));
@@ -53,8 +55,25 @@ public final class SessionEndpoints {
         Session.Terms terms = SessionJson.read(body, request.node());
         Duration ending = SessionJson.timeout(body, timeout);
         requireHealthy(caller, terms);
-        String id = sessions.create(caller, terms, ending);
-        return Responses.written(json -> json.writeStartObject().writeStringProperty("ID", id).writeEndObject());
+        String id = sessions.create(caller, terms, ending,
+                dependsOnAgent(request, terms) ? AgentChecks.ALIVE_FOR : Duration.ZERO);
+        return marked(Responses.written(json -> json.writeStartObject().writeStringProperty("ID", id).writeEndObject()),
+                request, terms);
+    }
+
+    private static boolean dependsOnAgent(Request request, Session.Terms terms) {
+        return request.agentHost() != null && terms.node().equalsIgnoreCase(request.node())
+                && terms.nodeChecks().contains(Session.Terms.AGENT_CHECK);
+    }
+
+    /** Asks the agent to report with this caller's credentials. */
+    private static Response marked(Response response, Request request, Session.Terms terms) {
+        return dependsOnAgent(request, terms) ? response.withHeader(AgentChecks.SESSION_HEADER, "true") : response;
+    }
+
+    private Response reportAgent(Caller caller, Request request) {
+        int count = sessions.reportAgent(caller, request.node());
+        return Responses.written(json -> json.writeNumber(count));
     }
 
     private void requireHealthy(Caller caller, Session.Terms terms) {
@@ -73,8 +92,9 @@ public final class SessionEndpoints {
 
     private Response renew(Caller caller, Request request) {
         String id = request.requireRest(NO_ID);
-        return SessionJson.reply(List.of(sessions.renew(caller, id)
-                .orElseThrow(() -> new ConsulError(404, "Session id '" + id + "' not found"))));
+        Session session = sessions.renew(caller, id)
+                .orElseThrow(() -> new ConsulError(404, "Session id '" + id + "' not found"));
+        return marked(SessionJson.reply(List.of(session)), request, session.terms());
     }
 
     private CompletableFuture<Response> info(Caller caller, Request request) {
