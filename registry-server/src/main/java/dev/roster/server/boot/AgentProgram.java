@@ -12,6 +12,7 @@ import dev.roster.server.agent.relay.Callers;
 import dev.roster.server.agent.relay.ConsulRelay;
 import dev.roster.server.agent.relay.ConsulReports;
 import dev.roster.server.agent.relay.ConsulSessions;
+import dev.roster.server.agent.relay.ConsulWrites;
 import dev.roster.server.agent.relay.EtcdRelay;
 import dev.roster.server.agent.relay.Listener;
 import dev.roster.server.agent.relay.Relay;
@@ -240,7 +241,8 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         ConsulServices services = start(new ConsulServices(reports, store, host::ownAuthorization,
                 InetAddress::getAllByName, System::nanoTime, threads));
         ConsulSessions sessions = start(new ConsulSessions(reports, store, host::ownAuthorization, threads));
-        ConsulRelay consul = new ConsulRelay(relay, servers, services, sessions, node);
+        ConsulWrites writes = start(new ConsulWrites(servers, services, store, node, clock, threads));
+        ConsulRelay consul = new ConsulRelay(relay, servers, services, sessions, writes, node);
         consul.noteCaller(host.anonymousAuthorization());
         jobs.add(Job.every("agent-consul", Duration.ofSeconds(2), consul::flush));
         int port = listen("roster.agent.consul.port", properties.consul().port(),

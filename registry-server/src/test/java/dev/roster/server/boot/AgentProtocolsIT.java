@@ -40,19 +40,6 @@ import tools.jackson.databind.JsonNode;
 @Tag("long")
 class AgentProtocolsIT extends AgentWithProtocols {
 
-    private String service() {
-        return "{'Name':'$','Port':80,'Check':{" + httpCheck() + "}}";
-    }
-
-    private JsonNode issue(String role) {
-        return tree(send(json(withToken(get("/api/v1/tokens"), adminToken()), "POST",
-                expand("{'description':'$','role':'" + role + "'}"))));
-    }
-
-    private String token(String role) {
-        return issue(role).required("secret").asString();
-    }
-
     private void awaitChecks(String... expected) {
         eventually(() -> assertThat(checks()).containsExactlyInAnyOrder(expected));
     }
@@ -142,7 +129,7 @@ class AgentProtocolsIT extends AgentWithProtocols {
                 "{'Name':'$','Check':{'Args':['touch','" + marker + "'],'Interval':'1s'}}").body())
                 .contains("Scripts are disabled");
         consulLink.cut();
-        assertThat(agent.consul(adminToken(), "PUT", "agent/service/register", service()).statusCode()).isEqualTo(500);
+        agent.put("agent/service/register", service());
 
         Awaitility.await().atMost(PATIENCE).during(Duration.ofSeconds(3)).until(() -> probes.get() == 0);
         assertThat(marker).doesNotExist();

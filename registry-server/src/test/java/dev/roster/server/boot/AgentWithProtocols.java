@@ -94,6 +94,19 @@ abstract class AgentWithProtocols extends ServerTest {
         return "'HTTP':'http://localhost:" + application.getAddress().getPort() + "/health','Interval':'1s'";
     }
 
+    final String service() {
+        return "{'Name':'$','Port':80,'Check':{" + httpCheck() + "}}";
+    }
+
+    final JsonNode issue(String role) {
+        return tree(send(json(withToken(get("/api/v1/tokens"), adminToken()), "POST",
+                expand("{'description':'$','role':'" + role + "'}"))));
+    }
+
+    final String token(String role) {
+        return issue(role).required("secret").asString();
+    }
+
     final String expand(String text) {
         return text.replace("$", name).replace('\'', '"');
     }

@@ -21,6 +21,12 @@ public final class AgentChecks {
     /** The response header that marks an {@link Assignment}. */
     public static final String ASSIGNMENT_HEADER = "Roster-Agent-Checks";
 
+    /** The request header with the milliseconds for which the agent has queued a write. */
+    public static final String DELAY_HEADER = "Roster-Agent-Delay";
+
+    /** The response header that tells a failure of the cluster from Consul's other errors with status 500. */
+    public static final String UNKNOWN_OUTCOME_HEADER = "Roster-Outcome-Unknown";
+
     /** Takes a {@link Report} by PUT, and returns a {@link Receipt}. */
     public static final String REPORT_PATH = "/v1/agent/roster/report";
 

@@ -12,7 +12,7 @@ final class ConsulLookups {
 
     static final String INDEX = "X-Consul-Index";
 
-    private static final Pattern PATHS = Pattern.compile("/v1/(health/.*|catalog/.*|query/[^/]+/execute)");
+    private static final Pattern PATHS = Pattern.compile("/v1/(agent/self|health/.*|catalog/.*|query/[^/]+/execute)");
 
     /** The protocol's anonymous role does not hold in the API, so this caller cannot be re-validated there. */
     private static final TokenIdentity ANONYMOUS = new TokenIdentity("consul");

@@ -1,33 +1,22 @@
 package dev.roster.server.agent.relay;
 
-import dev.roster.server.agent.Wire;
 import dev.roster.server.agent.services.ConsulServices;
 import dev.roster.server.registry.AgentChecks;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.regex.Pattern;
-import tools.jackson.core.JacksonException;
 
 /**
- * Stands in for a local Consul agent. It parses no Consul request: a server does, and returns the checks to run with its
+ * Stands in for a local Consul agent. A server parses each request, and returns the checks to run with its
  * response to a registration. Thread-safe.
  */
 public final class ConsulRelay extends ProtocolRelay {
-
-    private static final Pattern REGISTRATION = Pattern.compile("/v1/agent/(service|check)/register");
-
-    /** Writes that may be applied twice. Spring's client does not repeat a failed registration itself. */
-    private static final Pattern IDEMPOTENT = Pattern
-            .compile(REGISTRATION + "|/v1/agent/check/(pass|warn|fail|update)/.*|/v1/session/renew/.*");
-
-    private static final int MAX_ASSIGNMENT_BYTES = 1 << 20;
 
     private final Relay relay;
     private final Servers servers;
     private final ConsulLookups lookups;
     private final ConsulServices services;
     private final ConsulSessions sessions;
+    private final ConsulWrites writes;
     private final String host;
 
     /**
@@ -37,12 +26,14 @@ public final class ConsulRelay extends ProtocolRelay {
      * @param servers their Consul ports
      * @param host the address by which other machines reach this one; it names the node
      */
-    public ConsulRelay(Relay relay, Servers servers, ConsulServices services, ConsulSessions sessions, String host) {
+    public ConsulRelay(Relay relay, Servers servers, ConsulServices services, ConsulSessions sessions,
+            ConsulWrites writes, String host) {
         this.relay = relay;
         this.servers = servers;
         this.lookups = relay.consulLookups(servers);
         this.services = services;
         this.sessions = sessions;
+        this.writes = writes;
         this.host = host;
     }
 
@@ -50,24 +41,29 @@ public final class ConsulRelay extends ProtocolRelay {
     public void noteCaller(String authorization) {
         services.noteCaller(authorization);
         sessions.noteCaller(authorization);
+        writes.noteCaller(authorization);
     }
 
     /** Saves what outlasts a restart. Call it periodically. */
     public void flush() {
         services.flush();
         sessions.flush();
+        writes.flush();
     }
 
     @Override
     void serve(Exchange exchange) throws IOException, RelayError, InterruptedException {
-        relay.forward(exchange, credentials(exchange), relayed -> {
+        relay.forward(exchange, credentials(exchange), (relayed, body) -> {
             noteCaller(relayed.authorization());
             UpstreamRequest request = relayed.withHeader(AgentChecks.HOST_HEADER, host);
             if (ConsulLookups.isOne(exchange) && Callers.holderOf(request).isPresent()) {
                 return lookups.serve(exchange, request);
             }
+            if (ConsulWrite.isOne(exchange)) {
+                return writes.serve(exchange, request, body);
+            }
             try (UpstreamResponse reply = servers
-                    .send(IDEMPOTENT.matcher(exchange.path()).matches() ? request.repeatable() : request)) {
+                    .send(exchange.path().startsWith("/v1/session/renew/") ? request.repeatable() : request)) {
                 pass(exchange, request, reply);
                 return Outcome.PASSED;
             }
@@ -83,33 +79,11 @@ public final class ConsulRelay extends ProtocolRelay {
 
     private void pass(Exchange exchange, UpstreamRequest request, UpstreamResponse reply)
             throws IOException, RelayError {
-        if (reply.status() == 200 && !reply.header(AgentChecks.ASSIGNMENT_HEADER).isEmpty()) {
-            if (!services.assign(assignment(reply), request.authorization(), exchange.isFromThisHost())) {
-                throw new RelayError(RelayError.Kind.OVERLOADED, "The agent already checks "
-                        + ConsulServices.MAX_SERVICES + " services, so this one will be critical: deregister some");
-            }
-            exchange.end(ByteBuffer.allocate(0));
-            return;
-        }
-        if (reply.status() == 200 && exchange.method().equals("PUT")
-                && REGISTRATION.matcher(exchange.path()).matches()) {
-            services.noteOlderServer();
-        }
         if (!reply.header(AgentChecks.SESSION_HEADER).isEmpty() && !sessions.keepAlive(request.authorization())) {
             throw new RelayError(RelayError.Kind.OVERLOADED, "The agent already keeps the sessions of "
                     + ConsulSessions.MAX_CALLERS + " tokens alive: destroy some, or share a token");
         }
         exchange.pass(reply);
-    }
-
-    private static AgentChecks.Assignment assignment(UpstreamResponse reply) throws RelayError {
-        try {
-            return Wire.JSON.readValue(reply.body().readNBytes(MAX_ASSIGNMENT_BYTES), AgentChecks.Assignment.class);
-        } catch (IOException | JacksonException e) {
-            // Without the cause, which may quote a check's secret header.
-            throw new RelayError(RelayError.Kind.OUTCOME_UNKNOWN,
-                    "The agent could not read the server's response: register again");
-        }
     }
 
     @Override

@@ -50,9 +50,9 @@ public final class EtcdRelay extends ProtocolRelay implements AutoCloseable {
             grpc.forward(exchange, signsIn && !exchange.mayBeFromWebPage() ? "" : relay.authorization(exchange, token));
             relay.count(Outcome.PASSED);
         } else if (signsIn && !exchange.mayBeFromWebPage()) {
-            relay.forwardAs(exchange, "", request -> pass(exchange, request));
+            relay.forwardAs(exchange, "", (request, _) -> pass(exchange, request));
         } else {
-            relay.forward(exchange, exchange.header("Authorization"), request -> pass(exchange, request));
+            relay.forward(exchange, exchange.header("Authorization"), (request, _) -> pass(exchange, request));
         }
     }
 

@@ -45,7 +45,7 @@ final class Exchange {
      */
     private static final Pattern NOT_PASSED = Pattern
             .compile(
-                    "host|expect|roster-merged-for|roster-agent-host|authorization|cookie|via|accept-encoding|http2-settings|forwarded|(x-forwarded|proxy)-.*");
+                    "host|expect|roster-merged-for|roster-agent-.*|authorization|cookie|via|accept-encoding|http2-settings|forwarded|(x-forwarded|proxy)-.*");
 
     /** Characters that curl leaves unescaped but a URI cannot contain. */
     private static final Pattern UNESCAPED = Pattern.compile("[^\\w.~!$&'()*+,;=:@/?%-]|%(?!\\p{XDigit}{2})");

@@ -6,6 +6,8 @@ enum Outcome {
     PASSED,
     /** The cache. */
     STALE,
+    /** The agent, which sends the write later. */
+    QUEUED,
     /** The agent, with an error. */
     REFUSED
 }

@@ -68,7 +68,7 @@ public final class Relay {
             counters.put(outcome,
                     Counter.builder("roster.agent.requests").tag("outcome", outcome.name().toLowerCase(Locale.ROOT))
                             .description(
-                                    "API requests served by a server (passed), the cache (stale) or neither (refused)")
+                                    "Requests served by a server (passed) or the cache (stale), queued, or refused")
                             .register(meters));
         }
     }
@@ -119,7 +119,7 @@ public final class Relay {
 
     /** Sends a request of another protocol to a server, and responds. */
     interface Forwarder {
-        Outcome forward(UpstreamRequest request) throws IOException, RelayError, InterruptedException;
+        Outcome forward(UpstreamRequest request, byte[] body) throws IOException, RelayError, InterruptedException;
     }
 
     /** Applies the guards to a request of another protocol, whose caller has these credentials or "". */
@@ -132,9 +132,10 @@ public final class Relay {
     void forwardAs(Exchange exchange, String authorization, Forwarder forwarder)
             throws IOException, RelayError, InterruptedException {
         try (Buffer buffer = new Buffer(room, MAX_BODY_BYTES)) {
-            UpstreamRequest request = request(exchange, authorization, body(exchange, buffer), false);
+            byte[] body = body(exchange, buffer);
+            UpstreamRequest request = request(exchange, authorization, body, false);
             exchange.interruptIfAbandoned();
-            count(forwarder.forward(request));
+            count(forwarder.forward(request, body));
         }
     }
 

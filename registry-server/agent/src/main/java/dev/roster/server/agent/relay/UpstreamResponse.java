@@ -1,6 +1,7 @@
 package dev.roster.server.agent.relay;
 
 import dev.roster.server.agent.Wire;
+import dev.roster.server.registry.AgentChecks;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -53,6 +54,12 @@ record UpstreamResponse(int status, HttpHeaders headers, InputStream body, Strin
     /** The servers' Consul port sends this only if nothing was changed. */
     private boolean isConsulRetry() {
         return status == 503 && isText() && !header("Retry-After").isEmpty();
+    }
+
+    /** Returns whether a Consul call has failed for lack of a working cluster, and not because that is busy or full. */
+    boolean isConsulOutage() {
+        return code.equals(NO_LEADER) || !header(AgentChecks.UNKNOWN_OUTCOME_HEADER).isEmpty()
+                || (isUnavailable() && !isText());
     }
 
     private static String field(byte[] problem, String name) {

@@ -43,6 +43,7 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
     private final ConsulService.Context context;
     private volatile boolean hasOlderServer;
     private volatile boolean awaitsCallers;
+    private volatile boolean holdsReports;
 
     // Guarded by this.
     private final Map<List<String>, ConsulService> services = new LinkedHashMap<>();
@@ -67,7 +68,12 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
         this.store = new SavedList<>(store, "services-1", Saved[].class);
         this.withLoopback = new Probe(Registrations.POLICY, resolver, nanos);
         this.withoutLoopback = new Probe(WITHOUT_LOOPBACK, resolver, nanos);
-        this.context = new ConsulService.Context(sender, own, this::probe, threads, this::onReceipt);
+        this.context = new ConsulService.Context((report, authorization) -> {
+            if (holdsReports) {
+                throw new IOException("queued writes go first");
+            }
+            return sender.send(report, authorization);
+        }, own, this::probe, threads, this::onReceipt);
         restore();
     }
 
@@ -110,6 +116,11 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
             String id = TokenIdentity.idOf(authorization);
             awaitsCallers = all().stream().filter(service -> !service.offer(id, authorization)).count() > 0;
         }
+    }
+
+    /** Pauses or resumes reports. After a partition, one would bring back a service whose deregistration is queued. */
+    public void holdReports(boolean holds) {
+        holdsReports = holds;
     }
 
     /** Notes that a server has accepted a registration without assigning its checks. */

@@ -6,6 +6,7 @@ import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.port.Response;
+import dev.roster.server.registry.AgentChecks;
 
 /** An error in Consul's format: a status and a message. An expected response, so it has no stack trace. */
 public final class ConsulError extends RuntimeException {
@@ -40,7 +41,8 @@ public final class ConsulError extends RuntimeException {
             // Go's client keeps a lock through a 500, and gives it up at any other status.
             case NO_LEADER -> Responses.text(500, "No cluster leader");
             // Clients and proxies repeat a request after a 503.
-            case OUTCOME_UNKNOWN -> Responses.text(500, problem.detail());
+            case OUTCOME_UNKNOWN ->
+                Responses.text(500, problem.detail()).withHeader(AgentChecks.UNKNOWN_OUTCOME_HEADER, "true");
             default -> Responses.text(problem.kind().status(), problem.detail() + given(problem));
         };
         return reply.withRetryAfter(problem);

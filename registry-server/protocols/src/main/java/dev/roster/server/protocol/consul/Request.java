@@ -5,16 +5,20 @@ import dev.roster.server.registry.AgentChecks;
 import dev.roster.server.registry.ConsulTraits;
 import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.security.Credentials;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A request to an {@link Endpoint}. A malformed value is rejected with a {@link ConsulError} when it is read. */
 public final class Request {
+
+    private static final Pattern DELAY = Pattern.compile("\\d{1,18}");
 
     private final HttpExchange exchange;
     private final String rest;
@@ -118,6 +122,15 @@ public final class Request {
             throw ConsulError.invalid(AgentChecks.HOST_HEADER, host, "an IP address or a host name");
         }
         return host;
+    }
+
+    /** Returns for how long Roster's agent has queued the request, zero if it has not. */
+    public Duration delay() {
+        String millis = Objects.requireNonNullElse(header(AgentChecks.DELAY_HEADER), "0");
+        if (!DELAY.matcher(millis).matches()) {
+            throw ConsulError.invalid(AgentChecks.DELAY_HEADER, millis, "a number of milliseconds");
+        }
+        return Duration.ofMillis(Long.parseLong(millis));
     }
 
     /** Returns the name of the client's node. */

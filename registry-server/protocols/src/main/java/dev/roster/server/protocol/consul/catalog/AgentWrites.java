@@ -217,7 +217,10 @@ final class AgentWrites {
                         .anyMatch(other -> other.id().equals(id) && other.isRunByAgent())) {
             throw new ConsulError(500, "CheckID \"" + id + "\" does not have associated TTL");
         }
-        health.report(caller, instance.key(), check, status, Wire.cut(output));
+        boolean expired = status != CheckStatus.CRITICAL && instance.registration().checks().stream()
+                .anyMatch(other -> other.id().equals(check) && CheckReader.isOutdated(other.method(), request.delay()));
+        health.report(caller, instance.key(), check, expired ? CheckStatus.CRITICAL : status,
+                expired ? "TTL expired" : Wire.cut(output));
         nodeChecks.afterChange(instance);
     }
 

@@ -31,8 +31,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param deregisterAfter the default for checks that set none; zero for never
  * @param agent takes the active checks, which may then call any host; null if the members run them
+ * @param delay for which the agent has queued the definitions
  */
-record CheckReader(Duration deregisterAfter, boolean unverifiedTls, @Nullable Consumer<AgentChecks.Definition> agent) {
+record CheckReader(Duration deregisterAfter, boolean unverifiedTls, @Nullable Consumer<AgentChecks.Definition> agent,
+        Duration delay) {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration LONGEST_TTL = Duration.ofDays(1);
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
@@ -46,7 +48,12 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls, @Nullable Co
             + "(?<host>\\[[^\\]]*]|[^:/?#]*)(?::(?<port>\\d{1,5}))?(?<path>[/?][^#]*)?(?:#.*)?");
 
     CheckReader(Duration deregisterAfter, boolean unverifiedTls) {
-        this(deregisterAfter, unverifiedTls, null);
+        this(deregisterAfter, unverifiedTls, null, Duration.ZERO);
+    }
+
+    /** Returns whether a status that a client has claimed this long ago no longer counts. */
+    static boolean isOutdated(CheckMethod method, Duration delay) {
+        return method instanceof CheckMethod.Report(Duration ttl) ? delay.compareTo(ttl) >= 0 : delay.isPositive();
     }
 
     static Duration removalTime(Duration after) {
@@ -119,10 +126,11 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls, @Nullable Co
     }
 
     private DeclaredCheck.Result result(Fields fields, String kind, String id, String host) {
-        CheckStatus initial = status(fields);
+        CheckStatus claimed = status(fields);
         Duration after = time(fields, "DeregisterCriticalServiceAfter").orElse(deregisterAfter);
         try {
             CheckMethod method = method(fields, kind, host);
+            CheckStatus initial = isOutdated(method, delay) ? CheckStatus.CRITICAL : claimed;
             if (agent != null && method instanceof CheckMethod.Call call) {
                 String named = bare(target(fields, kind, host).group("host"));
                 agent.accept(AgentChecks.Definition.of(ForeignNames.check(id),

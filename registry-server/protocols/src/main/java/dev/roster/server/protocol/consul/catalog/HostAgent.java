@@ -32,7 +32,9 @@ final class HostAgent {
         this.host = request.agentHost();
         this.connection = request.address();
         // The agent's own definition files may skip certificate verification too.
-        this.checks = host == null ? ofMembers : new CheckReader(ofMembers.deregisterAfter(), true, assigned::add);
+        this.checks = host == null
+                ? ofMembers
+                : new CheckReader(ofMembers.deregisterAfter(), true, assigned::add, request.delay());
     }
 
     /** Returns the address of a service that declares none. */

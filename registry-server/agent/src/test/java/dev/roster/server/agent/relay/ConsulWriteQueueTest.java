@@ -1,0 +1,108 @@
+package dev.roster.server.agent.relay;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.server.agent.cache.AnswerCache;
+import dev.roster.server.agent.cache.TokenIdentity;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ConsulWriteQueueTest {
+    private static final String TOKEN = "Bearer secret";
+    private static final ConsulWrite REGISTER = write("service/register", "{'Meta':{'ID':'x'},'ID':'','name':'a'}");
+
+    private Instant now = Instant.ofEpochMilli(7);
+    private AnswerCache store;
+    private ConsulWriteQueue queue;
+
+    @BeforeEach
+    void open(@TempDir Path directory) throws IOException {
+        store = new AnswerCache(directory, new AnswerCache.Limits(1 << 20, Duration.ofDays(3)), () -> now,
+                new Random(1), new SimpleMeterRegistry());
+        queue = new ConsulWriteQueue(store, () -> now);
+    }
+
+    private static ConsulWrite write(String path, String body) {
+        return ConsulWrite.read("/v1/agent/" + path, body.replace('\'', '"').getBytes(StandardCharsets.UTF_8))
+                .orElseThrow();
+    }
+
+    private void add(ConsulWrite... writes) {
+        Stream.of(writes).forEach(write -> assertThat(queue.add(write, TOKEN, true)).isTrue());
+    }
+
+    private List<ConsulWrite> drain() throws InterruptedException {
+        List<ConsulWrite> sent = new ArrayList<>();
+        while (!queue.isEmpty()) {
+            sent.add(queue.awaitFirst().write());
+            queue.remove(queue.awaitFirst());
+        }
+        return sent;
+    }
+
+    @Test
+    void keepsOnlyTheWritesThatStillHaveAnEffect() throws InterruptedException {
+        ConsulWrite deregister = write("service/deregister/a", "");
+        ConsulWrite fail = write("check/fail/service:a", "");
+        ConsulWrite removeCheck = write("check/deregister/c", "");
+
+        add(REGISTER, write("check/register", "{'Name':'d','service_id':'a'}"), deregister, REGISTER, deregister,
+                REGISTER, write("check/pass/service%3Aa", ""), REGISTER, fail, removeCheck, REGISTER);
+
+        assertThat(drain()).containsExactly(deregister, REGISTER, fail, removeCheck, REGISTER);
+    }
+
+    @Test
+    void replacesAReportWhenItIsFull() {
+        for (int i = 0; i < ConsulWriteQueue.MAX_WRITES; i++) {
+            add(write("check/pass/" + i, ""));
+        }
+
+        assertThat(queue.add(write("check/fail/0", ""), "Bearer another", true)).isFalse();
+        assertThat(queue.add(write("check/fail/0", ""), TOKEN, true)).isTrue();
+    }
+
+    @Test
+    void readsTheFirstFormatAndKeepsWhereTheCallerWas() throws InterruptedException {
+        store.put(new TokenIdentity("consul").slot("writes-1"), """
+                [{"write":{"kind":"report","service":"","check":"c","target":"/v1/agent/check/pass/c","body":""},
+                  "caller":"%s","fromLoopback":true,"queuedAtMillis":2}]""".formatted(TokenIdentity.idOf(TOKEN))
+                .getBytes(StandardCharsets.UTF_8), 0);
+        queue = new ConsulWriteQueue(store, () -> now);
+        queue.noteCaller("Bearer another");
+        assertThat(queue.isEmpty()).isTrue();
+
+        queue.noteCaller(TOKEN);
+
+        assertThat(queue.isEmpty()).isFalse();
+        assertThat(queue.awaitFirst().saved())
+                .isEqualTo(new ConsulWriteQueue.Saved(write("check/pass/c", ""), TokenIdentity.idOf(TOKEN), true, 2));
+    }
+
+    @Test
+    void givesASavedWriteToNoPasswordAndReportsItsLossForADay() {
+        queue.add(REGISTER, "Basic YTpi", true);
+        queue.flush();
+        queue = new ConsulWriteQueue(store, () -> now);
+
+        queue.noteCaller("Basic Yzpk");
+        now = now.plus(ConsulWriteQueue.RETENTION).plusMillis(1);
+        queue.flush();
+
+        assertThat(queue.troubles()).singleElement().asString().contains("registration of the service a was dropped");
+        now = now.plus(ConsulWriteQueue.RETENTION).plusMillis(1);
+        queue.flush();
+        assertThat(queue.troubles()).isEmpty();
+    }
+}

@@ -1,0 +1,143 @@
+package dev.roster.server.boot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import tools.jackson.databind.JsonNode;
+
+/** Consul's sessions while their agent is down, and Consul's writes while the servers are. */
+@Isolated
+@Tag("long")
+class AgentOutagesIT extends AgentWithProtocols {
+    private static final String REGISTER = "agent/service/register";
+
+    private void lock(Agent agent, String token, String key, String terms) {
+        String session = tree(agent.consul(token, "PUT", "session/create", terms)).required("ID").asString();
+        assertThat(agent.consul(token, "PUT", "kv/$/" + key + "?acquire=" + session, "").body()).isEqualTo("true");
+    }
+
+    private List<String> locked() {
+        return tree(atServer("GET", "kv/$/?recurse", "")).valueStream().filter(entry -> entry.hasNonNull("Session"))
+                .map(entry -> entry.required("Key").asString().replace(name + "/", "")).toList();
+    }
+
+    @Test
+    void releasesOnlyTheLocksOfADeadHost() throws IOException {
+        String token = token("application");
+        JsonNode revoked = issue("application");
+        Agent restarted = agent("127.0.0.51").start();
+        Agent withToken = agent("127.0.0.52").with("token-file", Files.writeString(directory.resolve("token"), token))
+                .start();
+        Agent dead = agent("127.0.0.53").start();
+        lock(restarted, token, "restarted", "");
+        lock(withToken, revoked.required("secret").asString(), "revoked", "");
+        lock(dead, token, "unchecked", "{'Checks':[]}");
+        lock(dead, token, "elsewhere", "{'Node':'another'}");
+        tree(send(withToken(get("/api/v1/tokens/" + revoked.findValue("id").asString()), adminToken()).DELETE()));
+        tree(restarted.start().consul(token, "GET", "kv/$/restarted", ""));
+        lock(dead, token, "plain", "");
+        lock(dead, token, "timed", "{'TTL':'1h'}");
+
+        dead.halt();
+
+        Awaitility.await().atMost(PATIENCE.multipliedBy(2)).during(Duration.ofSeconds(5)).untilAsserted(
+                () -> assertThat(locked()).containsExactly("elsewhere", "restarted", "revoked", "unchecked"));
+    }
+
+    @Test
+    void sendsQueuedWritesInOrderAndNoResultThatHasExpired() throws IOException {
+        Agent agent = agent("127.0.0.54").start();
+        agent.put(REGISTER, "{'Name':'$','ID':'$-old'}");
+        consulLink.cut();
+
+        agent.put("agent/service/deregister/$-old", "");
+        agent.put(REGISTER, "{'name':'$','id':'$ brief'}");
+        agent.put("agent/service/deregister/$%20brief", "");
+        agent.put(REGISTER, "{'Name':'$','Checks':[{" + httpCheck()
+                + "},{'TTL':'1h'},{'TTL':'5s'},{'TTL':'5s','Status':'passing'}]}");
+        agent.put("agent/check/pass/service:$:2", "");
+        agent.put("agent/check/update/service:$:2", "{'Status':'warning'}");
+        agent.put("agent/check/pass/service:$:3", "");
+        assertThat(agent.health()).contains("Consul writes that wait for a server: 5");
+        Awaitility.await().atMost(PATIENCE).during(Duration.ofSeconds(5)).until(() -> probes.get() == 0);
+
+        consulLink.mend();
+
+        eventually(() -> assertThat(agent.health()).doesNotContain("Consul writes"));
+        assertThat(checks()).contains("127-0-0-54 service:$:2 warning", "127-0-0-54 service:$:3 critical",
+                "127-0-0-54 service:$:4 critical");
+        eventually(() -> assertThat(checks()).hasSize(5).contains("127-0-0-54 service:$:1 passing"));
+        eventually(() -> assertThat(agent.health()).contains("\"UP\""));
+    }
+
+    @Test
+    void reportsARejectedRegistrationAndNeverSendsItWithItsOwnToken() throws IOException {
+        String reader = token("reader");
+        Agent agent = agent("127.0.0.55")
+                .with("token-file", Files.writeString(directory.resolve("token"), token("application"))).start();
+        consulLink.cut();
+        tree(agent.consul(reader, "PUT", REGISTER, service()));
+        agent.put(REGISTER, "{'Name':'$','ID':'$-kept'}");
+        tree(agent.consul(reader, "PUT", "agent/service/deregister/$-kept", ""));
+
+        consulLink.mend();
+
+        eventually(() -> assertThat(agent.health()).doesNotContain(reader).contains(
+                expand("rejected the queued registration of the service $: 403 Permission denied"),
+                expand("rejected the queued deregistration of the service $-kept: 403")));
+        assertThat(instances()).extracting(entry -> entry.at("/Service/ID").asString()).containsExactly(name + "-kept");
+        assertThat(probes).hasValue(0);
+
+        agent.put(REGISTER, service());
+        agent.put("agent/service/deregister/$-kept", "");
+        eventually(() -> assertThat(agent.health()).contains("\"UP\""));
+    }
+
+    @Test
+    void keepsQueuedWritesAcrossARestartUntilTheirTokenIsSentAgain() throws IOException {
+        String token = token("application");
+        Agent agent = agent("127.0.0.56").start();
+        consulLink.cut();
+        tree(agent.consul("", "PUT", REGISTER + "?token=" + token, service()));
+        tree(agent.consul(token, "PUT", REGISTER, "{'Name':'$','ID':'$-moved','Port':1}"));
+        agent.halt();
+        consulLink.mend();
+
+        agent.start().put(REGISTER, "{'Name':'$','ID':'$-moved','Port':2}");
+
+        assertThat(agent.health()).contains(expand("registration of the service $ waits for its token"));
+        assertThat(instances()).hasSize(1);
+        tree(agent.consul(token, "GET", "catalog/services", ""));
+        eventually(() -> assertThat(agent.health()).contains("\"UP\""));
+        eventually(() -> assertThat(checks()).contains("127-0-0-56 service:$ passing"));
+        assertThat(instances()).extracting(entry -> entry.at("/Service/Port").asInt()).containsExactlyInAnyOrder(80, 2);
+    }
+
+    @Test
+    void queuesNeitherMalformedWritesNorTooMany() throws IOException {
+        Agent agent = agent("127.0.0.57").start();
+        consulLink.cut();
+        for (String body : List.of("", "{", "[]", "{'Port':80}", "{'Name':{}}")) {
+            assertThat(agent.consul(adminToken(), "PUT", REGISTER, body).statusCode()).as(body).isEqualTo(400);
+        }
+        assertThat(agent.consul(adminToken(), "PUT", "kv/$", "").statusCode()).isEqualTo(500);
+        String large = "{'Name':'$-%d'" + " ".repeat(500_000) + "}";
+        IntStream.of(0, 1, 2, 3, 0, 1).forEach(i -> agent.put(REGISTER, large.formatted(i)));
+
+        HttpResponse<String> full = agent.consul(adminToken(), "PUT", REGISTER, large.formatted(4));
+
+        assertThat(full.statusCode()).isEqualTo(500);
+        assertThat(full.body()).contains("queue is full");
+        agent.put("agent/service/deregister/$-0", "");
+        agent.put(REGISTER, large.formatted(4));
+    }
+}
