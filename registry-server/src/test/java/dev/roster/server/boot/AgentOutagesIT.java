@@ -3,6 +3,8 @@ package dev.roster.server.boot;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -120,6 +122,43 @@ class AgentOutagesIT extends AgentWithProtocols {
         eventually(() -> assertThat(agent.health()).contains("\"UP\""));
         eventually(() -> assertThat(checks()).contains("127-0-0-56 service:$ passing"));
         assertThat(instances()).extracting(entry -> entry.at("/Service/Port").asInt()).containsExactlyInAnyOrder(80, 2);
+    }
+
+    @Test
+    void registersAgainWhatARestoreHasUndone() throws Exception {
+        Agent agent = agent("127.0.0.58").start();
+        agent.put(REGISTER, service());
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            byte[] backup = http.send(withToken(get("/api/v1/cluster/backup"), adminToken()).build(),
+                    HttpResponse.BodyHandlers.ofByteArray()).body();
+            agent.put(REGISTER, service().replace("'Port':80", "'Port':81"));
+            agent.put(REGISTER, "{'Name':'$','ID':'$-gone','Port':82}");
+            agent.put("agent/service/deregister/$-gone", "");
+            agent.put(REGISTER, "{'Name':'$','ID':'$-late','Port':83,'Check':{'TTL':'1h'}}");
+            agent.put("agent/check/deregister/service:$-late", "");
+            agent.put("agent/check/register", "{'Name':'$-web','ServiceID':'$-late'," + httpCheck() + "}");
+            agent.put("agent/service/maintenance/$-late?enable=true", "");
+            tree(agent.start().ask("catalog/services"));
+
+            tree(send(withToken(get("/api/v1/cluster/restore?confirm=replace-everything"), adminToken())
+                    .header("Content-Type", "application/octet-stream").POST(BodyPublishers.ofByteArray(backup))));
+        }
+
+        eventually(() -> assertThat(instances()).extracting(entry -> entry.at("/Service/Port").asInt())
+                .containsExactlyInAnyOrder(81, 83));
+        eventually(() -> assertThat(checks()).containsOnly("127-0-0-58 serfHealth passing", "127-0-0-58 $-web passing",
+                "127-0-0-58 service:$ passing", "127-0-0-58 _service_maintenance:$-late critical"));
+        eventually(() -> assertThat(agent.health()).contains("\"UP\""));
+    }
+
+    @Test
+    void doesNotBringBackAServiceThatWasRemovedForFailing() {
+        healthStatus = 500;
+        agent("127.0.0.59").start().put(REGISTER,
+                "{'Name':'$','Check':{'DeregisterCriticalServiceAfter':'1m'," + httpCheck() + "}}");
+
+        Awaitility.await().atMost(Duration.ofMinutes(2)).during(Duration.ofSeconds(10))
+                .pollInterval(Duration.ofSeconds(1)).until(() -> instances().isEmpty());
     }
 
     @Test

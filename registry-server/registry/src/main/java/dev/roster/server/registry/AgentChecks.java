@@ -48,11 +48,12 @@ public final class AgentChecks {
      *
      * @param service the name in Roster
      * @param instance the id in Roster
+     * @param stamp identifies the definition that the servers now have
      */
-    public record Assignment(String service, String instance, List<Definition> checks) {}
+    public record Assignment(String service, String instance, List<Definition> checks, @Nullable String stamp) {}
 
     /** Reports that the host is alive, with an entry for each check that the agent runs for the instance. */
-    public record Report(String service, String instance, List<Result> results) {}
+    public record Report(String service, String instance, List<Result> results, @Nullable String stamp) {}
 
     /** The state of one check; the status is null while it has no result. */
     public record Result(String id, @Nullable CheckStatus status, String output) {}
@@ -62,8 +63,17 @@ public final class AgentChecks {
      *
      * @param registered false if the instance is gone, or no longer belongs to this agent
      * @param checks the ids of its checks that an agent runs
+     * @param gone whether the instance does not exist
+     * @param outdated whether the report was ignored because the servers have another stamp, as after a restore
+     * @param removedAfter the shortest time after which a check that is critical now removes the instance
      */
-    public record Receipt(boolean registered, List<String> checks) {}
+    public record Receipt(boolean registered, List<String> checks, boolean gone, boolean outdated,
+            @Nullable Duration removedAfter) {
+
+        public static Receipt unregistered(boolean gone) {
+            return new Receipt(false, List.of(), gone, false, null);
+        }
+    }
 
     /**
      * An active check.

@@ -28,6 +28,8 @@ record ConsulWrite(Kind kind, String service, String check, String target, Strin
 
     private static final Set<String> ID_FIELDS = Set.of("id", "name", "checkid", "serviceid");
 
+    private static final Pattern REPLACES = Pattern.compile("[?&]replace-existing-checks(?!=[0fF])");
+
     enum Kind {
         REGISTRATION, DEREGISTRATION, MAINTENANCE, REPORT
     }
@@ -94,6 +96,20 @@ record ConsulWrite(Kind kind, String service, String check, String target, Strin
     /** Returns whether this write may change what a registration has defined. */
     boolean affects(ConsulWrite registration) {
         return kind != Kind.REPORT && (service.isEmpty() || service.equals(registration.service));
+    }
+
+    boolean replacesChecks() {
+        return REPLACES.matcher(target).find();
+    }
+
+    /** Returns a registration that also removes other checks, which no agent would run. */
+    ConsulWrite replacingChecks() {
+        return new ConsulWrite(kind, service, check, URI.create(target).getRawPath() + "?replace-existing-checks", body);
+    }
+
+    /** Returns whether this registration of a service may have a check with the ID. */
+    boolean mayDefineCheck(String id) {
+        return id.matches(Pattern.quote("service:" + service) + "(:\\d)?") || body.contains('"' + id + '"');
     }
 
     private boolean sharesSubject(ConsulWrite other) {

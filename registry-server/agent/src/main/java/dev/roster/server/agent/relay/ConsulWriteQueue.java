@@ -9,6 +9,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -36,12 +37,12 @@ final class ConsulWriteQueue {
 
     private final SavedList<Saved> store;
     private final InstantSource clock;
-    private final Instant startedAt;
 
     // Guarded by this.
     private final List<Entry> entries = new ArrayList<>();
     private final List<Saved> restored;
     private final List<Rejection> rejections = new ArrayList<>();
+    private Instant waitingSince;
     private boolean changed;
     private boolean fits = true;
 
@@ -65,7 +66,7 @@ final class ConsulWriteQueue {
     ConsulWriteQueue(AnswerCache store, InstantSource clock) {
         this.store = new SavedList<>(store, "writes-1", Saved[].class);
         this.clock = clock;
-        this.startedAt = clock.instant();
+        this.waitingSince = clock.instant();
         this.restored = new ArrayList<>(this.store.read());
     }
 
@@ -78,16 +79,53 @@ final class ConsulWriteQueue {
         }
         Predicate<Entry> replaced = entry -> write.supersedes(entry.write())
                 && entry.authorization.equals(authorization);
-        var kept = Stream.concat(restored.stream(), entries.stream().filter(replaced.negate()).map(Entry::saved))
-                .mapToInt(saved -> saved.write.size()).summaryStatistics();
-        if (kept.getCount() >= MAX_WRITES || kept.getSum() + write.size() > MAX_QUEUED_BYTES) {
+        if (!hasRoom(List.of(write), replaced)) {
             return false;
         }
         entries.removeIf(replaced);
-        entries.add(new Entry(new Saved(write, TokenIdentity.idOf(authorization), fromLoopback, clock.millis()),
-                authorization));
+        entries.add(entry(write, authorization, fromLoopback));
         if (write.kind() != ConsulWrite.Kind.REPORT) {
             log.info("{}", printable("Queued the " + write + " until a server is available"));
+        }
+        changed = true;
+        notifyAll();
+        return true;
+    }
+
+    Entry entry(ConsulWrite write, String authorization, boolean fromLoopback) {
+        return new Entry(new Saved(write, TokenIdentity.idOf(authorization), fromLoopback, clock.millis()), authorization);
+    }
+
+    private boolean hasRoom(List<ConsulWrite> added, Predicate<Entry> replaced) {
+        var sizes = Stream.of(added.stream(), restored.stream().map(Saved::write),
+                entries.stream().filter(replaced.negate()).map(Entry::write))
+                .flatMapToInt(writes -> writes.mapToInt(ConsulWrite::size)).summaryStatistics();
+        return sizes.getCount() <= MAX_WRITES && sizes.getSum() <= MAX_QUEUED_BYTES;
+    }
+
+    /**
+     * Queues a registration and its later changes again. Returns false while there is no room, or a newer write waits.
+     *
+     * @param credentials of those writes whose token is known
+     */
+    synchronized boolean repeat(List<Saved> writes, Map<Saved, String> credentials) {
+        Saved first = writes.getFirst();
+        if (entries.stream().anyMatch(entry -> entry.write().affects(first.write))
+                || restored.stream().anyMatch(saved -> saved.write.overrides(first.write))
+                || !hasRoom(writes.stream().map(Saved::write).toList(), _ -> false)) {
+            return false;
+        }
+        for (Saved saved : writes) {
+            // With one time for all, which keeps their order.
+            Saved again = new Saved(saved.equals(first) ? saved.write.replacingChecks() : saved.write, saved.caller,
+                    saved.fromLoopback, first.queuedAtMillis);
+            String authorization = credentials.get(saved);
+            if (authorization == null || !credentials.containsKey(first)) {
+                restored.add(again);
+                waitingSince = clock.instant();
+            } else {
+                entries.add(new Entry(again, authorization));
+            }
         }
         changed = true;
         notifyAll();
@@ -126,9 +164,11 @@ final class ConsulWriteQueue {
         changed |= entries.remove(entry);
     }
 
-    /** Notes that a server has applied a write, which its caller had sent at this time. */
-    synchronized void noteApplied(ConsulWrite write, long sentAtMillis) {
-        changed |= restored.removeIf(saved -> saved.queuedAtMillis <= sentAtMillis && write.overrides(saved.write));
+    /** Notes that a server has applied a write, and drops the earlier ones that it overrides and may change. */
+    synchronized void noteApplied(Entry entry, Predicate<Saved> mayChange) {
+        ConsulWrite write = entry.write();
+        changed |= restored.removeIf(mayChange
+                .and(saved -> saved.queuedAtMillis <= entry.saved.queuedAtMillis && write.overrides(saved.write)));
         rejections.removeIf(rejection -> write.overrides(rejection.write));
     }
 
@@ -150,7 +190,7 @@ final class ConsulWriteQueue {
         synchronized (this) {
             Instant oldest = clock.instant().minus(RETENTION);
             rejections.removeIf(rejection -> rejection.at.isBefore(oldest));
-            if (startedAt.isBefore(oldest) && !restored.isEmpty()) {
+            if (waitingSince.isBefore(oldest) && !restored.isEmpty()) {
                 restored.forEach(saved -> noteLost(saved.write,
                         "The queued " + saved.write + " was dropped: no caller has sent its token since the restart"));
                 restored.clear();

@@ -18,6 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +46,7 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
     private final Servers servers;
     private final ConsulServices services;
     private final ConsulWriteQueue queue;
+    private final ConsulJournal journal;
     private final String host;
     private final Thread sender;
 
@@ -60,6 +63,7 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
         this.servers = servers;
         this.services = services;
         this.queue = new ConsulWriteQueue(store, clock);
+        this.journal = new ConsulJournal(store);
         this.host = host;
         this.sender = threads.newThread(this::sendQueued);
         sender.start();
@@ -72,14 +76,22 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
                     + ConsulWriteQueue.MAX_QUEUED_BYTES);
         }
         Optional<ConsulWrite> read = ConsulWrite.read(exchange.question("token"), body);
+        // The outcome must be recorded even if the client disconnects.
+        exchange.finish();
         var _ = drained.await(Lookups.PATIENCE.toNanos(), TimeUnit.NANOSECONDS);
+        int changes = read.filter(write -> write.kind() != ConsulWrite.Kind.REPORT).isPresent() ? 1 : 0;
+        journal.addInFlight(changes);
+        try {
+            return forwardOrQueue(exchange, request, read);
+        } finally {
+            journal.addInFlight(-changes);
+        }
+    }
+
+    private Outcome forwardOrQueue(Exchange exchange, UpstreamRequest request, Optional<ConsulWrite> read)
+            throws IOException, RelayError {
         if (queue.isEmpty() && forward(exchange, request, read.orElse(null))) {
             return Outcome.PASSED;
-        }
-        // The client's disconnect must not interrupt a write to disk.
-        exchange.finish();
-        if (Thread.interrupted()) {
-            throw new InterruptedException();
         }
         ConsulWrite write = read.orElseThrow(() -> new RelayError(RelayError.Kind.MALFORMED,
                 "Request decode failed: expected a JSON object with a Name"));
@@ -105,10 +117,9 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
                 return false;
             }
             if (write != null && isApplied(write, reply)) {
-                queue.noteApplied(write, Long.MAX_VALUE);
+                record(queue.entry(write, request.authorization(), exchange.isFromThisHost()), reply);
             }
             if (reply.status() == 200) {
-                startChecks(write, reply, request.authorization(), exchange.isFromThisHost());
                 exchange.end(ByteBuffer.allocate(0));
             } else {
                 exchange.pass(reply);
@@ -126,20 +137,35 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
         return reply.status() == 200 || (reply.status() == 404 && write.kind() == ConsulWrite.Kind.DEREGISTRATION);
     }
 
-    private void startChecks(@Nullable ConsulWrite write, UpstreamResponse reply, String authorization,
-            boolean fromLoopback) throws RelayError {
+    private void record(Entry entry, UpstreamResponse reply) throws RelayError {
+        // A caller also gets 404 for a service that it may not see.
+        Predicate<ConsulWriteQueue.Saved> mayChange = earlier -> reply.status() == 200
+                || earlier.caller().equals(entry.saved().caller());
+        queue.noteApplied(entry, mayChange);
+        AgentChecks.Assignment assignment = reply.status() == 200 ? assignment(reply) : null;
+        if (entry.write().kind() == ConsulWrite.Kind.REPORT) {
+            return;
+        }
+        if (entry.write().kind() != ConsulWrite.Kind.REGISTRATION) {
+            journal.change(entry, mayChange);
+        } else if (assignment == null) {
+            services.noteOlderServer();
+        } else if (services.assign(assignment, entry.authorization(), entry.saved().fromLoopback())) {
+            journal.register(entry, List.of(assignment.service(), assignment.instance()));
+        } else {
+            throw new RelayError(RelayError.Kind.OVERLOADED, "The agent already checks "
+                    + ConsulServices.MAX_SERVICES + " services, so this one will be critical: deregister some");
+        }
+        journal.flush();
+    }
+
+    private AgentChecks.@Nullable Assignment assignment(UpstreamResponse reply) throws RelayError {
         try {
             // Read even if it is empty, so that the connection is reused.
             byte[] body = reply.body().readNBytes(MAX_ASSIGNMENT_BYTES);
-            if (reply.header(AgentChecks.ASSIGNMENT_HEADER).isEmpty()) {
-                if (write != null && write.kind() == ConsulWrite.Kind.REGISTRATION) {
-                    services.noteOlderServer();
-                }
-            } else if (!services.assign(Wire.JSON.readValue(body, AgentChecks.Assignment.class), authorization,
-                    fromLoopback)) {
-                throw new RelayError(RelayError.Kind.OVERLOADED, "The agent already checks "
-                        + ConsulServices.MAX_SERVICES + " services, so this one will be critical: deregister some");
-            }
+            return reply.header(AgentChecks.ASSIGNMENT_HEADER).isEmpty()
+                    ? null
+                    : Wire.JSON.readValue(body, AgentChecks.Assignment.class);
         } catch (IOException e) {
             throw servers.noServer(Upstream.reason(e));
         } catch (JacksonException e) {
@@ -210,8 +236,7 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
     private void settle(Entry entry, UpstreamResponse reply) throws IOException, RelayError {
         ConsulWrite write = entry.write();
         if (isApplied(write, reply)) {
-            queue.noteApplied(write, entry.saved().queuedAtMillis());
-            startChecks(write, reply, entry.authorization(), entry.saved().fromLoopback());
+            record(entry, reply);
         } else if (write.kind() != ConsulWrite.Kind.REPORT || reply.status() != 404) {
             // A report has no check if its registration was superseded, or rejected and logged.
             queue.noteRejected(write, reply.status() + " "
@@ -220,16 +245,20 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
     }
 
     void noteCaller(String authorization) {
+        journal.noteCaller(authorization);
         queue.noteCaller(authorization);
     }
 
+    /** Also queues what the servers have lost. */
     void flush() {
+        journal.reconcile(services, queue);
+        journal.flush();
         queue.flush();
     }
 
     @Override
     public List<String> troubles() {
-        return queue.troubles();
+        return Stream.concat(queue.troubles().stream(), journal.troubles().stream()).toList();
     }
 
     @Override

@@ -54,6 +54,10 @@ final class ConsulService {
     /** Counts assignments, so that the receipt of an earlier report does not undo one. */
     private long version;
     private boolean stopped;
+    private @Nullable String stamp;
+    private boolean wasOutdated;
+    private long criticalReports;
+    private boolean isDueForRemoval;
 
     /** What all services share. */
     record Context(ConsulServices.Sender sender, Supplier<String> own, Function<LocalDefinition, Result> probe,
@@ -71,7 +75,7 @@ final class ConsulService {
      *
      * @param registrant the {@linkplain TokenIdentity#idOf id} of the credentials that registered it
      */
-    record Saved(String service, String instance, String registrant, List<LocalDefinition> checks) {
+    record Saved(String service, String instance, String registrant, List<LocalDefinition> checks, @Nullable String stamp) {
 
         List<String> key() {
             return List.of(service, instance);
@@ -111,6 +115,7 @@ final class ConsulService {
         this.service = saved.service();
         this.instance = saved.instance();
         this.registrant = saved.registrant();
+        this.stamp = saved.stamp();
         this.context = context;
         this.thread = context.threads().newThread(this::run);
         saved.checks().forEach(check -> checks.put(check.check().id(), new Running(check, true)));
@@ -121,7 +126,11 @@ final class ConsulService {
     }
 
     /** Adds or replaces checks. Those that the registration has removed end with the next receipt. */
-    synchronized void assign(List<LocalDefinition> definitions, String credentials) {
+    synchronized void assign(List<LocalDefinition> definitions, @Nullable String assigned, String credentials) {
+        stamp = assigned;
+        wasOutdated = false;
+        criticalReports = 0;
+        isDueForRemoval = false;
         version++;
         authorization = credentials;
         registrant = TokenIdentity.idOf(credentials);
@@ -151,14 +160,26 @@ final class ConsulService {
         if (reported != version) {
             return false;
         }
-        if (!receipt.registered()) {
+        // A single outdated report may have overtaken the response to a registration.
+        if (!receipt.registered() || (receipt.outdated() && wasOutdated)) {
             log.info("The agent no longer checks {}", this);
             stop();
             return true;
         }
+        wasOutdated = receipt.outdated();
+        Duration removedAfter = receipt.removedAfter();
+        criticalReports = removedAfter == null ? 0 : criticalReports + 1;
+        // From half of the time on, since reports can be late.
+        isDueForRemoval = removedAfter != null
+                && AgentChecks.REPORT_EVERY.multipliedBy(2 * criticalReports).compareTo(removedAfter) >= 0;
         List<String> gone = checks.keySet().stream().filter(id -> !receipt.checks().contains(id)).toList();
         gone.stream().flatMap(id -> Stream.ofNullable(checks.remove(id))).forEach(running -> running.check.stop());
         return !gone.isEmpty();
+    }
+
+    /** Returns whether the servers have lost it, rather than removed it for failing or given it to another client. */
+    synchronized boolean isLost(AgentChecks.Receipt last) {
+        return last.outdated() || (last.gone() && !isDueForRemoval);
     }
 
     synchronized void stop() {
@@ -173,7 +194,7 @@ final class ConsulService {
 
     synchronized Saved saved() {
         return new Saved(service, instance, registrant,
-                checks.values().stream().map(running -> running.definition).toList());
+                checks.values().stream().map(running -> running.definition).toList(), stamp);
     }
 
     @Nullable
@@ -203,7 +224,7 @@ final class ConsulService {
             }
             reported = version;
             callers = authorization;
-            report = new AgentChecks.Report(service, instance, checks.values().stream().map(Running::result).toList());
+            report = new AgentChecks.Report(service, instance, checks.values().stream().map(Running::result).toList(), stamp);
         }
         try {
             Optional<AgentChecks.Receipt> receipt = send(report, callers);
@@ -245,7 +266,7 @@ final class ConsulService {
         if (denials++ == 0) {
             log.error("{}", denial);
         } else if (denials > MAX_DENIALS) {
-            context.receipts().accept(this, reported, new AgentChecks.Receipt(false, List.of()));
+            context.receipts().accept(this, reported, AgentChecks.Receipt.unregistered(false));
         }
     }
 

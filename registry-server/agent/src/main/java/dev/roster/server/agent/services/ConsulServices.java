@@ -15,10 +15,12 @@ import dev.roster.server.registry.check.Probe;
 import dev.roster.server.registry.check.Result;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -47,6 +49,7 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
 
     // Guarded by this.
     private final Map<List<String>, ConsulService> services = new LinkedHashMap<>();
+    private final Set<List<String>> ended = new HashSet<>();
     private boolean isSaved = true;
     private boolean closed;
 
@@ -92,7 +95,7 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
      */
     public boolean assign(AgentChecks.Assignment assignment, String authorization, boolean isFromLoopback) {
         hasOlderServer = false;
-        Saved empty = new Saved(assignment.service(), assignment.instance(), "", List.of());
+        Saved empty = new Saved(assignment.service(), assignment.instance(), "", List.of(), null);
         synchronized (this) {
             boolean isNew = !services.containsKey(empty.key());
             if (closed || (isNew && services.size() >= MAX_SERVICES)) {
@@ -100,8 +103,9 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
             }
             ConsulService service = services.computeIfAbsent(empty.key(), _ -> new ConsulService(empty, context));
             service.assign(assignment.checks().stream().map(check -> new LocalDefinition(check, isFromLoopback))
-                    .toList(), authorization);
+                    .toList(), assignment.stamp(), authorization);
             if (isNew) {
+                ended.remove(empty.key());
                 service.start();
             }
             save();
@@ -116,6 +120,19 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
             String id = TokenIdentity.idOf(authorization);
             awaitsCallers = all().stream().filter(service -> !service.offer(id, authorization)).count() > 0;
         }
+    }
+
+    /**
+     * Instances by their service and id in Roster.
+     *
+     * @param ended those that must not be registered again, each returned only once
+     */
+    public record Instances(Set<List<String>> reported, Set<List<String>> ended) {}
+
+    public synchronized Instances takeInstances() {
+        Instances instances = new Instances(Set.copyOf(services.keySet()), Set.copyOf(ended));
+        ended.clear();
+        return instances;
     }
 
     /** Pauses or resumes reports. After a partition, one would bring back a service whose deregistration is queued. */
@@ -144,6 +161,9 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
 
     private synchronized void onReceipt(ConsulService service, long version, AgentChecks.Receipt receipt) {
         if (!closed && service.apply(version, receipt)) {
+            if (service.isStopped() && !service.isLost(receipt)) {
+                ended.add(service.saved().key());
+            }
             services.values().removeIf(ConsulService::isStopped);
             save();
         }

@@ -39,6 +39,9 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
     /** The host of the {@link HostAgent} that reports on it. */
     static final String AGENT_HOST = "agentHost";
 
+    /** The digest of the definition that this agent was last given. */
+    static final String AGENT_STAMP = "agentStamp";
+
     /** Who has registered it with the agent, unless that was anonymous. */
     static final String REGISTERED_BY = "registeredBy";
 

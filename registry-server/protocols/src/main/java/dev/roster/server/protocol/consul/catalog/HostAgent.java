@@ -14,6 +14,7 @@ import dev.roster.server.registry.InstanceKey;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -27,6 +28,7 @@ final class HostAgent {
     private final String connection;
     private final CheckReader checks;
     private final List<AgentChecks.Definition> assigned = new ArrayList<>();
+    private @Nullable String stamp;
 
     HostAgent(Request request, CheckReader ofMembers) {
         this.host = request.agentHost();
@@ -64,7 +66,8 @@ final class HostAgent {
         if (assigned.stream().anyMatch(check -> check.id().equals(ShownInstance.NODE_ALIVE_ID.value()))) {
             throw new ConsulError(400, "The check ID " + ShownInstance.NODE_ALIVE + " is reserved: choose another");
         }
-        DeclaredService watched = service.with(DeclaredService.AGENT_HOST, host);
+        stamp = stampOf(service);
+        DeclaredService watched = service.with(DeclaredService.AGENT_HOST, host).with(DeclaredService.AGENT_STAMP, stamp);
         Duration after = checks.deregisterAfter();
         Check alive = new Check(ForeignNames.check(ShownInstance.NODE_ALIVE),
                 new CheckMethod.Report(AgentChecks.ALIVE_FOR), CheckStatus.PASSING,
@@ -75,11 +78,19 @@ final class HostAgent {
                         "", "", new DeclaredCheck.Judged(alive))));
     }
 
+    /** Equal for equal definitions, so that a repeated registration writes nothing. */
+    private static String stampOf(DeclaredService service) {
+        var declared = service.declared();
+        return Wire.uuid(List.of(declared.host(), declared.port(), declared.tags(), new TreeMap<>(declared.metadata()),
+                service.weight(), service.checks().stream().map(check -> check.id() + " " + check.type()).toList())
+                .toString());
+    }
+
     /** Returns the response to a successful registration. */
     Response reply(InstanceKey key) {
         return host == null
                 ? Responses.EMPTY
-                : json(new AgentChecks.Assignment(key.service().name().value(), key.id().value(), assigned))
+                : json(new AgentChecks.Assignment(key.service().name().value(), key.id().value(), assigned, stamp))
                         .withHeader(AgentChecks.ASSIGNMENT_HEADER, "true");
     }
 

@@ -14,14 +14,18 @@ import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
-import dev.roster.server.registry.index.RegistrySnapshot;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Records the {@linkplain AgentChecks.Report reports} of Roster's agents. */
 final class HostAgentReports {
@@ -51,11 +55,17 @@ final class HostAgentReports {
         List<Fields> results = report.objects("results");
         List<String> running = results.stream().map(result -> result.text("id")).toList();
         // The agent stops what the receipt omits, so a lagging replica must not decide that.
-        List<String> checks = checksOf(registrar.current(caller), key, host).filter(known -> known.containsAll(running))
-                .or(() -> checksOf(registrar.forChange(caller), key, host)).orElse(null);
-        if (checks == null) {
-            return HostAgent.json(new AgentChecks.Receipt(false, List.of()));
+        Optional<RegisteredInstance> found = registrar.current(caller).findInstance(key)
+                .filter(known -> isOf(known, host) && hasStamp(known, report) && checksOf(known).containsAll(running))
+                .or(() -> registrar.forChange(caller).findInstance(key));
+        RegisteredInstance instance = found.filter(known -> isOf(known, host)).orElse(null);
+        if (instance == null) {
+            return HostAgent.json(AgentChecks.Receipt.unregistered(found.isEmpty()));
         }
+        if (!hasStamp(instance, report)) {
+            return HostAgent.json(new AgentChecks.Receipt(true, running, false, true, null));
+        }
+        List<String> checks = checksOf(instance);
         results.stream().filter(result -> checks.contains(result.text("id")) && !result.text("status").isEmpty())
                 .limit(Registration.MAX_CHECKS)
                 .forEach(result -> health.report(caller, key, new CheckId(result.text("id")),
@@ -64,14 +74,27 @@ final class HostAgentReports {
         if (checks.contains(ShownInstance.NODE_ALIVE_ID.value())) {
             health.report(caller, key, ShownInstance.NODE_ALIVE_ID, CheckStatus.PASSING, "");
         }
-        return HostAgent.json(new AgentChecks.Receipt(true, checks));
+        return HostAgent.json(new AgentChecks.Receipt(true, checks, false, false, removedAfter(instance)));
     }
 
-    /** Returns the checks that an agent reports on, empty unless the instance belongs to it. */
-    private static Optional<List<String>> checksOf(RegistrySnapshot seen, InstanceKey key, String host) {
-        return seen.findInstance(key)
-                .filter(instance -> host.equals(ConsulTraits.details(instance).get(DeclaredService.AGENT_HOST)))
-                .map(instance -> DeclaredCheck.of(instance).stream().filter(DeclaredCheck::isRunByAgent)
-                        .map(check -> ForeignNames.check(check.id()).value()).toList());
+    private static boolean isOf(RegisteredInstance instance, String host) {
+        return host.equals(ConsulTraits.details(instance).get(DeclaredService.AGENT_HOST));
+    }
+
+    private static boolean hasStamp(RegisteredInstance instance, Fields report) {
+        return report.text("stamp").isEmpty()
+                || report.text("stamp").equals(ConsulTraits.details(instance).get(DeclaredService.AGENT_STAMP));
+    }
+
+    private static @Nullable Duration removedAfter(RegisteredInstance instance) {
+        return instance.checks().stream().filter(state -> state.status() == CheckStatus.CRITICAL)
+                .flatMap(state -> Stream.ofNullable(state.check().deregisterAfter())).min(Comparator.naturalOrder())
+                .orElse(null);
+    }
+
+    /** Returns the checks that an agent reports on. */
+    private static List<String> checksOf(RegisteredInstance instance) {
+        return DeclaredCheck.of(instance).stream().filter(DeclaredCheck::isRunByAgent)
+                .map(check -> ForeignNames.check(check.id()).value()).toList();
     }
 }
