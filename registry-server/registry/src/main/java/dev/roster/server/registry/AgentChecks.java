@@ -80,22 +80,23 @@ public final class AgentChecks {
      *
      * @param type {@code http}, {@code tcp} or {@code grpc}
      * @param path for gRPC the service
+     * @param startsHealthy whether it was registered with a status other than critical
      */
     public record Definition(String id, String type, String host, int port, String path, @Nullable CheckRequest request,
-            @Nullable Tls tls, Schedule schedule) {
+            @Nullable Tls tls, Schedule schedule, boolean startsHealthy, boolean followsRedirects) {
 
         /** Converts a check that names its port, and trusts the system's authorities or none. */
-        public static Definition of(CheckId id, String host, CheckMethod.Call call) {
+        public static Definition of(CheckId id, String host, CheckMethod.Call call, boolean startsHealthy, boolean followsRedirects) {
             Endpoint target = new Endpoint(host, Objects.requireNonNull(call.port()), false, Map.of());
             CheckTls given = call.tls();
             Tls tls = given == null ? null : new Tls(given.isVerified(), given.serverName());
             return switch (call) {
                 case CheckMethod.Http http -> new Definition(id.value(), "http", host, target.port(), http.path(),
-                        http.request(), tls, call.schedule());
+                        http.request(), tls, call.schedule(), startsHealthy, followsRedirects);
                 case CheckMethod.Grpc grpc -> new Definition(id.value(), "grpc", host, target.port(), grpc.service(),
-                        null, tls, call.schedule());
+                        null, tls, call.schedule(), startsHealthy, false);
                 case CheckMethod.Tcp _ -> new Definition(id.value(), "tcp", host, target.port(), "", null, tls,
-                        call.schedule());
+                        call.schedule(), startsHealthy, false);
             };
         }
 

@@ -93,7 +93,8 @@ final class ConsulService {
             this.definition = definition;
             this.isUnconfirmed = restored;
             CheckId id = new CheckId(definition.check().id());
-            this.check = new RunningCheck(id, definition.check().schedule(), () -> {
+            boolean startsHealthy = definition.check().startsHealthy() && !restored;
+            this.check = new RunningCheck(id, definition.check().schedule(), startsHealthy, () -> {
                 Result result = context.probe().apply(definition);
                 isUnconfirmed = isUnconfirmed && result.status() == CheckStatus.CRITICAL;
                 return result;

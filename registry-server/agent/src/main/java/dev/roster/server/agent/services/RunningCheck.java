@@ -16,6 +16,7 @@ final class RunningCheck {
 
     private final CheckId id;
     private final Schedule schedule;
+    private final int firstFailures;
     private final Thread thread;
     private volatile @Nullable Result result;
 
@@ -30,13 +31,15 @@ final class RunningCheck {
     }
 
     RunningCheck(LocalCheck check, Maker maker, Consumer<Result> onChange, ThreadFactory threads) {
-        this(check.id(), check.schedule(), () -> maker.make(check), onChange, threads);
+        this(check.id(), check.schedule(), false, () -> maker.make(check), onChange, threads);
     }
 
     /** @param onChange receives each result that changes the status */
-    RunningCheck(CheckId id, Schedule schedule, Attempt attempt, Consumer<Result> onChange, ThreadFactory threads) {
+    RunningCheck(CheckId id, Schedule schedule, boolean startsHealthy, Attempt attempt, Consumer<Result> onChange, ThreadFactory threads) {
         this.id = id;
         this.schedule = schedule;
+        // If the servers treat it as critical until the first result, an initial failure only adds the reason.
+        this.firstFailures = startsHealthy ? schedule.failures() : 1;
         this.thread = threads.newThread(() -> run(attempt, onChange));
         thread.start();
     }
@@ -66,8 +69,7 @@ final class RunningCheck {
                 failed = next.status() == CheckStatus.CRITICAL ? failed + 1 : 0;
                 Result before = result;
                 boolean same = before != null && before.status() == next.status();
-                // The servers treat it as critical until the first result, so an initial failure only adds the reason.
-                if (same || passed >= schedule.successes() || failed >= (before == null ? 1 : schedule.failures())) {
+                if (same || passed >= schedule.successes() || failed >= (before == null ? firstFailures : schedule.failures())) {
                     result = next;
                     if (!same) {
                         onChange.accept(next);

@@ -7,16 +7,19 @@ import dev.roster.server.registry.CheckTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Runs an HTTP/1.1 check, with or without TLS. Reads only the status line, so redirects are never followed. Interim
+ * Runs an HTTP/1.1 check, with or without TLS. Reads only the status line, unless it follows a redirect. Interim
  * responses (RFC 9110 section 15.2) are skipped.
  */
 final class HttpCall {
@@ -34,9 +37,71 @@ final class HttpCall {
 
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] ([1-5][0-9]{2})( .*)?");
 
-    private HttpCall() {}
+    private static final int MAX_REDIRECTS = 10;
+    private static final int MAX_REDIRECT_HEADERS = 100;
+    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);
+    private static final String LOCATION = "Location:";
 
-    static Result make(Target target, CheckMethod.Http check, Deadline deadline)
+    private final boolean followsRedirects;
+
+    // Of the last response.
+    private int status;
+    private String location = "";
+
+    private HttpCall(boolean followsRedirects) {
+        this.followsRedirects = followsRedirects;
+    }
+
+    static Result make(Target target, CheckMethod.Http check, Deadline deadline, boolean followsRedirects)
+            throws IOException, GeneralSecurityException {
+        CheckMethod.Http next = check;
+        for (int redirects = 0;; redirects++) {
+            HttpCall call = new HttpCall(followsRedirects && redirects < MAX_REDIRECTS);
+            Result result = call.send(target, next, deadline);
+            next = call.location.isEmpty() ? null : call.redirected(target, next);
+            if (next == null) {
+                return result;
+            }
+        }
+    }
+
+    /** Returns null unless the location is on the same server, whose address the policy has approved. */
+    private CheckMethod.@Nullable Http redirected(Target target, CheckMethod.Http check) {
+        try {
+            URI from = URI.create((check.tls() == null ? "http://" : "https://") + target.authority() + check.path());
+            URI to = from.resolve(location);
+            CheckRequest request = status < 307 && check.request().method().equals("POST")
+                    ? new CheckRequest("GET", check.request().headers())
+                    : check.request();
+            return origin(from).equalsIgnoreCase(origin(to))
+                    ? new CheckMethod.Http(to.getRawPath() + (to.getRawQuery() == null ? "" : "?" + to.getRawQuery()),
+                            check.port(), check.tls(), check.schedule(), request)
+                    : null;
+        } catch (RuntimeException e) {
+            // The location is no URL, or no valid path of a check.
+            return null;
+        }
+    }
+
+    private static String origin(URI url) {
+        return (url.getScheme() + "://" + url.getRawAuthority())
+                .replaceFirst("https".equals(url.getScheme()) ? ":443$" : ":80$", "");
+    }
+
+    private static String location(InputStream input) throws IOException {
+        for (int i = 0; i < MAX_REDIRECT_HEADERS; i++) {
+            String header = line(input);
+            if (header.isEmpty()) {
+                break;
+            }
+            if (header.regionMatches(true, 0, LOCATION, 0, LOCATION.length())) {
+                return header.substring(LOCATION.length()).strip();
+            }
+        }
+        return "";
+    }
+
+    private Result send(Target target, CheckMethod.Http check, Deadline deadline)
             throws IOException, GeneralSecurityException {
         CheckTls tls = check.tls();
         try (Socket plain = BoundedSocket.connect(target, deadline)) {
@@ -49,7 +114,7 @@ final class HttpCall {
         }
     }
 
-    private static Result ask(Socket socket, Target target, CheckMethod.Http check) throws IOException {
+    private Result ask(Socket socket, Target target, CheckMethod.Http check) throws IOException {
         String asked = check.request().method() + " " + check.path();
         StringBuilder request = new StringBuilder(asked).append(" HTTP/1.1\r\n");
         headers(target, check)
@@ -76,14 +141,15 @@ final class HttpCall {
         return headers;
     }
 
-    private static Result answer(String request, InputStream input) throws IOException {
+    private Result answer(String request, InputStream input) throws IOException {
         for (int i = 0; i <= MAX_INTERIM_ANSWERS; i++) {
             Matcher matcher = STATUS_LINE.matcher(line(input));
             if (!matcher.matches()) {
                 return Result.critical(request + ": the answer is not HTTP");
             }
-            int status = Integer.parseInt(matcher.group(1));
+            status = Integer.parseInt(matcher.group(1));
             if (status >= 200 || status == SWITCHING_PROTOCOLS) {
+                location = followsRedirects && REDIRECTS.contains(status) ? location(input) : "";
                 return judge(request + ": " + status, status);
             }
             if (!skipHeaders(input)) {

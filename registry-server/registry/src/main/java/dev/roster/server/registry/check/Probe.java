@@ -44,6 +44,11 @@ public final class Probe implements Prober.Caller {
 
     @Override
     public Result call(Endpoint endpoint, CheckMethod.Call check) {
+        return call(endpoint, check, false);
+    }
+
+    /** Runs a check that may follow redirects, though only to the same scheme, host and port. */
+    public Result call(Endpoint endpoint, CheckMethod.Call check, boolean followsRedirects) {
         CheckTls tls = check.tls();
         if (tls != null && !policy.unverifiedTls() && !tls.isVerified()) {
             return Result.critical("members may not call without verifying the certificate");
@@ -58,7 +63,7 @@ public final class Probe implements Prober.Caller {
             }
             Integer port = check.port();
             return call(new Target(endpoint.host(), permitted.get(), port == null ? endpoint.port() : port), check,
-                    deadline);
+                    deadline, followsRedirects);
         } catch (SocketTimeoutException e) {
             return Result.critical("no answer within " + timeout);
         } catch (UnknownHostException e) {
@@ -81,11 +86,11 @@ public final class Probe implements Prober.Caller {
         return message == null || message.isBlank() ? "the connection was broken" : message;
     }
 
-    private Result call(Target target, CheckMethod.Call check, Deadline deadline)
+    private Result call(Target target, CheckMethod.Call check, Deadline deadline, boolean followsRedirects)
             throws IOException, GeneralSecurityException {
         return switch (check) {
             case CheckMethod.Tcp _ -> tcp(target, deadline);
-            case CheckMethod.Http http -> HttpCall.make(target, http, deadline);
+            case CheckMethod.Http http -> HttpCall.make(target, http, deadline, followsRedirects);
             case CheckMethod.Grpc health -> grpc.make(target, health, deadline);
         };
     }
