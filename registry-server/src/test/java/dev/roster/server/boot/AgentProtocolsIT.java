@@ -20,6 +20,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.http.HttpClient;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -97,6 +98,56 @@ class AgentProtocolsIT extends AgentWithProtocols {
         agent.put("agent/check/deregister/$-web", "");
         awaitNoMoreProbes();
         assertThat(checks()).containsExactly("127-0-0-33 serfHealth passing");
+    }
+
+    @Test
+    void countsTheFailuresOfACheckThatStartsAsPassing() {
+        healthStatus = 500;
+        agent("127.0.0.61").start().put("agent/service/register",
+                "{'Name':'$','Check':{'Status':'passing','FailuresBeforeCritical':5," + httpCheck() + "}}");
+
+        awaitChecks("127-0-0-61 serfHealth passing", "127-0-0-61 service:$ critical");
+
+        assertThat(probes).hasValueGreaterThanOrEqualTo(5);
+    }
+
+    @Test
+    void followsRedirectsOnlyWithinTheCheckedServer() {
+        String check = "{" + httpCheck().replace("/health", "/redirect%s") + ",'DisableRedirects':%s}";
+        agent("127.0.0.62").start().put("agent/service/register", "{'Name':'$','Checks':[%s,%s,%s,%s]}".formatted(
+                check.formatted("?health", false), check.formatted("?health", true), check.formatted("", false),
+                check.formatted("?http://localhost:" + consulLink.port() + "/health", false)));
+
+        eventually(() -> assertThat(instances().findValuesAsString("Output")).hasSize(5).doesNotContain("")
+                .filteredOn(output -> output.startsWith("GET")).hasSize(4));
+
+        assertThat(checks()).filteredOn(one -> one.endsWith("passing"))
+                .containsExactly("127-0-0-62 serfHealth passing", "127-0-0-62 service:$:1 passing");
+    }
+
+    @Test
+    void knowsAnAgentByItsHostWhenItsAddressChanges() throws Exception {
+        Agent agent = agent("127.0.0.63").start();
+        String definition = "{'Name':'$','Address':'localhost','Check':{'TTL':'1h'}}";
+        try (HttpClient other = HttpClient.newBuilder().localAddress(InetAddress.getByName("127.0.0.64")).build()) {
+            tree(other.send(json(request(port(Protocol.CONSUL), "/v1/agent/service/register")
+                    .header("X-Consul-Token", adminToken()).header("Roster-Agent-Host", "127.0.0.63"), "PUT",
+                    expand(definition)).build(), HttpResponse.BodyHandlers.ofString()));
+        }
+
+        assertThat(tree(agent.ask("agent/services")).has(name)).isTrue();
+        agent.put("agent/service/maintenance/$?enable=false", "");
+        try {
+            agent.put("agent/check/register", "{'Name':'$-disk','TTL':'1h'}");
+            eventually(() -> assertThat(checks()).contains("127-0-0-63 $-disk critical"));
+        } finally {
+            agent.put("agent/check/deregister/$-disk", "");
+        }
+        agent.put("agent/service/register", definition);
+        assertThat(instances()).hasSize(1);
+        JsonNode self = tree(agent.ask("agent/self"));
+        assertThat(Stream.of("/Member/Name", "/Member/Addr", "/Config/Server").map(at -> self.at(at).asString()))
+                .containsExactly("127-0-0-63", "127.0.0.63", "false");
     }
 
     @Test

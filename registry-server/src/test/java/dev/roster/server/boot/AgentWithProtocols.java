@@ -74,6 +74,12 @@ abstract class AgentWithProtocols extends ServerTest {
             exchange.sendResponseHeaders(healthStatus, -1);
             exchange.close();
         });
+        application.createContext("/redirect", exchange -> {
+            String to = exchange.getRequestURI().getQuery();
+            exchange.getResponseHeaders().add("Location", to == null ? "/redirect" : to);
+            exchange.sendResponseHeaders(301, -1);
+            exchange.close();
+        });
         application.start();
     }
 

@@ -42,6 +42,7 @@ class AgentHostsIT {
     private final List<TestHost> hosts = new ArrayList<>();
     private final List<TestHost> servers = new ArrayList<>();
     private final Map<TestHost, Program> roster = new HashMap<>();
+    private final Map<TestHost, String> classPaths = new HashMap<>();
     private PodNetwork network;
     private TestHost first;
     private TestHost second;
@@ -77,6 +78,10 @@ class AgentHostsIT {
         awaitChange("before", watch2, watch3);
         assertThat(first.run(etcdctl(3, "member list"))).contains("http://127.0.0.1:2379").doesNotContain("https");
 
+        String session = json(second.curl("-XPUT", "localhost:8500/v1/session/create?token=" + token)).required("ID")
+                .asString();
+        consul(second, "kv put -acquire -session=" + session + " lock held");
+
         TestHost leader = killLeaderThatServesEtcd();
 
         awaitChange("after-kill", watch2, watch3);
@@ -94,11 +99,15 @@ class AgentHostsIT {
         assertThat(first.run(etcdctl(3, "get /fleet/second --print-value-only"))).isEqualTo("alive");
         second.run(etcdctl(2, "set /fleet/second alive --ttl 20"));
 
+        assertThat(ask("kv/lock").at("/0/Session").asString()).isEqualTo(session);
+
         long death = System.nanoTime();
         second.powerOff();
 
         eventually(() -> assertThat(passing("branch")).containsExactly(first.address()));
         System.out.println("A dead host was offered for " + Duration.ofNanos(System.nanoTime() - death));
+        eventually(() -> assertThat(ask("kv/lock").required(0).hasNonNull("Session")).isFalse());
+        System.out.println("Its lock was released within " + Duration.ofNanos(System.nanoTime() - death));
         eventually(() -> assertThat(passing("plain")).containsExactly(first.address()));
         assertThat(checks("health/node/" + node(second))).contains("serfHealth critical");
         eventually(() -> assertThat(first.curl("localhost:8080/instances/branch")).isEqualTo("1"));
@@ -106,19 +115,30 @@ class AgentHostsIT {
         watch3.awaitOutput("DELETE\n/fleet/second");
         watch2.awaitOutput("[expire] /fleet/second");
 
-        server(ask("agent/self").at("/Member/Name").asString()).powerOff();
+        TestHost silent = server(ask("agent/self").at("/Stats/roster/member").asString());
+        silent.powerOff();
 
         eventually(() -> consul(first, "kv put config/branch/greeting.town Ulm"));
         eventually(() -> assertThat(first.curl("localhost:8080/greeting")).isEqualTo("Hello Ulm"));
         eventually(() -> assertThat(first.curl("localhost:8080/instances/branch")).isEqualTo("1"));
         String listed = consul(first, "catalog services");
 
-        servers.forEach(TestHost::close);
+        List<TestHost> majority = servers.stream().filter(server -> server != silent).toList();
+        majority.forEach(server -> roster.get(server).kill());
 
         assertThat(first.curl("localhost:8080/instances/branch")).isEqualTo("1");
         assertThat(consul(first, "catalog services")).isEqualTo(listed).contains("branch");
         assertThat(first.curl("--include", "localhost:8500/v1/catalog/services?token=" + token))
                 .contains("Roster-Stale: true");
+
+        startApplication(first, "late", "--server.port=8081", "--spring.cloud.consul.config.enabled=false",
+                "--spring.cloud.consul.discovery.fail-fast=true",
+                "--spring.cloud.consul.discovery.heartbeat.enabled=true",
+                "--greeting.text=Hello", "--greeting.town=Jena").awaitOutput(" running for ");
+        majority.forEach(this::startServer);
+        majority.forEach(this::awaitReady);
+
+        eventually(() -> assertThat(passing("late")).containsExactly(first.address()));
     }
 
     private void startServersAndAgents() throws Exception {
@@ -186,14 +206,9 @@ class AgentHostsIT {
     private void startApplications() throws IOException {
         List<Program> started = new ArrayList<>();
         for (TestHost host : List.of(first, second)) {
-            String classPath = new Application(Application.Clients.CONSUL, host == first ? "4.1" : "3.5")
-                    .compile(host.directory());
-            started.add(
-                    host.startJava("-Xmx256m", "-cp", classPath, "branch.Branch", "--spring.application.name=branch",
-                            "--spring.config.import=consul:", "--spring.cloud.consul.config.acl-token=" + token,
-                            "--spring.cloud.consul.discovery.acl-token=" + token,
-                            "--spring.cloud.consul.discovery.prefer-ip-address=true",
-                            "--spring.cloud.consul.discovery.query-passing=true"));
+            classPaths.put(host, new Application(Application.Clients.CONSUL, host == first ? "4.1" : "3.5")
+                    .compile(host.directory()));
+            started.add(startApplication(host, "branch", "--spring.config.import=consul:"));
         }
         started.forEach(application -> application.awaitOutput(" running for "));
         for (TestHost host : List.of(first, second)) {
@@ -201,6 +216,14 @@ class AgentHostsIT {
             assertThat(host.curl("localhost:8080/call/branch")).isEqualTo("Hello Bonn");
             assertThat(consul(host, "catalog services -node=" + node(host))).isEqualTo("branch");
         }
+    }
+
+    private Program startApplication(TestHost host, String name, String... settings) {
+        return host.startJava(Stream.concat(Stream.of("-Xmx256m", "-cp", classPaths.get(host), "branch.Branch",
+                "--spring.application.name=" + name, "--spring.cloud.consul.config.acl-token=" + token,
+                "--spring.cloud.consul.discovery.acl-token=" + token,
+                "--spring.cloud.consul.discovery.prefer-ip-address=true",
+                "--spring.cloud.consul.discovery.query-passing=true"), Stream.of(settings)).toArray(String[]::new));
     }
 
     /** The first agent's own port is on loopback alone, so no server could check it. */

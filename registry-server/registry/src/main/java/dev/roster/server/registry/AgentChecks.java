@@ -86,7 +86,8 @@ public final class AgentChecks {
             @Nullable Tls tls, Schedule schedule, boolean startsHealthy, boolean followsRedirects) {
 
         /** Converts a check that names its port, and trusts the system's authorities or none. */
-        public static Definition of(CheckId id, String host, CheckMethod.Call call, boolean startsHealthy, boolean followsRedirects) {
+        public static Definition of(CheckId id, String host, CheckMethod.Call call, boolean startsHealthy,
+                boolean followsRedirects) {
             Endpoint target = new Endpoint(host, Objects.requireNonNull(call.port()), false, Map.of());
             CheckTls given = call.tls();
             Tls tls = given == null ? null : new Tls(given.isVerified(), given.serverName());

@@ -98,7 +98,8 @@ final class ConsulJournal {
     /** Records a change to what is registered, in the histories whose registration it may change. */
     synchronized void change(Entry entry, Predicate<Saved> mayChange) {
         ConsulWrite write = entry.write();
-        histories.removeIf(history -> mayChange.test(history.writes.getFirst()) && write.supersedes(history.registration()));
+        histories.removeIf(
+                history -> mayChange.test(history.writes.getFirst()) && write.supersedes(history.registration()));
         for (History history : histories) {
             if (mayChange.test(history.writes.getFirst()) && write.affects(history.registration())) {
                 history.writes.subList(1, history.writes.size()).removeIf(earlier -> write.overrides(earlier.write()));

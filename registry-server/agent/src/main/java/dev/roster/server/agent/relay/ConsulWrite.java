@@ -104,7 +104,8 @@ record ConsulWrite(Kind kind, String service, String check, String target, Strin
 
     /** Returns a registration that also removes other checks, which no agent would run. */
     ConsulWrite replacingChecks() {
-        return new ConsulWrite(kind, service, check, URI.create(target).getRawPath() + "?replace-existing-checks", body);
+        return new ConsulWrite(kind, service, check, URI.create(target).getRawPath() + "?replace-existing-checks",
+                body);
     }
 
     /** Returns whether this registration of a service may have a check with the ID. */

@@ -93,7 +93,8 @@ final class ConsulWriteQueue {
     }
 
     Entry entry(ConsulWrite write, String authorization, boolean fromLoopback) {
-        return new Entry(new Saved(write, TokenIdentity.idOf(authorization), fromLoopback, clock.millis()), authorization);
+        return new Entry(new Saved(write, TokenIdentity.idOf(authorization), fromLoopback, clock.millis()),
+                authorization);
     }
 
     private boolean hasRoom(List<ConsulWrite> added, Predicate<Entry> replaced) {

@@ -75,7 +75,8 @@ final class ConsulService {
      *
      * @param registrant the {@linkplain TokenIdentity#idOf id} of the credentials that registered it
      */
-    record Saved(String service, String instance, String registrant, List<LocalDefinition> checks, @Nullable String stamp) {
+    record Saved(String service, String instance, String registrant, List<LocalDefinition> checks,
+            @Nullable String stamp) {
 
         List<String> key() {
             return List.of(service, instance);
@@ -225,7 +226,8 @@ final class ConsulService {
             }
             reported = version;
             callers = authorization;
-            report = new AgentChecks.Report(service, instance, checks.values().stream().map(Running::result).toList(), stamp);
+            report = new AgentChecks.Report(service, instance, checks.values().stream().map(Running::result).toList(),
+                    stamp);
         }
         try {
             Optional<AgentChecks.Receipt> receipt = send(report, callers);

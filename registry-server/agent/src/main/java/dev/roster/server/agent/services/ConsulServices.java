@@ -156,7 +156,8 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
         return call == null
                 ? Result.critical("this agent cannot run a check of the type " + check.type() + ": upgrade it")
                 : (definition.mayCallLoopback() ? withLoopback : withoutLoopback)
-                        .call(new Endpoint(check.host(), check.port(), false, Map.of()), call, check.followsRedirects());
+                        .call(new Endpoint(check.host(), check.port(), false, Map.of()), call,
+                                check.followsRedirects());
     }
 
     private synchronized void onReceipt(ConsulService service, long version, AgentChecks.Receipt receipt) {

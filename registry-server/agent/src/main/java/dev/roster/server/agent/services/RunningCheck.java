@@ -35,7 +35,8 @@ final class RunningCheck {
     }
 
     /** @param onChange receives each result that changes the status */
-    RunningCheck(CheckId id, Schedule schedule, boolean startsHealthy, Attempt attempt, Consumer<Result> onChange, ThreadFactory threads) {
+    RunningCheck(CheckId id, Schedule schedule, boolean startsHealthy, Attempt attempt, Consumer<Result> onChange,
+            ThreadFactory threads) {
         this.id = id;
         this.schedule = schedule;
         // If the servers treat it as critical until the first result, an initial failure only adds the reason.
@@ -69,7 +70,8 @@ final class RunningCheck {
                 failed = next.status() == CheckStatus.CRITICAL ? failed + 1 : 0;
                 Result before = result;
                 boolean same = before != null && before.status() == next.status();
-                if (same || passed >= schedule.successes() || failed >= (before == null ? firstFailures : schedule.failures())) {
+                if (same || passed >= schedule.successes()
+                        || failed >= (before == null ? firstFailures : schedule.failures())) {
                     result = next;
                     if (!same) {
                         onChange.accept(next);

@@ -91,7 +91,8 @@ final class AgentWrites {
             RegistrySnapshot seen = registrar.forChange(caller);
             InstanceKey key = registerBesideOthers(caller, agents.of(request), seen,
                     service.with(DeclaredService.NODE_MAINTENANCE, nodeMaintenance(caller, seen, service))
-                            .withNodeResults(NodeCheckInstances.results(registrar, caller.address())),
+                            .withNodeResults(NodeCheckInstances.results(registrar,
+                                    Objects.requireNonNullElse(request.agentHost(), caller.address()))),
                     request.flag("replace-existing-checks"));
             troubles.noteUnsupported(caller, service.checks());
             return agent.reply(key);

@@ -49,6 +49,11 @@ final class Agents {
                 || agentHost.equals(ConsulTraits.details(instance).getOrDefault(DeclaredService.AGENT_HOST, agentHost));
     }
 
+    /** Servers may see one {@link HostAgent} at several addresses. */
+    private boolean isOfThisAgent(RegisteredInstance instance) {
+        return agentHost != null && has(instance, DeclaredService.AGENT_HOST, agentHost);
+    }
+
     /** Returns the services of a caller's agent, the oldest first. */
     List<RegisteredInstance> services(RegistrySnapshot snapshot, Caller caller) {
         return instances(snapshot, caller).filter(instance -> !NodeCheckInstances.isNodeCheck(instance)).toList();
@@ -68,7 +73,7 @@ final class Agents {
 
     /** Returns whether another agent has registered an instance, so that the caller must not replace it. */
     boolean isOfAnother(RegisteredInstance instance, Caller caller, int port) {
-        return !shared && !mayHaveMoved(instance, port)
+        return !shared && !isOfThisAgent(instance) && !mayHaveMoved(instance, port)
                 && !ConsulTraits.details(instance).getOrDefault(DeclaredService.AGENT, caller.address())
                         .equals(caller.address());
     }
@@ -83,8 +88,13 @@ final class Agents {
     }
 
     List<RegisteredInstance> atAddress(RegistrySnapshot snapshot, Caller caller) {
-        return snapshot.withAlias(ConsulTraits.PROTOCOL, DeclaredService.agentAlias(caller.address())).stream()
-                .filter(this::isOnThisHost).toList();
+        return Stream.concat(ofAgent(snapshot, caller.address()).filter(this::isOnThisHost),
+                agentHost == null ? Stream.empty() : ofAgent(snapshot, agentHost).filter(this::isOfThisAgent))
+                .distinct().toList();
+    }
+
+    private static Stream<RegisteredInstance> ofAgent(RegistrySnapshot snapshot, String address) {
+        return snapshot.withAlias(ConsulTraits.PROTOCOL, DeclaredService.agentAlias(address)).stream();
     }
 
     /** Returns the agent's service with an alias: the last registered, which in Consul replaces the others. */
@@ -131,7 +141,8 @@ final class Agents {
         List<RegisteredInstance> all = snapshot.withAlias(ConsulTraits.PROTOCOL, alias).stream()
                 .filter(Agents::hasAgent).filter(this::isOnThisHost).toList();
         List<RegisteredInstance> own = all.stream()
-                .filter(instance -> has(instance, DeclaredService.AGENT, caller.address())).toList();
+                .filter(instance -> isOfThisAgent(instance) || has(instance, DeclaredService.AGENT, caller.address()))
+                .toList();
         if (own.isEmpty()) {
             own = all.stream().filter(instance -> host(instance).equals(caller.address())).toList();
         }

@@ -114,7 +114,7 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls, @Nullable Co
     private static void validate(Fields fields, String kind) {
         if (isScript(fields)) {
             throw new ConsulError(400, "Scripts are disabled on this agent; have the script report to a TTL check,"
- + " or define it as a command in a file of roster.agent.services");
+                    + " or define it as a command in a file of roster.agent.services");
         }
         if (kind.isEmpty()) {
             throw new ConsulError(400, "Invalid check: it needs a TTL above 0, or one of HTTP, TCP and GRPC. It has "
@@ -136,7 +136,7 @@ record CheckReader(Duration deregisterAfter, boolean unverifiedTls, @Nullable Co
                 String named = bare(target(fields, kind, host).group("host"));
                 agent.accept(AgentChecks.Definition.of(ForeignNames.check(id),
                         named.isEmpty() || named.equals("0.0.0.0") ? "localhost" : named, call,
- initial != CheckStatus.CRITICAL, !fields.flag("DisableRedirects")));
+                        initial != CheckStatus.CRITICAL, !fields.flag("DisableRedirects")));
                 // A result outlasts a partition, which must not count towards DeregisterCriticalServiceAfter.
                 method = new CheckMethod.Report(LONGEST_TTL);
             }

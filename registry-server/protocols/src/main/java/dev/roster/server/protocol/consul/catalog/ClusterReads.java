@@ -21,6 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Shows Roster's members as Consul servers and the caller's token, and rejects unsupported endpoints. */
 public final class ClusterReads {
@@ -36,7 +37,7 @@ public final class ClusterReads {
                     "health/connect/", "catalog/connect/"),
             "Use 'bin/roster members'", List.of("operator/", "agent/join/", "agent/leave", "agent/force-leave/"),
             "Use 'bin/roster backup'", List.of("snapshot"),
-            "The definitions folder is reloaded automatically", List.of("agent/reload"),
+            "Servers and agents reload their folders of definitions automatically", List.of("agent/reload"),
             "Roster has no network coordinates", List.of("coordinate/"));
 
     private final ClusterView cluster;
@@ -64,7 +65,7 @@ public final class ClusterReads {
                 get("status/peers", true, (_, _) -> addresses(cluster.state(), ClusterMember::voter).toList()),
                 get("catalog/datacenters", true, (_, _) -> List.of(datacenter)),
                 get("agent/members", false, (_, _) -> cluster.state().members().stream().map(this::member).toList()),
-                get("agent/self", false, (_, request) -> self(request.node())),
+                get("agent/self", false, (_, request) -> self(request.node(), request.agentHost())),
                 get("acl/token/self", false, (caller, _) -> token(caller))));
         UNSUPPORTED.forEach((why, paths) -> paths.forEach(path -> all.addAll(refusals(path, why))));
         return all;
@@ -97,29 +98,35 @@ public final class ClusterReads {
     }
 
     private Member member(ClusterMember member) {
-        Wire.Address at = Wire.Address.parse(address(member));
-        Map<String, String> tags = Map.of("role", "consul", "dc", datacenter, "id", Wire.uuid(member.id()), "port",
+        return member(member.id(), Wire.Address.parse(address(member)), "consul", member.reachable());
+    }
+
+    private Member member(String name, Wire.Address at, String role, boolean alive) {
+        Map<String, String> tags = Map.of("role", role, "dc", datacenter, "id", Wire.uuid(name), "port",
                 Integer.toString(at.port()), "build", VERSION + ":roster", "vsn", "2", "segment", "");
-        return new Member(member.id(), at.address(), at.port(), tags, member.reachable() ? ALIVE : FAILED, 1, 5, 2, 2,
+        return new Member(name, at.address(), at.port(), tags, alive ? ALIVE : FAILED, 1, 5, 2, 2,
                 5, 4);
     }
 
     /** The node is the caller's, since that is where clients look for what they have registered. */
-    private Map<String, Object> self(String node) {
+    private Map<String, Object> self(String node, @Nullable String agentHost) {
         ClusterState state = cluster.state();
         Member self = state.members().stream().filter(member -> member.id().equals(state.member())).map(this::member)
                 .findFirst().orElseThrow(() -> new ConsulError(503, "This member is not part of a cluster"));
-        Map<String, String> consul = Map.of("server", "true", "leader", Boolean.toString(state.isLedByMember()),
-                "leader_addr", leader());
-        return Map.of("Config", new Config(datacenter, datacenter, node, Wire.uuid(node), "roster", true, VERSION),
-                "DebugConfig", debugConfig(node), "Member", self, "Meta", Map.of(), "Stats",
-                Map.of("consul", consul, "raft", Map.of("term", Long.toString(state.term()))));
+        boolean isServer = agentHost == null;
+        Map<String, String> consul = Map.of("server", Boolean.toString(isServer), "leader",
+                Boolean.toString(isServer && state.isLedByMember()), "leader_addr", leader());
+        return Map.of("Config", new Config(datacenter, datacenter, node, Wire.uuid(node), "roster", isServer, VERSION),
+                "DebugConfig", debugConfig(node, isServer), "Member",
+                agentHost == null ? self : member(node, new Wire.Address(agentHost, 0), "node", true), "Meta", Map.of(),
+                "Stats", Map.of("consul", consul, "raft", Map.of("term", Long.toString(state.term())), "roster",
+                        Map.of("member", self.name())));
     }
 
     /** The settings by which clients such as Nomad detect features. A port that is off is -1. */
-    private Map<String, Object> debugConfig(String node) {
+    private Map<String, Object> debugConfig(String node, boolean isServer) {
         Map<String, Object> config = new TreeMap<>(Map.of("Datacenter", datacenter, "PrimaryDatacenter", datacenter,
-                "NodeName", node, "NodeID", Wire.uuid(node), "Version", VERSION, "ServerMode", true, "ACLsEnabled",
+                "NodeName", node, "NodeID", Wire.uuid(node), "Version", VERSION, "ServerMode", isServer, "ACLsEnabled",
                 secured,
                 "ConnectEnabled", false, "GRPCPort", -1, "GRPCTLSPort", -1));
         Optional<URI> own = ports.url(Protocol.CONSUL);

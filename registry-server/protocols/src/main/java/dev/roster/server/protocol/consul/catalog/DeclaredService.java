@@ -226,6 +226,13 @@ record DeclaredService(ForeignRegistration declared, double weight, Map<String, 
             checks.stream().filter(check -> check.type().equals("ttl"))
                     .forEach(check -> aliases.add(reportAlias(check.id(), agent)));
         }
+        String host = details.get(AGENT_HOST);
+        if (host != null) {
+            aliases.add(agentAlias(host));
+            if (isNodeCheck()) {
+                aliases.add(nodeCheckAlias(host));
+            }
+        }
         if (details.containsKey(ConsulTraits.AGENT_NODE)) {
             aliases.add(ConsulTraits.nodeAlias(node()));
         }

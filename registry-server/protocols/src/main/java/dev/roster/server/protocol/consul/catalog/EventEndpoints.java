@@ -34,7 +34,7 @@ final class EventEndpoints {
     private final Cache<Delivery, Boolean> decisions = Caffeine.newBuilder().executor(Runnable::run)
             .maximumSize(MAX_DECISIONS).build();
 
-    private record Delivery(String event, String address, String user, @Nullable TokenId token) {}
+    private record Delivery(String event, String address, String node, String user, @Nullable TokenId token) {}
 
     private record Shown(String id, String name, @Nullable String payload, String nodeFilter, String serviceFilter,
             String tagFilter, int version, long lTime) {
@@ -77,23 +77,23 @@ final class EventEndpoints {
         String name = request.text("name");
         return reads.answer(request,
                 () -> events.list(caller,
-                        event -> (name.isEmpty() || name.equals(event.name())) && isFor(caller, event)),
+                        event -> (name.isEmpty() || name.equals(event.name())) && isFor(caller, request, event)),
                 found -> Wire.reply(found.stream().map(Shown::of).toList()));
     }
 
-    private boolean isFor(Caller caller, UserEvents.Event event) {
+    private boolean isFor(Caller caller, Request request, UserEvents.Event event) {
         UserEvents.Filters filters = event.filters();
         return (filters.node().isEmpty() && filters.service().isEmpty()) || decisions.get(
-                new Delivery(event.id(), caller.address(), caller.name(), caller.token()),
-                _ -> matches(filters, caller, agents.services(registrar.current(caller), caller)));
+                new Delivery(event.id(), caller.address(), request.node(), caller.name(), caller.token()),
+                _ -> matches(filters, request.node(), agents.of(request).services(registrar.current(caller), caller)));
     }
 
     /** Synchronized, so that costly expressions take one core at most. */
-    private synchronized boolean matches(UserEvents.Filters filters, Caller caller, List<RegisteredInstance> services) {
+    private synchronized boolean matches(UserEvents.Filters filters, String node, List<RegisteredInstance> services) {
         Predicate<String> service = finder(filters.service());
         Predicate<String> tag = finder(filters.tag());
         boolean onNode = Stream
-                .concat(Stream.of(ConsulTraits.nodeOf(caller.address())), services.stream().map(ConsulTraits::node))
+                .concat(Stream.of(node), services.stream().map(ConsulTraits::node))
                 .anyMatch(finder(filters.node()));
         return onNode && (filters.service().isEmpty() || services.stream().map(ForeignRegistration::of)
                 .filter(one -> service.test(one.service()) || service.test(one.id()))

@@ -67,7 +67,8 @@ final class HostAgent {
             throw new ConsulError(400, "The check ID " + ShownInstance.NODE_ALIVE + " is reserved: choose another");
         }
         stamp = stampOf(service);
-        DeclaredService watched = service.with(DeclaredService.AGENT_HOST, host).with(DeclaredService.AGENT_STAMP, stamp);
+        DeclaredService watched = service.with(DeclaredService.AGENT_HOST, host).with(DeclaredService.AGENT_STAMP,
+                stamp);
         Duration after = checks.deregisterAfter();
         Check alive = new Check(ForeignNames.check(ShownInstance.NODE_ALIVE),
                 new CheckMethod.Report(AgentChecks.ALIVE_FOR), CheckStatus.PASSING,

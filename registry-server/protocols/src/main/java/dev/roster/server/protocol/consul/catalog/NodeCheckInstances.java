@@ -62,7 +62,8 @@ final class NodeCheckInstances {
     static Map<String, String> results(Registrar registrar, String agent) {
         List<DeclaredCheck> checks = registrar.current(MEMBER)
                 .withAlias(ConsulTraits.PROTOCOL, DeclaredService.nodeCheckAlias(agent))
-                .stream().flatMap(instance -> new ShownInstance(instance).ownChecks())
+                .stream().filter(instance -> agentOf(instance).equals(agent))
+                .flatMap(instance -> new ShownInstance(instance).ownChecks())
                 .sorted(Comparator.comparing((Wire.Check check) -> Wire.status(check.status())).reversed())
                 .limit(MAX_COPIES)
                 .map(check -> new DeclaredCheck(check.checkId(), Wire.cut(check.name()), Wire.cut(check.notes()),
@@ -116,7 +117,8 @@ final class NodeCheckInstances {
     }
 
     private static String agentOf(RegisteredInstance instance) {
-        return ConsulTraits.details(instance).getOrDefault(DeclaredService.AGENT,
-                instance.registration().endpoint().host());
+        Map<String, String> details = ConsulTraits.details(instance);
+        return details.getOrDefault(DeclaredService.AGENT_HOST,
+                details.getOrDefault(DeclaredService.AGENT, instance.registration().endpoint().host()));
     }
 }

@@ -144,7 +144,7 @@ final class PreparedQueries implements NamedQueries {
         instances.stream().findFirst().ifPresent(one -> readers.apply(caller).read(one.key().service().place()));
         Collections.shuffle(instances, random);
         String near = request.text("near").isEmpty() ? query.service().near() : request.text("near");
-        String node = near.equals("_agent") || near.equals("_ip") ? ConsulTraits.nodeOf(caller.address()) : near;
+        String node = near.equals("_agent") || near.equals("_ip") ? request.node() : near;
         instances.sort(Comparator.comparing(instance -> !ConsulTraits.node(instance).equalsIgnoreCase(node)));
         long limit = request.unsigned("limit");
         String datacenter = result.datacenter();
