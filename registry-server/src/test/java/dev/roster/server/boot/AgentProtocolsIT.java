@@ -332,6 +332,25 @@ class AgentProtocolsIT extends AgentWithProtocols {
     }
 
     @Test
+    void givesUpAQueuedWriteThatAHealthyServerNeverAnswers() throws IOException {
+        List<String> paths = new CopyOnWriteArrayList<>();
+        HttpServer proxy = respondingWith("m1:7401", 200, "", paths);
+        proxy.createContext("/v1/agent/service/register", exchange -> exchange.close());
+        try {
+            Agent agent = agent("127.0.0.65").with("consul.servers", "http://127.0.0.1:" + proxy.getAddress().getPort())
+                    .start();
+
+            agent.put("agent/service/register", service());
+            agent.put("agent/check/pass/next", "");
+
+            eventually(() -> assertThat(paths).contains("/v1/agent/check/pass/next"));
+            assertThat(agent.health()).contains("rejected the queued registration");
+        } finally {
+            proxy.stop(0);
+        }
+    }
+
+    @Test
     void repeatsAWriteThatAServerWithoutALeaderHasRejected() throws IOException {
         List<String> paths = new CopyOnWriteArrayList<>();
         HttpServer partitioned = respondingWith("", 500, "No cluster leader", paths);

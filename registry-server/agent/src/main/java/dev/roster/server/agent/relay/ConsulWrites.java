@@ -36,6 +36,9 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
     /** Retries in a row at servers that are busy or full. Then such writes count as rejected, so that others get through. */
     private static final int MAX_RETRIES = 60;
 
+    /** Attempts at one write that gets no response from healthy servers, as when a proxy drops it. */
+    private static final int MAX_UNANSWERED = 20;
+
     /** Writes that may go ahead of the agent's own reports, without which the host soon counts as dead. */
     private static final int MAX_BEFORE_REPORTS = 100;
 
@@ -55,6 +58,7 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
 
     // Confined to the sender.
     private int sent;
+    private int failures;
     private int retries;
 
     /** Loads the queue of an earlier run from the store. */
@@ -179,8 +183,9 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 Entry entry = queue.awaitFirst();
-                services.holdReports(retries == 0 && sent < MAX_BEFORE_REPORTS);
+                services.holdReports(failures == 0 && sent < MAX_BEFORE_REPORTS);
                 if (!send(entry)) {
+                    failures = servers.hasLeader() ? failures + 1 : 0;
                     drained.countDown();
                     Thread.sleep(RETRY);
                     continue;
@@ -188,6 +193,7 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
                 if (drained.getCount() == 0) {
                     drained = new CountDownLatch(1);
                 }
+                failures = 0;
                 sent++;
                 queue.remove(entry);
                 if (queue.isEmpty()) {
@@ -225,7 +231,7 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
         } catch (IOException e) {
             return false;
         } catch (RelayError e) {
-            if (e.kind() == RelayError.Kind.NO_SERVER) {
+            if (e.kind() == RelayError.Kind.NO_SERVER && failures < MAX_UNANSWERED) {
                 return false;
             }
             queue.noteRejected(write, String.valueOf(e.getMessage()));

@@ -196,6 +196,11 @@ public final class Servers implements FailureSource, AutoCloseable {
         return order.stream().filter(server -> !away.containsKey(server)).toList();
     }
 
+    /** Returns whether the probes last found a server that has a leader. */
+    synchronized boolean hasLeader() {
+        return !leaderless.containsAll(reachable());
+    }
+
     private synchronized boolean isAway(Upstream server) {
         return away.containsKey(server);
     }
@@ -321,7 +326,7 @@ public final class Servers implements FailureSource, AutoCloseable {
             return false;
         }
         leaderless.add(server);
-        boolean leaves = probesWithout >= PARTITIONED_AFTER && !leaderless.containsAll(reachable());
+        boolean leaves = probesWithout >= PARTITIONED_AFTER && hasLeader();
         if (leaves) {
             askLast(server);
         }

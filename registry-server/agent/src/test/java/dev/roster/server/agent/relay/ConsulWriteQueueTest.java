@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.agent.cache.AnswerCache;
 import dev.roster.server.agent.cache.TokenIdentity;
+import dev.roster.server.agent.services.ConsulServices;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +90,28 @@ class ConsulWriteQueueTest {
         assertThat(queue.isEmpty()).isFalse();
         assertThat(queue.awaitFirst().saved())
                 .isEqualTo(new ConsulWriteQueue.Saved(write("check/pass/c", ""), TokenIdentity.idOf(TOKEN), true, 2));
+    }
+
+    @Test
+    void repeatsALostServiceFromTheJournalsFirstFormatOnceNoChangeIsInFlight() throws InterruptedException {
+        store.put(new TokenIdentity("consul").slot("journal-1"), """
+                [{"key":["a","a-1"],"writes":[{"caller":"%s","fromLoopback":false,"queuedAtMillis":2,"write":
+                  {"kind":"registration","service":"a","check":"","target":"/v1/agent/service/register?","body":"{}"}}]}]"""
+                .formatted(TokenIdentity.idOf(TOKEN)).getBytes(StandardCharsets.UTF_8), 0);
+        ConsulJournal journal = new ConsulJournal(store);
+        journal.noteCaller(TOKEN);
+        try (ConsulServices none = new ConsulServices((_, _) -> Optional.empty(), store, () -> "", _ -> null, () -> 0,
+                Thread.ofVirtual().factory())) {
+            journal.addInFlight(1);
+            journal.reconcile(none, queue);
+            assertThat(queue.isEmpty()).isTrue();
+
+            journal.addInFlight(-1);
+            journal.reconcile(none, queue);
+        }
+
+        assertThat(drain()).extracting(ConsulWrite::target)
+                .containsExactly("/v1/agent/service/register?replace-existing-checks");
     }
 
     @Test
