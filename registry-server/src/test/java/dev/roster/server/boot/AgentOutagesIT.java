@@ -152,6 +152,16 @@ class AgentOutagesIT extends AgentWithProtocols {
     }
 
     @Test
+    void movesItsServicesWhenItsHostChanges() {
+        Agent agent = agent("127.0.0.66").start();
+        agent.put(REGISTER, service());
+
+        tree(agent.with("host", "127.0.0.67").start().ask("catalog/services"));
+
+        eventually(() -> assertThat(checks()).contains("127-0-0-67 service:$ passing"));
+    }
+
+    @Test
     void doesNotBringBackAServiceThatWasRemovedForFailing() {
         healthStatus = 500;
         agent("127.0.0.59").start().put(REGISTER,

@@ -63,7 +63,7 @@ public final class AgentChecks {
      *
      * @param registered false if the instance is gone, or no longer belongs to this agent
      * @param checks the ids of its checks that an agent runs
-     * @param gone whether the instance does not exist
+     * @param gone whether the instance is missing on the agent's node, and no other client has taken it over
      * @param outdated whether the report was ignored because the servers have another stamp, as after a restore
      * @param removedAfter the shortest time after which a check that is critical now removes the instance
      */

@@ -94,10 +94,12 @@ class ConsulWriteQueueTest {
 
     @Test
     void repeatsALostServiceFromTheJournalsFirstFormatOnceNoChangeIsInFlight() throws InterruptedException {
-        store.put(new TokenIdentity("consul").slot("journal-1"), """
+        store.put(new TokenIdentity("consul").slot("journal-1"),
+                """
                 [{"key":["a","a-1"],"writes":[{"caller":"%s","fromLoopback":false,"queuedAtMillis":2,"write":
                   {"kind":"registration","service":"a","check":"","target":"/v1/agent/service/register?","body":"{}"}}]}]"""
-                .formatted(TokenIdentity.idOf(TOKEN)).getBytes(StandardCharsets.UTF_8), 0);
+                        .formatted(TokenIdentity.idOf(TOKEN)).getBytes(StandardCharsets.UTF_8),
+                0);
         ConsulJournal journal = new ConsulJournal(store);
         journal.noteCaller(TOKEN);
         try (ConsulServices none = new ConsulServices((_, _) -> Optional.empty(), store, () -> "", _ -> null, () -> 0,

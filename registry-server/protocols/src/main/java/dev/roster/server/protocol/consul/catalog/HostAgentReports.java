@@ -60,7 +60,8 @@ final class HostAgentReports {
                 .or(() -> registrar.forChange(caller).findInstance(key));
         RegisteredInstance instance = found.filter(known -> isOf(known, host)).orElse(null);
         if (instance == null) {
-            return HostAgent.json(AgentChecks.Receipt.unregistered(found.isEmpty()));
+            // With the agent's stamp, it is on the node that the agent had before its host changed.
+            return HostAgent.json(AgentChecks.Receipt.unregistered(found.isEmpty() || hasStamp(found.get(), report)));
         }
         if (!hasStamp(instance, report)) {
             return HostAgent.json(new AgentChecks.Receipt(true, running, false, true, null));
