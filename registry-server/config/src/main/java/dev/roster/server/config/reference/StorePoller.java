@@ -10,6 +10,7 @@ import dev.roster.server.security.AuditLog;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.Counter;
@@ -52,6 +53,7 @@ public final class StorePoller {
     private final InstantSource clock;
     private final Counter reads;
     private final Map<Key, Schedule> schedules = new HashMap<>();
+    private long lastRestore;
 
     public StorePoller(Store store, SecretVault vault, OpenStores clients, AuditLog audit, Executor threads,
             InstantSource clock,
@@ -87,7 +89,10 @@ public final class StorePoller {
     public void round() {
         ReadView view = store.view();
         clients.keepOnly(key -> view.find(key).isPresent());
-        schedules.keySet().removeIf(key -> view.find(key).isEmpty());
+        // A restore brings back the passwords of its backup.
+        long restore = RestoreMark.read(view).revision();
+        schedules.keySet().removeIf(key -> restore != lastRestore || view.find(key).isEmpty());
+        lastRestore = restore;
         for (KeyValue stored : view.read(StoreBinding.ALL, Integer.MAX_VALUE).keys()) {
             Schedule schedule = schedules.get(stored.key());
             if (schedule == null || (!schedule.running && !schedule.settings.equals(stored.modified()))) {

@@ -12,6 +12,10 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.fixture.MemorySecretStore;
+import dev.roster.server.store.Operation.PutKey;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.RestoreMark;
+import dev.roster.server.store.Txn;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -131,6 +135,18 @@ class StorePollerTest extends ReferenceFixture {
         poll();
 
         assertThat(delivered()).isEqualTo(login(3));
+    }
+
+    @Test
+    void aRestoreIsFollowedByAPollAtOnce() {
+        publish(LOGIN);
+        poll();
+        rotate(2);
+        Outcome.await(local.store.commit(Txn.when(List.of(),
+                new PutKey(RestoreMark.KEY, RestoreMark.next(local.store.view(), "backup", local.clock.instant())))));
+        poller.round();
+
+        assertThat(delivered()).isEqualTo(login(2));
     }
 
     @Test
