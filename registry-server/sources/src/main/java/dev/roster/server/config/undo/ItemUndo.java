@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
 final class ItemUndo {
 
     private final ItemKey item;
+    private final boolean hasReferences;
     private final UndoOptions options;
     private final Predicate<Text> valid;
     private final Set<Note> conflicts = new LinkedHashSet<>();
@@ -49,9 +50,10 @@ final class ItemUndo {
     }
 
     /** @param valid whether a merged text can be published */
-    ItemUndo(ItemKey item, @Nullable Text current, UndoOptions options, Predicate<Text> valid) {
+    ItemUndo(ItemKey item, @Nullable Release current, UndoOptions options, Predicate<Text> valid) {
         this.item = item;
-        this.text = current;
+        this.text = Text.of(current);
+        this.hasReferences = current != null && current.references() != null;
         this.options = options;
         this.valid = valid;
     }
@@ -141,7 +143,7 @@ final class ItemUndo {
 
     /** Returns an earlier text with some secrets of a later one. Without a result, it notes a conflict. */
     private Optional<Text> withSecrets(Text earlier, Text later, Predicate<Slot> wanted) {
-        if (!SecretText.hasToken(later.content) || (!PropertyEdits.supports(later.format)
+        if (!(SecretText.hasToken(later.content) || hasReferences) || (!PropertyEdits.supports(later.format)
                 && SecretText.tokens(earlier.content).equals(SecretText.tokens(later.content)))) {
             return Optional.of(earlier);
         }
@@ -149,7 +151,7 @@ final class ItemUndo {
             SettingsText old = earlier.settings();
             SettingsText now = later.settings();
             List<Slot> differences = old.differences(now);
-            List<Slot> secrets = differences.stream().filter(wanted).filter(slot -> now.losesSecret(old, slot))
+            List<Slot> secrets = differences.stream().filter(wanted).filter(slot -> losesSecret(now, old, slot))
                     .toList();
             List<Slot> logins = now.loginsOf(secrets, differences);
             Set<Slot> staying = new LinkedHashSet<>(secrets);
@@ -208,7 +210,7 @@ final class ItemUndo {
                     continue;
                 }
                 Note note = note(Reason.SECRET, slot, changed, old);
-                if (now.losesSecret(old, slot) && !options.restoreSecrets()) {
+                if (losesSecret(now, old, slot) && !options.restoreSecrets()) {
                     (now.differsBesideSecrets(old, slot) ? undecided : secrets).add(note);
                     staying.add(slot);
                 } else if (now.agrees(changed, slot) || overwrites.test(Objects.requireNonNull(note.name()))) {
@@ -224,6 +226,10 @@ final class ItemUndo {
         } catch (PropertyEditException e) {
             return Optional.empty();
         }
+    }
+
+    private boolean losesSecret(SettingsText now, SettingsText old, Slot slot) {
+        return now.losesSecret(old, slot) || (hasReferences && now.losesReference(old, slot));
     }
 
     private Note note(Reason reason, Slot slot, SettingsText one, SettingsText other) {

@@ -5,6 +5,7 @@ import dev.roster.server.config.edit.PropertyEditException;
 import dev.roster.server.config.edit.PropertyEdits;
 import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.format.ReferenceMarker;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.SpringDocument;
 import java.util.ArrayList;
@@ -84,11 +85,26 @@ final class SettingsText {
         return !other.values(slot, true).entrySet().containsAll(values(slot, true).entrySet());
     }
 
+    /** Returns whether taking a setting from another text would put a stored password in the place of a reference. */
+    boolean losesReference(SettingsText other, Slot slot) {
+        Map<String, String> plain = other.values(slot, false);
+        Map<String, String> secret = other.values(slot, true);
+        return values(slot, false).entrySet().stream().anyMatch(own -> ReferenceMarker.begins(own.getValue())
+                && (secret.containsKey(own.getKey()) || SecretText.exposes(plain.getOrDefault(own.getKey(), ""))));
+    }
+
     /** Returns whether a list differs from another text's in more than its secrets. */
     boolean differsBesideSecrets(SettingsText other, Slot slot) {
         Map<String, String> theirs = other.values(slot, false);
         theirs.keySet().removeAll(values(slot, true).keySet());
-        return other.get(slot) != null && !theirs.equals(values(slot, false));
+        Map<String, String> own = values(slot, false);
+        List<String> references = own.keySet().stream()
+                .filter(name -> ReferenceMarker.begins(own.getOrDefault(name, ""))
+                        && !ReferenceMarker.begins(theirs.getOrDefault(name, "")))
+                .toList();
+        references.forEach(own::remove);
+        references.forEach(theirs::remove);
+        return other.get(slot) != null && !theirs.equals(own);
     }
 
     private Map<String, String> values(Slot slot, boolean secret) {
@@ -106,8 +122,10 @@ final class SettingsText {
     /** Returns those of some settings that name the account of a secret beside them. */
     List<Slot> loginsOf(List<Slot> secrets, List<Slot> candidates) {
         Set<Slot> parents = secrets.stream().map(Slot::parent).collect(Collectors.toSet());
-        return candidates.stream().filter(slot -> parents.contains(slot.parent()) && !hasSecret(slot)
-                && Setting.isLogin(slot.identity)).toList();
+        return candidates.stream()
+                .filter(slot -> parents.contains(slot.parent()) && !hasSecret(slot) && !secrets.contains(slot)
+                        && Setting.isLogin(slot.identity))
+                .toList();
     }
 
     /** Returns the settings that differ from another text's, without activation conditions. */

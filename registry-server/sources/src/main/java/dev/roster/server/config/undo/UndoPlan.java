@@ -108,7 +108,7 @@ final class UndoPlan {
             throw new UndoConflictException("Item " + item + " was changed by " + last.publishedBy()
                     + " after the preview. Nothing was undone: preview again");
         });
-        return new ItemUndo(item, Text.of(items.findRelease(item).orElse(null)), options, text -> isValid(item, text));
+        return new ItemUndo(item, items.findRelease(item).orElse(null), options, text -> isValid(item, text));
     }
 
     private boolean isValid(ItemKey item, Text text) {
