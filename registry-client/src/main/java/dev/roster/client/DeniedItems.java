@@ -1,8 +1,10 @@
 package dev.roster.client;
 
+import dev.roster.api.Problem;
 import dev.roster.api.watch.ConfigState;
 import dev.roster.routing.RoutingRules;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
@@ -17,7 +19,7 @@ import org.slf4j.event.Level;
 /**
  * Keeps configuration items that the client may not read out of the stream. The server denies a whole stream for one
  * such item, and names it only in prose. So each item is read by itself, which works with servers of every version, and
- * a denied one is read again from time to time until it is allowed.
+ * a denied one is read again from time to time until it is allowed. The same goes for an item that it cannot decrypt.
  */
 final class DeniedItems {
     private static final Logger LOG = LoggerFactory.getLogger(DeniedItems.class);
@@ -76,7 +78,7 @@ final class DeniedItems {
         boolean found = false;
         for (WatchTarget<ConfigState> item : items) {
             boolean rules = RoutingRules.serviceOf(item.key().name()).isPresent();
-            RosterRejectedException denial = allItems || rules ? read(item.key()) : null;
+            RosterRejectedException denial = allItems || rules ? read(item.key(), true) : null;
             if (denial != null) {
                 LOG.atLevel(rules ? Level.INFO : Level.WARN).log(
                         "Access to configuration '{}' of namespace '{}' is denied. It is tried again, and other items are "
@@ -89,6 +91,35 @@ final class DeniedItems {
             }
         }
         return found;
+    }
+
+    boolean isolatesAll() {
+        return allItems;
+    }
+
+    static boolean isUndecryptable(@Nullable Problem problem) {
+        return problem != null && problem.code().equals("secrets-unavailable");
+    }
+
+    /** Excludes the items whose secrets the server cannot decrypt. Blocks; called by the stream's thread only. */
+    void isolateUndecryptable(Subscriptions subscriptions) {
+        List<WatchTarget<ConfigState>> items = new ArrayList<>(subscriptions.items(false));
+        items.addAll(subscriptions.items(true));
+        for (WatchTarget<ConfigState> item : items) {
+            try {
+                RosterRejectedException unused = read(item.key(), false);
+            } catch (RosterException e) {
+                if (!(e instanceof RosterUnavailableException failure
+                        && isUndecryptable(failure.problem().orElse(null)))) {
+                    LOG.debug("Could not find out which item cannot be decrypted", e);
+                    return;
+                }
+                LOG.warn("Configuration '{}' of namespace '{}' is not updated until the server can decrypt it: {}",
+                        item.key().name(), item.key().namespace(), e.getMessage());
+                subscriptions.exclude(item, null);
+                retryLater(subscriptions, item, new Backoff(FIRST_PAUSE, LONGEST_PAUSE, random));
+            }
+        }
     }
 
     private void retryLater(Subscriptions subscriptions, WatchTarget<ConfigState> item, Backoff backoff) {
@@ -106,8 +137,11 @@ final class DeniedItems {
         }
         WatchKey key = item.key();
         try {
-            if (read(key) == null) {
-                LOG.info("Access to configuration '{}' of namespace '{}' is allowed now", key.name(), key.namespace());
+            // A new denial of an undecryptable item is left to the stream.
+            boolean denied = item.denial() != null;
+            if (read(key, denied) == null || !denied) {
+                LOG.info("Access to configuration '{}' of namespace '{}' is {} now", key.name(), key.namespace(),
+                        denied ? "allowed" : "possible");
                 subscriptions.include(item);
                 return;
             }
@@ -123,10 +157,11 @@ final class DeniedItems {
     }
 
     /** Returns the denial, or null if the item may be read, whether or not it exists. */
-    private @Nullable RosterRejectedException read(WatchKey key) {
+    private @Nullable RosterRejectedException read(WatchKey key, boolean masked) {
         try {
-            session.tell(Call.read(new Call.Path("/namespaces").segment("namespace", key.namespace())
-                    .literal("/configs").segment("item", key.name()).query("secrets", "masked")));
+            Call.Path path = new Call.Path("/namespaces").segment("namespace", key.namespace())
+                    .literal("/configs").segment("item", key.name());
+            session.tell(Call.read(masked ? path.query("secrets", "masked") : path));
             return null;
         } catch (RosterRejectedException e) {
             if (isDenial(e)) {

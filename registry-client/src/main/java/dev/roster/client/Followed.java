@@ -55,6 +55,14 @@ interface Followed {
         return false;
     }
 
+    /** Leaves out the items whose secrets the server cannot decrypt, so that services still arrive. May block. */
+    default void isolateUndecryptable() {}
+
+    /** Returns whether a change may be incomplete, so that a snapshot must replace it. */
+    default boolean needsSnapshot(WatchChange change) {
+        return false;
+    }
+
     /** Notes that the server refuses the stream. */
     void rejected(RosterRejectedException reason);
 }

@@ -195,7 +195,8 @@ public final class RosterClientBuilder {
 
     /**
      * Sets whether a watched configuration item that the credentials may not read is left out of the stream, and tried
-     * again at least every ten seconds. Default false: the server then denies the whole stream.
+     * again at least every ten seconds. Default false: the server then denies the whole stream. In a stream with
+     * services, this also applies to an item whose secrets the server cannot decrypt.
      */
     public RosterClientBuilder isolateDeniedItems(boolean value) {
         isolateDeniedItems = value;

@@ -185,6 +185,30 @@ final class Subscriptions implements Followed {
         return deniedItems != null && deniedItems.isolate(this, reason);
     }
 
+    /** Without services the stream keeps failing, which tells a starting application to use its last good copy. */
+    @Override
+    public void isolateUndecryptable() {
+        if (deniedItems != null && deniedItems.isolatesAll() && !locked(services::isEmpty)) {
+            deniedItems.isolateUndecryptable(this);
+        }
+    }
+
+    /** A member that cannot decrypt a change masks it, and never sends it again. A snapshot fails until it can. */
+    @Override
+    public boolean needsSnapshot(WatchChange change) {
+        return deniedItems != null && deniedItems.isolatesAll()
+                && change.configs().stream().filter(Subscriptions::isMasked).anyMatch(config -> locked(() -> {
+                    WatchTarget<ConfigState> known = configs
+                            .get(new WatchKey(Kind.CONFIG, config.namespace(), config.name()));
+                    return known != null && !isMasked(known.state().value());
+                }));
+    }
+
+    private static boolean isMasked(@Nullable ConfigState state) {
+        ConfigItem item = state == null ? null : state.item();
+        return item != null && item.content().contains("{cipher}***");
+    }
+
     /** Returns the items of the stream that it has delivered, or those that it has not. */
     List<WatchTarget<ConfigState>> items(boolean synced) {
         return locked(() -> configs.values().stream().filter(item -> !item.excluded() && item.synced() == synced)
@@ -195,8 +219,8 @@ final class Subscriptions implements Followed {
         return locked(() -> configs.containsValue(item));
     }
 
-    /** Leaves an item out of the next stream. Its state stays. */
-    void exclude(WatchTarget<ConfigState> item, RosterRejectedException denial) {
+    /** Leaves an item out of the next stream. Its state stays. Without a denial, its secrets are unavailable. */
+    void exclude(WatchTarget<ConfigState> item, @Nullable RosterRejectedException denial) {
         locked(() -> {
             item.exclude(denial);
             rejection = null;

@@ -44,7 +44,7 @@ final class WatchEvents {
             }
             case "change" -> {
                 WatchChange change = Json.read(event.data(), WatchChange.class);
-                if (change.keysOmitted() != null) {
+                if (change.keysOmitted() != null || followed.needsSnapshot(change)) {
                     floor.observe(change.revision());
                     followed.forgetRevision();
                     return false;

@@ -277,6 +277,9 @@ final class WatchStream<F extends Followed> implements Subscriptions.Listener {
                 // No member answers. They may return with a backup, whose revisions soon pass the one to resume from.
                 followed.forgetRevision();
             }
+            if (DeniedItems.isUndecryptable(failed.problem())) {
+                followed.isolateUndecryptable();
+            }
             failed(address, failed);
         }
     }

@@ -73,7 +73,7 @@ final class WatchTarget<T> {
         return denial;
     }
 
-    void exclude(RosterRejectedException reason) {
+    void exclude(@Nullable RosterRejectedException reason) {
         excluded = true;
         synced = false;
         denial = reason;
