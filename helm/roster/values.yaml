@@ -205,6 +205,41 @@ secrets:
   # boolean: whether the chart generates keys even when it cannot look for existing ones in the cluster. They then differ with each
   # rendering, so this is for previews such as 'helm diff', and not for Argo CD.
   generateOffline: false
+  # string: which master key encrypts: local (the secret above), transit or aws-kms. The others only decrypt. Empty means the service
+  # that is configured below, or else local. See docs/operating/encryption-keys.md.
+  provider: ""
+  transit:
+    # string: URL of Vault or OpenBao, for a master key in its Transit engine.
+    address: ""
+    # string: name of the key, which must exist.
+    key: roster
+    # string: path of the engine.
+    mount: transit
+    # string: namespace in Vault Enterprise or OpenBao.
+    namespace: ""
+    # string: name of a secret whose key 'ca.crt' holds Vault's CA; empty means those of the JDK.
+    caSecret: ""
+    # string: kubernetes, approle or token.
+    auth: kubernetes
+    # string: path of the auth method; empty means its name.
+    authMount: ""
+    # string: the role for kubernetes, or the role id for approle.
+    role: ""
+    # string: name of a secret whose key 'credential' holds the token, or the secret id for approle.
+    credentialSecret: ""
+  awsKms:
+    # string: id, ARN or alias of a master key in AWS KMS. Give the service account an IAM role, or set AWS_* variables in extraEnv.
+    key: ""
+    # string: its region; empty means the one in the ARN, or AWS_REGION.
+    region: ""
+    # string: URL of KMS; empty means that of the region.
+    endpoint: ""
+  vaultToken:
+    # boolean: whether members get a service account token for secret stores that use Vault's Kubernetes auth method. They also get it
+    # if 'transit' uses that method.
+    enabled: false
+    # string: its audience, as in Vault's role. Empty means the API server, for a Vault that reviews a token with that token itself.
+    audience: vault
 
 persistence:
   # string: size of every member's volume. The log is compacted, so data and twice that as reserve are enough. To raise it later,
@@ -493,11 +528,11 @@ probes:
   serviceLeadsTo: readiness
 
 serviceAccount:
-  # boolean: whether the chart creates a service account. It needs no role, and only auth.kubernetes mounts its token.
+  # boolean: whether the chart creates a service account. It needs no role, and its token is mounted only for auth.kubernetes and Vault.
   create: true
   # string: name of the service account; empty means the name of all objects, or 'default' when none is made.
   name: ""
-  # map of string to string: annotations of the service account, such as eks.amazonaws.com/role-arn for backups to S3.
+  # map of string to string: annotations of the service account, such as eks.amazonaws.com/role-arn for S3, KMS and Secrets Manager.
   annotations: {}
 
 # boolean: whether an upgrade may begin although it takes the majority away, because members are not ready. Nothing can be written

@@ -183,6 +183,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot decrypt a configuration secret"
           runbook_url: docs/operating/monitoring.md#rostersecretunreadable
+      - alert: RosterMasterKeyFailing
+        expr: roster_config_master_keys_failing{job="roster"} > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.instance }} cannot use a master key: {{ $labels.cause }}"
+          runbook_url: docs/operating/monitoring.md#rostermasterkeyfailing
   - name: roster-security
     rules:
       - alert: RosterCertificateEnds

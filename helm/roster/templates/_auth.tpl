@@ -59,9 +59,9 @@
 {{- toJson $properties -}}
 {{- end -}}
 
-{{/* Those properties as environment variables, without empty ones. Each item of a list has its own variable, so it may contain commas. */}}
+{{/* Those and roster.keyProperties as environment variables, without empty ones. Each item of a list has its own variable, so it may contain commas. */}}
 {{- define "roster.authEnv" -}}
-{{- range $prefix, $settings := include "roster.authProperties" . | fromJson }}
+{{- range $prefix, $settings := merge (include "roster.authProperties" . | fromJson) (include "roster.keyProperties" . | fromJson) }}
 {{- range $key, $value := $settings }}
 {{- $name := printf "%s.%s" $prefix $key | replace "." "_" | upper }}
 {{- if kindIs "slice" $value }}

@@ -75,6 +75,7 @@ Rejects an upgrade that has lost the value with the master key, and would give m
 and pod (the spec of a running member).
 */}}
 {{- define "roster.checkMasterKey" -}}
+{{- include "roster.checkKeyProvider" . -}}
 {{- $root := .root -}}
 {{- $made := include "roster.masterKeySecret" $root -}}
 {{- if include "roster.makesMasterKey" $root -}}

@@ -8,6 +8,11 @@
 {{- $masterKeySecret := include "roster.masterKeySecret" . -}}
 {{- $secretProperties := include "roster.secretProperties" . | fromJson -}}
 {{- $authVolumes := include "roster.authVolumes" . | fromJson -}}
+{{- with include "roster.vaultFiles" . | fromJson -}}
+{{- $sources := list -}}
+{{- range . -}}{{- $sources = append $sources . -}}{{- end -}}
+{{- $_ := set $authVolumes "vault-files" (dict "projected" (dict "defaultMode" 0440 "sources" $sources)) -}}
+{{- end -}}
 {{- $preStop := hasKey .Values "preStopSeconds" | ternary .Values.preStopSeconds 5 | int -}}
 {{- /* The image has no shell, and the kubelet sleeps only from 1.30. Before that, the server waits after SIGTERM. */}}
 {{- $kubeletSleeps := semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version -}}

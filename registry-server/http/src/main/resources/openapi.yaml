@@ -12332,6 +12332,7 @@ components:
         streams: {type: integer, format: int64, description: Open streams of changes}
         maxStreams: {type: integer, format: int64}
         missingMasterKeys: {type: array, items: {type: string}, description: Ids of the master keys that stored secrets need and it lacks; absent before 0.3.0}
+        keyServiceFailure: {type: string, description: Why a key management service fails for one of them}
 
     MemberResponse:
       type: object

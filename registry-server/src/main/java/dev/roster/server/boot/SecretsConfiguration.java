@@ -13,35 +13,51 @@ import dev.roster.server.config.secret.KeyWrapping;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
+import dev.roster.server.secretstore.RemoteKeyWrapping;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
+import dev.roster.server.trust.KeyProblem;
+import dev.roster.server.trust.KeyProviders;
 import dev.roster.server.trust.MasterKeyCheck;
 import dev.roster.server.trust.MasterKeys;
 import dev.roster.server.trust.SharedKeyWrapping;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** Secrets in configuration. An embedding program can keep master keys elsewhere with a {@link KeyWrapping} bean. */
 @Configuration(proxyBeanMethods = false)
 class SecretsConfiguration {
 
     /** Holds the wrapping in use, so that a {@link KeyWrapping} bean is always one that an embedding program added. */
-    record Wrapping(SharedKeyWrapping keys) {}
+    record Wrapping(SharedKeyWrapping keys, KeyProviders providers) implements AutoCloseable {
+        @Override
+        public void close() {
+            providers.close();
+        }
+    }
 
     @Bean
     Wrapping secretsWrapping(ObjectProvider<KeyWrapping> added, RosterProperties properties, DataDirectory data,
-            SecureRandom random, Peers peers, ClusterView cluster) {
-        SharedKeyWrapping keys = new SharedKeyWrapping(
-                added.getIfAvailable(() -> MasterKeys.of(properties, data.path(), random)), peers, cluster);
+            SecureRandom random, Peers peers, ClusterView cluster, InstantSource clock) {
+        KeyProviders providers = KeyProviders.of(
+                added.getIfAvailable(() -> MasterKeys.of(properties, data.path(), random)), properties.secrets(),
+                System.getenv(), clock);
+        SharedKeyWrapping keys = new SharedKeyWrapping(providers, peers, cluster);
         keys.open();
-        return new Wrapping(keys);
+        return new Wrapping(keys, providers);
     }
 
     @Bean
@@ -64,8 +80,27 @@ class SecretsConfiguration {
     }
 
     @Bean
-    MasterKeyCheck masterKeyCheck(Store store, SecretVault vault, Wrapping wrapping) {
-        return new MasterKeyCheck(() -> vault.samples(store.view()), wrapping.keys());
+    MasterKeyCheck masterKeyCheck(Store store, SecretVault vault, Wrapping wrapping, MeterRegistry meters) {
+        for (String cause : KeyProblem.CAUSES) {
+            Gauge.builder("roster.config.master.keys.failing",
+                    () -> wrapping.keys().problems().stream().filter(problem -> problem.cause().equals(cause)).count())
+                    .description("Master keys that stored secrets need and this member cannot use")
+                    .tag("cause", cause).register(meters);
+        }
+        return new MasterKeyCheck(() -> vault.samples(store.view()).stream()
+                .filter(sample -> !wrapping.providers().isConfirmed(sample.masterKey())).toList(), wrapping.keys());
+    }
+
+    @Bean
+    @Conditional(HasKeyService.class)
+    Job keyServiceJob(Store store, SecretVault vault, Wrapping wrapping, ClusterView cluster) {
+        List<RemoteKeyWrapping> services = wrapping.providers().services();
+        return Job.every("key-service", Duration.ofSeconds(5), () -> {
+            services.forEach(RemoteKeyWrapping::maintain);
+            if (cluster.state().caughtUp()) {
+                vault.unwrapAhead(store.view(), wrapping.keys().missing());
+            }
+        }).shutdown(Job.Shutdown.INTERRUPT);
     }
 
     @Bean
@@ -78,5 +113,14 @@ class SecretsConfiguration {
     @Bean
     Job keyRotationJob(KeyRotation rotation) {
         return Job.every("key-rotation", Duration.ofSeconds(1), rotation::round).leaderOnly();
+    }
+
+    /** Matches if a master key is in Vault or AWS. */
+    static final class HasKeyService implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return Stream.of("roster.secrets.transit.address", "roster.secrets.aws-kms.key")
+                    .anyMatch(name -> !context.getEnvironment().getProperty(name, "").isBlank());
+        }
     }
 }

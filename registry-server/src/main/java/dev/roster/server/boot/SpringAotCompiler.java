@@ -40,18 +40,20 @@ import org.springframework.util.FileSystemUtils;
  */
 public final class SpringAotCompiler extends ContextAotProcessor {
     /** Enables every optional feature, so that {@link OptionalBeans} only has to remove. No bean is created. */
-    private static final Map<String, Object> SWITCHES = Map.of(
-            "roster.protocol.enabled",
-            Stream.of(Protocol.values()).map(Protocol::label).collect(Collectors.joining(",")),
-            "roster.cluster.joins-by-itself", "true",
-            "roster.cluster.replica", "true",
-            "roster.deployment.manifest", "on",
-            "roster.backup.to", "on",
-            "roster.console.oidc.issuer", "on",
-            "roster.security.oidc.issuer", "on",
-            "roster.security.kubernetes.issuer", "on",
-            "roster.security.ldap.urls", "on",
-            "roster.security.certificate.applications", "on");
+    private static final Map<String, Object> SWITCHES = Map.ofEntries(
+            Map.entry("roster.protocol.enabled",
+                    Stream.of(Protocol.values()).map(Protocol::label).collect(Collectors.joining(","))),
+            Map.entry("roster.cluster.joins-by-itself", "true"),
+            Map.entry("roster.cluster.replica", "true"),
+            Map.entry("roster.deployment.manifest", "on"),
+            Map.entry("roster.backup.to", "on"),
+            Map.entry("roster.secrets.transit.address", "on"),
+            Map.entry("roster.secrets.aws-kms.key", "on"),
+            Map.entry("roster.console.oidc.issuer", "on"),
+            Map.entry("roster.security.oidc.issuer", "on"),
+            Map.entry("roster.security.kubernetes.issuer", "on"),
+            Map.entry("roster.security.ldap.urls", "on"),
+            Map.entry("roster.security.certificate.applications", "on"));
 
     private final Properties index = new Properties();
 

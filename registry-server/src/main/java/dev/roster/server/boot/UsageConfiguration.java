@@ -7,6 +7,7 @@ import dev.roster.server.cluster.UsageSurvey.Level;
 import dev.roster.server.cluster.UsageSurvey.Usage;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.raft.engine.AtomixReplicator;
+import dev.roster.server.trust.KeyProblem;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.context.annotation.Bean;
@@ -24,7 +25,9 @@ class UsageConfiguration {
                 new Level(runtime.totalMemory() - runtime.freeMemory(), runtime.maxMemory()),
                 new Level(gauge(meters, "roster.store.state.size"), gauge(meters, "roster.store.state.limit")),
                 new Level(gauge(meters, "roster.watch.streams"), watches.maxStreams()),
-                gauge(meters, "roster.store.disk.usable"), !replicator.hasRoom(), wrapping.keys().missing()));
+                gauge(meters, "roster.store.disk.usable"), !replicator.hasRoom(), wrapping.keys().missing(),
+                wrapping.keys().problems().stream().filter(KeyProblem::isRemote).map(KeyProblem::message).findFirst()
+                        .orElse(null)));
     }
 
     /** Returns 0 for a metric that is disabled or not yet registered. */

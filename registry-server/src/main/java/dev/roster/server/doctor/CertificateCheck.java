@@ -1,11 +1,15 @@
 package dev.roster.server.doctor;
 
 import dev.roster.server.argument.StartRefusedException;
+import dev.roster.server.config.secret.KeyWrapping;
+import dev.roster.server.config.secret.MasterKeyUnavailableException;
 import dev.roster.server.doctor.Finding.Level;
 import dev.roster.server.doctor.ServerSettings.Listener;
+import dev.roster.server.secretstore.RemoteKeyWrapping;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.raft.MemberAddress;
 import dev.roster.server.store.raft.MemberTls;
+import dev.roster.server.trust.KeyProviders;
 import dev.roster.server.trust.MasterKeys;
 import dev.roster.server.trust.MemberTrust;
 import dev.roster.server.trust.ServerCertificate;
@@ -22,6 +26,7 @@ import java.security.cert.PKIXParameters;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -37,6 +42,8 @@ import org.springframework.boot.web.server.WebServerSslBundle;
 
 /** Checks certificates, join token and master key, with the same code that reads them at startup. */
 final class CertificateCheck {
+    static final String REPAIR_KEY_SERVICE = "Repair the service or the access to it, and avoid restarts until then (docs/operating/encryption-keys.md).";
+
     private static final String CHECK = "certificate";
     private static final String USABLE = "one that the server can use";
 
@@ -59,6 +66,7 @@ final class CertificateCheck {
         settings.management().filter(own -> own.ssl() != null).map(this::ofWeb).ifPresent(findings::add);
         findings.addAll(ofMembers());
         masterKey().ifPresent(findings::add);
+        findings.addAll(keyServices());
         return findings;
     }
 
@@ -149,6 +157,24 @@ final class CertificateCheck {
             return Optional.of(Finding.good("master-key", "it can be read", USABLE));
         } catch (StartRefusedException e) {
             return Optional.of(Finding.bad("master-key", String.valueOf(e.getMessage()), USABLE, e.action()));
+        }
+    }
+
+    private List<Finding> keyServices() {
+        try (KeyProviders providers = KeyProviders.of(KeyWrapping.unavailable("only services are tried"),
+                settings.roster().secrets(), System.getenv(), InstantSource.fixed(now))) {
+            return providers.services().stream().map(CertificateCheck::roundTrip).toList();
+        } catch (StartRefusedException e) {
+            return List.of(Finding.bad("master-key", String.valueOf(e.getMessage()), USABLE, e.action()));
+        }
+    }
+
+    private static Finding roundTrip(RemoteKeyWrapping service) {
+        try {
+            return Finding.good("master-key",
+                    service.wrap(new byte[32], new byte[1]).masterKey() + " encrypts and decrypts", USABLE);
+        } catch (MasterKeyUnavailableException e) {
+            return Finding.bad("master-key", String.valueOf(e.getMessage()), USABLE, REPAIR_KEY_SERVICE);
         }
     }
 

@@ -283,6 +283,10 @@ final class MemberCheck {
     }
 
     private static Optional<Finding> masterKeys(MemberUsage member) {
+        if (member.keyServiceFailure() != null) {
+            return Optional.of(Finding.bad("master-key", "on " + member.member() + ", " + member.keyServiceFailure(),
+                    "every key that stored secrets need", CertificateCheck.REPAIR_KEY_SERVICE));
+        }
         return Optional.ofNullable(member.missingMasterKeys()).filter(ids -> !ids.isEmpty())
                 .map(ids -> Finding.bad("master-key", member.member() + " lacks master key " + String.join(", ", ids),
                         "every key that stored secrets need",

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads settings that say where a member posts something, and with which credentials. Any of them may be a secret, so what is wrong is
@@ -31,6 +32,13 @@ final class OutgoingCalls {
             return Optional.of(new URI(text));
         } catch (URISyntaxException e) {
             return Optional.empty();
+        }
+    }
+
+    static void require(String property, @Nullable Object value, String pattern, String expected) {
+        if (value == null || !value.toString().matches(pattern)) {
+            throw new IllegalArgumentException(
+                    property + (value == null ? " is not set" : " is not valid") + ", expected " + expected);
         }
     }
 

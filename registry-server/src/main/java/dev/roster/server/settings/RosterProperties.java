@@ -27,6 +27,7 @@ import org.hibernate.validator.constraints.time.DurationMax;
 import org.hibernate.validator.constraints.time.DurationMin;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.NestedConfigurationProperty;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 import org.springframework.validation.annotation.Validated;
@@ -62,9 +63,17 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * @param masterKeyFile File with the master key, the same on all members. Further lines are older keys, which only
      *     unwrap. Read again whenever it is needed. Excludes {@code master-key}.
      * @param kubernetesTokenFile File with the service account token for Vault's Kubernetes auth method.
+     * @param provider Which master key wraps data keys: {@code local}, {@code transit} or {@code aws-kms}. The others only
+     *     unwrap. By default the service that is configured, or else {@code local}.
+     * @param checkInterval How often a member tests a master key in Transit or AWS KMS while it works.
+     * @param transit Master key in Vault.
+     * @param awsKms Master key in AWS.
      */
     public record Secrets(@Nullable Path masterKeyFile, @Nullable Secret masterKey,
-            @DefaultValue("/var/run/secrets/kubernetes.io/serviceaccount/token") Path kubernetesTokenFile) {
+            @DefaultValue("/var/run/secrets/kubernetes.io/serviceaccount/token") Path kubernetesTokenFile,
+            @Nullable String provider, @DefaultValue("5m") @DurationMin(seconds = 10) Duration checkInterval,
+            @DefaultValue @NestedConfigurationProperty TransitProperties transit,
+            @DefaultValue @NestedConfigurationProperty AwsKmsProperties awsKms) {
 
         /** Returns the factory for clients of Vault and AWS, with this server's identity. */
         public StoreClients clients(Map<String, String> environment, InstantSource clock) {

@@ -173,6 +173,13 @@ final class SettingRules {
         warn(isOff("roster.lease.hold-back.enabled"), "roster.lease.hold-back.enabled is false",
                 "roster.lease.hold-back", "!roster.lease.hold-back.enabled");
         needs("roster.notifications.receivers", "roster.notifications");
+        refuse(!has("roster.secrets.transit.address"),
+                "roster.secrets.transit.address is not set, so a local master key would be used",
+                "Set that, or remove the rest.", "roster.secrets.transit");
+        refuse(!has("roster.secrets.aws-kms.key"),
+                "roster.secrets.aws-kms.key is not set, so a local master key would be used",
+                "Set that, or remove the rest.", "roster.secrets.aws-kms");
+        needsHttps("roster.secrets.transit.address", "roster.secrets.transit.ca-file");
         needs("roster.tracing.endpoint", "roster.tracing");
         needsHttps("roster.tracing.endpoint", "roster.tracing.ssl-bundle");
     }

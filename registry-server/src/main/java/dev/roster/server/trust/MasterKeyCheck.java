@@ -20,7 +20,7 @@ public final class MasterKeyCheck {
 
     private final Supplier<List<Sample>> samples;
     private final SharedKeyWrapping wrapping;
-    private List<String> reported = List.of();
+    private List<KeyProblem> reported = List.of();
     private volatile State state = State.STARTING;
 
     private enum State {
@@ -43,7 +43,7 @@ public final class MasterKeyCheck {
 
     /** Repeats the check. Call it only once this member has caught up. */
     public synchronized void run() {
-        Map<Sample, String> problems = wrapping.check(samples.get());
+        Map<Sample, KeyProblem> problems = wrapping.check(samples.get());
         report(List.copyOf(problems.values()));
         boolean othersHaveIt = problems.keySet().stream().map(sample -> wrapping.poll(sample, false))
                 .anyMatch(poll -> state == State.READY ? poll.majorityHasIt() : poll.majorityMayHaveIt());
@@ -53,14 +53,14 @@ public final class MasterKeyCheck {
         state = othersHaveIt ? State.NOT_READY : State.READY;
     }
 
-    private void report(List<String> problems) {
+    private void report(List<KeyProblem> problems) {
         if (!problems.equals(reported)) {
             if (problems.isEmpty()) {
                 log.info("This member can decrypt secrets again");
             }
             problems.forEach(problem -> log.error(
-                    "This member cannot decrypt secrets: {}. Add that key to its master keys; see docs/operating/encryption-keys.md",
-                    problem));
+                    "This member cannot decrypt secrets: {}. {}; see docs/operating/encryption-keys.md",
+                    problem.message(), problem.isRemote() ? "It keeps trying" : "Add that key to its master keys"));
             reported = problems;
         }
     }

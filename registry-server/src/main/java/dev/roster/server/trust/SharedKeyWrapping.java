@@ -14,9 +14,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Refuses to wrap a data key that most voters could not unwrap, so that one member's wrong master key cannot lock the
@@ -30,8 +29,8 @@ public final class SharedKeyWrapping implements KeyWrapping {
     private final Peers peers;
     private final ClusterView cluster;
 
-    /** Ids of the master keys that failed when they were last tried. */
-    private final Set<String> failing = ConcurrentHashMap.newKeySet();
+    /** The master keys that failed when they were last tried, by id. */
+    private volatile Map<String, KeyProblem> failing = Map.of();
 
     /** Id of the master key that the voters have accepted since the last check: a rotation wraps many data keys. */
     private volatile String accepted = "";
@@ -60,7 +59,7 @@ public final class SharedKeyWrapping implements KeyWrapping {
             ValueReader reader = new ValueReader(request, VERSION);
             Sample sample = new Sample(new Wrapped(reader.text("masterKey"), reader.value("bytes")),
                     reader.value("context"));
-            return new byte[]{(byte) (!failing.contains(sample.masterKey()) && attempt(sample).isEmpty() ? 1 : 0)};
+            return new byte[]{(byte) (!failing.containsKey(sample.masterKey()) && attempt(sample).isEmpty() ? 1 : 0)};
         });
     }
 
@@ -96,29 +95,32 @@ public final class SharedKeyWrapping implements KeyWrapping {
     }
 
     /** Tries the samples with the keys that this member has now, and returns why each one fails that does. */
-    Map<Sample, String> check(List<Sample> samples) {
+    Map<Sample, KeyProblem> check(List<Sample> samples) {
         accepted = "";
-        Map<Sample, String> problems = new LinkedHashMap<>();
+        Map<Sample, KeyProblem> problems = new LinkedHashMap<>();
         samples.forEach(sample -> attempt(sample).ifPresent(problem -> problems.put(sample, problem)));
-        List<String> ids = problems.keySet().stream().map(Sample::masterKey).toList();
-        failing.addAll(ids);
-        failing.retainAll(ids);
+        Map<String, KeyProblem> byId = new TreeMap<>();
+        problems.forEach((sample, problem) -> byId.put(sample.masterKey(), problem));
+        failing = byId;
         return problems;
     }
 
     /** Returns the ids of the master keys that failed in the last check. */
     public List<String> missing() {
-        return failing.stream().sorted().toList();
+        return List.copyOf(failing.keySet());
     }
 
-    private Optional<String> attempt(Sample sample) {
+    /** Returns why they failed. */
+    public List<KeyProblem> problems() {
+        return List.copyOf(failing.values());
+    }
+
+    private Optional<KeyProblem> attempt(Sample sample) {
         try {
             var _ = own.unwrap(sample.wrapped(), sample.context().toBytes());
             return Optional.empty();
-        } catch (MasterKeyUnavailableException e) {
-            return Optional.of(String.valueOf(e.getMessage()));
         } catch (RuntimeException e) {
-            return Optional.of("master key " + sample.masterKey() + " failed with " + e);
+            return Optional.of(KeyProblem.of(sample.masterKey(), e));
         }
     }
 

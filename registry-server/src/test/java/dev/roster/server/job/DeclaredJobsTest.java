@@ -25,7 +25,7 @@ class DeclaredJobsTest extends ServerTest {
     @Test
     void featuresThatAreOffHaveNoJob() {
         assertThat(jobs).map(job -> job.name).doesNotContain("backups", "certificate-reload", "consul-definitions",
-                "deployment", "kubernetes-keys", "notifications", "oidc-keys", "tracing");
+                "deployment", "key-service", "kubernetes-keys", "notifications", "oidc-keys", "tracing");
     }
 
     @Test

@@ -286,7 +286,7 @@ class ClusterAlertsIT {
     @Test
     @Order(4)
     @EnabledIfSystemProperty(named = Provokes.LONG, matches = "true")
-    @Provokes({"RosterSecretUnreadable", "RosterCertificateEnds", "RosterTokenEnds"})
+    @Provokes({"RosterSecretUnreadable", "RosterMasterKeyFailing", "RosterCertificateEnds", "RosterTokenEnds"})
     void itComesBackTenDaysLaterWithAnotherMasterKey() {
         cluster.settingsOf(third)
                 .wrappedBy(Tools.require("faketime").toString(), "-m", "--exclude-monotonic", "-f", "+10d")
@@ -300,6 +300,7 @@ class ClusterAlertsIT {
         program.expect(503, third.address(), "GET", DEFAULT + "/configs/shop-0", "");
 
         prometheus.awaitFiring("RosterSecretUnreadable", third);
+        prometheus.awaitFiring("RosterMasterKeyFailing", third);
         prometheus.awaitFiring("RosterCertificateEnds", third);
         prometheus.awaitFiring("RosterTokenEnds");
     }

@@ -32,6 +32,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -48,7 +50,7 @@ class SecretsInLogsIT {
     /** Rows of the reference, which is generated from the configuration metadata: secrets, and files of secrets. */
     private static final Pattern SECRET_PROPERTY = Pattern
             .compile("(?m)^\\| `(roster\\.(?!client)[^`]+(?=` \\| `\\w*Secret`)"
-                    + "|roster\\.(?!client)[^`]*(?:(?:password|token|key|secret|credentials|headers)-file|private-key)(?=`))");
+                    + "|roster\\.(?!client)[^`]*(?:(?:password|token|key|secret|credentials?|headers)-file|private-key)(?=`))");
 
     @TempDir
     private Path folder;
@@ -115,6 +117,28 @@ class SecretsInLogsIT {
                         file("roster.notifications.receivers.ops.url-file",
                                 name -> "http://" + peer + "/?key=" + secrets.text(name)),
                         file("roster.notifications.receivers.ops.secret-file", secrets::signingSecret)));
+
+        assertNoSecretIsLogged();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"approle", "kubernetes"})
+    void aRejectedSignInAtVaultLogsNone(String auth) throws Exception {
+        int port = FreePorts.next();
+        String password = secrets.password("the admin's password");
+        try (JavaProcess server = start(auth,
+                List.of("--server.port=" + port, "--roster.data-dir=" + folder.resolve(auth),
+                        file("roster.security.admin-password-file", _ -> password),
+                        "--roster.secrets.transit.address=http://127.0.0.1:" + denying.getAddress().getPort(),
+                        "--roster.secrets.transit.auth=" + auth, "--roster.secrets.transit.role=roster",
+                        file("roster.secrets.transit.credential-file", secrets::text),
+                        file("roster.secrets.kubernetes-token-file", secrets::text)))) {
+            awaitOutput(server, "Roster is ready");
+            assertThat(send("POST", "http://127.0.0.1:" + port + "/api/v1/secret-master-key/rotation",
+                    basic("admin", password), "").body()).contains("rejects the sign-in");
+            server.process().destroy();
+            server.awaitExit();
+        }
 
         assertNoSecretIsLogged();
     }

@@ -2,6 +2,7 @@ package dev.roster.system.secretstore;
 
 import static dev.roster.system.secretstore.StoreFailures.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.secrets.StoreConnection;
@@ -9,9 +10,12 @@ import dev.roster.api.secrets.StoreConnection.Auth;
 import dev.roster.api.secrets.StoreConnection.Type;
 import dev.roster.api.secrets.StoreFailure.Cause;
 import dev.roster.server.config.reference.StoreClient;
+import dev.roster.server.config.secret.KeyWrapping;
+import dev.roster.server.secretstore.RemoteKeyWrapping;
 import dev.roster.server.secretstore.StoreClients;
 import dev.roster.server.settings.CaFile;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The client against a real Vault. Only the client's clock is moved, so Vault's audit log shows the renewals. */
 @Tag("long")
@@ -33,16 +39,18 @@ class VaultClientIT {
     private static final Map<String, String> ACCOUNT = Map.of("username", "shop", "password", "pä\"ss");
     private static final String LOGIN = "auth/approle/login";
     private static final String RENEW = "auth/token/renew-self";
+    private static final byte[] KEY = "k".repeat(32).getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] CONTEXT = {1};
     private static VaultServer vault;
 
     private Instant now = Instant.EPOCH;
-    private String podToken = "";
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
         vault = new VaultServer(directory);
         vault.put("shop/db", ACCOUNT);
         vault.put("bank/db", ACCOUNT);
+        vault.transitPolicy();
     }
 
     @AfterAll
@@ -149,6 +157,15 @@ class VaultClientIT {
     }
 
     @Test
+    void anUnknownDatabaseRoleIsNotFound() {
+        vault.post("sys/mounts/database", Map.of("type", "database"));
+        try (StoreClient client = clients().open(new StoreConnection(Type.VAULT_DATABASE, vault.uri(), null, Auth.TOKEN,
+                null, null, null, "database", null, ""), vault.rootToken())) {
+            assertFails(client, "orders", Cause.NOT_FOUND);
+        }
+    }
+
+    @Test
     void namesEachOutageAndRecovers() throws IOException {
         vault.put("shop/huge", Map.of("a", "x".repeat(600_000), "b", "x".repeat(600_000)));
         try (StoreClient client = withToken(vault.token(policy("outages"), Map.of()))) {
@@ -167,6 +184,48 @@ class VaultClientIT {
         }
     }
 
+    @Test
+    void transitBindsADataKeyToItsContextAndFollowsRotations() {
+        try (RemoteKeyWrapping keys = transit("roster", vault.token("roster", Map.of()))) {
+            KeyWrapping.Wrapped first = keys.wrap(KEY, CONTEXT);
+            assertThat(first.masterKey()).isEqualTo("transit:roster:v1");
+            assertThatThrownBy(() -> keys.unwrap(first, new byte[]{2})).hasMessageContaining("authentication failed");
+
+            vault.post("transit/keys/roster/rotate", Map.of());
+            assertThat(keys.wrap(KEY, CONTEXT).masterKey()).isEqualTo("transit:roster:v2").isEqualTo(keys.current());
+            assertThat(keys.unwrap(first, CONTEXT)).isEqualTo(KEY);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"misspelled, has nothing at transit/keys/misspelled", "signing, unsuitable", "derived, unsuitable"})
+    void transitNeitherCreatesAKeyNorUsesAnUnsuitableOne(String name, String message) {
+        vault.post("transit/keys/signing", Map.of("type", "ed25519"));
+        vault.post("transit/keys/derived", Map.of("derived", true));
+        try (RemoteKeyWrapping keys = transit(name, vault.rootToken())) {
+            assertThatThrownBy(() -> keys.wrap(KEY, CONTEXT)).hasMessageContaining(message);
+        }
+        assertThat(vault.get("transit/keys?list=true").toString()).doesNotContain("misspelled");
+    }
+
+    @Test
+    void transitWrapsNothingThatItMayNotUnwrap() {
+        vault.post("sys/policies/acl/one-way", Map.of("policy", """
+                path "transit/keys/roster"    { capabilities = ["read"] }
+                path "transit/encrypt/roster" { capabilities = ["update"] }
+                """));
+        try (RemoteKeyWrapping keys = transit("roster", vault.token("one-way", Map.of()))) {
+            assertThatThrownBy(() -> keys.wrap(KEY, CONTEXT))
+                    .hasMessageContaining("denies access to transit/decrypt/roster");
+        }
+    }
+
+    private RemoteKeyWrapping transit(String key, String token) {
+        return clients().transit(
+                new StoreConnection(null, vault.uri(), null, Auth.TOKEN, null, null, null, "transit", null, null), key,
+                () -> token);
+    }
+
     private static String policy(String name) {
         return vault.readPolicy(name, "secret/data/shop/*");
     }
@@ -181,6 +240,6 @@ class VaultClientIT {
     }
 
     private StoreClients clients() {
-        return new StoreClients(() -> podToken, Map.of(), CaFile::trust, StoreClients.TIMEOUT, () -> now);
+        return new StoreClients(() -> "", Map.of(), CaFile::trust, StoreClients.TIMEOUT, () -> now);
     }
 }

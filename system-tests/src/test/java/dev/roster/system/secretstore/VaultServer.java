@@ -94,6 +94,18 @@ public final class VaultServer extends LocalService {
         return post("auth/token/create", body).at("/auth/client_token").asString();
     }
 
+    /** Creates the Transit key {@code roster} and a policy of that name, as the manual does. */
+    public String transitPolicy() {
+        post("sys/mounts/transit", Map.of("type", "transit"));
+        post("transit/keys/roster", Map.of());
+        post("sys/policies/acl/roster", Map.of("policy", """
+                path "transit/keys/roster"    { capabilities = ["read"] }
+                path "transit/encrypt/roster" { capabilities = ["update"] }
+                path "transit/decrypt/roster" { capabilities = ["update"] }
+                """));
+        return "roster";
+    }
+
     public void revoke(String token) {
         post("auth/token/revoke", Map.of("token", token));
     }

@@ -4,6 +4,7 @@ import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -64,9 +65,10 @@ public final class UsageSurvey {
      * @param diskFreeBytes free space on the disk of its log
      * @param diskFull whether it rejects new data for lack of disk space
      * @param missingMasterKeys ids of those that stored secrets need and it lacks; null if it is too old to report them
+     * @param keyServiceFailure why a key management service fails for one of them, or null
      */
     public record Usage(long revision, Level heap, Level state, Level streams, long diskFreeBytes, boolean diskFull,
-            @Nullable List<String> missingMasterKeys) {
+            @Nullable List<String> missingMasterKeys, @Nullable String keyServiceFailure) {
 
         private static final int VERSION = 1;
 
@@ -74,7 +76,10 @@ public final class UsageSurvey {
             ValueWriter writer = new ValueWriter(VERSION).number(revision);
             List.of(heap, state, streams).forEach(level -> writer.number(level.used()).number(level.limit()));
             writer.number(diskFreeBytes).flag(diskFull);
-            return (missingMasterKeys == null ? writer : writer.texts(missingMasterKeys)).toBytes();
+            if (missingMasterKeys != null) {
+                writer.texts(missingMasterKeys).text(Objects.requireNonNullElse(keyServiceFailure, ""));
+            }
+            return writer.toBytes();
         }
 
         /** Ignores what follows the known fields, so that later versions may add some. */
@@ -82,7 +87,13 @@ public final class UsageSurvey {
             ValueReader reader = new ValueReader(answer, VERSION);
             return new Usage(reader.number("revision"), level(reader, "heap"), level(reader, "state"),
                     level(reader, "streams"), reader.number("diskFreeBytes"), reader.flag("diskFull"),
-                    reader.atEnd() ? null : reader.texts("missingMasterKeys"));
+                    reader.atEnd() ? null : reader.texts("missingMasterKeys"),
+                    optionalText(reader, "keyServiceFailure"));
+        }
+
+        private static @Nullable String optionalText(ValueReader reader, String field) {
+            String text = reader.atEnd() ? "" : reader.text(field);
+            return text.isEmpty() ? null : text;
         }
 
         private static Level level(ValueReader reader, String field) {

@@ -39,7 +39,7 @@ class UsageSurveyTest {
 
     private static Usage usage(long revision) {
         return new Usage(revision, new Level(1, 2), new Level(3, 4), new Level(5, 6), 1L << 40, true,
-                revision % 2 == 0 ? null : List.of("lost"));
+                revision % 2 == 0 ? null : List.of("lost"), revision == 7 ? "Vault is sealed" : null);
     }
 
     private record Wire(String self, Map<String, UnaryOperator<byte[]>> answering) implements Peers {

@@ -49,6 +49,22 @@ public final class StoreClients implements StoreClient.Factory {
                 : new VaultSecrets(vault(connection, credential::strip), connection);
     }
 
+    /**
+     * Returns a master key in the Transit engine at the connection's mount.
+     *
+     * @param credential reads the token or secret id, or throws an {@link IllegalArgumentException}
+     */
+    public RemoteKeyWrapping transit(StoreConnection connection, String key, Supplier<String> credential) {
+        return new RemoteKeyWrapping(
+                new VaultTransit(vault(connection, credential), Objects.requireNonNull(connection.mount()), key),
+                clock);
+    }
+
+    /** Returns a master key in AWS KMS, used with the server's identity. */
+    public RemoteKeyWrapping awsKms(StoreConnection connection, String key) {
+        return new RemoteKeyWrapping(new AwsKms(aws("AWS KMS", "kms", connection, ""), key), clock);
+    }
+
     private VaultSession vault(StoreConnection connection, Supplier<String> credential) {
         StoreHttp http = http("Vault", connection, "");
         return new VaultSession(http, connection, () -> {

@@ -207,7 +207,8 @@ final class VaultSession {
             return http.failure(Cause.DENIED, "denies access to " + path + "; check the policy of Roster's token");
         }
         String reason = reason(response, used, body);
-        if ((response.status() == 404 && response.json().isObject()) || error.startsWith("unknown role")) {
+        if ((response.status() == 404 && response.json().isObject())
+                || error.matches("unknown role.*|.*key not found")) {
             return http.failure(Cause.NOT_FOUND, "has nothing at " + path + ", or it was deleted" + reason);
         }
         return http.failure(response.cause(), "responded with " + response + " for " + path + reason);

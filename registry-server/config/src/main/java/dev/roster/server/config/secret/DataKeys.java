@@ -149,6 +149,18 @@ final class DataKeys {
         return bytes;
     }
 
+    /** Fills at most half of the cache, so that repeating it evicts nothing. */
+    void unwrapAhead(ReadView view, List<String> failing) {
+        all(view).stream().limit(MAX_UNWRAPPED / 2).filter(key -> !failing.contains(key.wrapped().masterKey()))
+                .forEach(key -> {
+                    try {
+                        var _ = bytes(key.namespace(), key.id());
+                    } catch (MasterKeyUnavailableException _) {
+                        // The check of the master keys reports it, and so does a read.
+                    }
+                });
+    }
+
     /** Returns whether this member can unwrap a key. */
     boolean isUsable(DataKey key) {
         try {

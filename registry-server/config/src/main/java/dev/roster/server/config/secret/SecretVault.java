@@ -150,6 +150,15 @@ public final class SecretVault {
                 .map(key -> new Sample(key.wrapped(), Value.of(key.context()))).toList();
     }
 
+    /**
+     * Caches the data keys, so that an outage of a key management service spares namespaces that were not read yet.
+     *
+     * @param failing ids of master keys that are not worth trying
+     */
+    public void unwrapAhead(ReadView view, List<String> failing) {
+        keys.unwrapAhead(view, failing);
+    }
+
     /** Exposes the data keys to key rotation. */
     DataKeys keys() {
         return keys;

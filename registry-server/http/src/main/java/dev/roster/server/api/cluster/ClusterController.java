@@ -3,8 +3,8 @@ package dev.roster.server.api.cluster;
 import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.ClusterUsage;
 import dev.roster.api.cluster.MemberUsage;
-import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.cluster.ClusterView.ClusterState;
 import dev.roster.server.cluster.UpgradeFinalizer;
 import dev.roster.server.cluster.UsageSurvey;
 import dev.roster.server.security.AuditContext;
@@ -70,6 +70,6 @@ final class ClusterController {
         return new MemberUsage(member, leader == null ? null : Math.max(0, leader.revision() - usage.revision()),
                 usage.heap().used(), usage.heap().limit(), usage.diskFreeBytes(), usage.diskFull(),
                 usage.state().used(), usage.state().limit(), usage.streams().used(), usage.streams().limit(),
-                usage.missingMasterKeys());
+                usage.missingMasterKeys(), usage.keyServiceFailure());
     }
 }

@@ -64,7 +64,7 @@ class AlarmsTest {
     private UsageSurvey start(String member, boolean diskFull) {
         Level level = new Level(1, 2);
         UsageSurvey survey = new UsageSurvey(network.join(member),
-                () -> new Usage(1, level, level, level, 0, diskFull, null));
+                () -> new Usage(1, level, level, level, 0, diskFull, null, null));
         survey.open();
         return survey;
     }
