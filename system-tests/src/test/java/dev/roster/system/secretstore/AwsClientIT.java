@@ -3,18 +3,24 @@ package dev.roster.system.secretstore;
 import static dev.roster.system.secretstore.StoreFailures.assertFails;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreConnection.Auth;
 import dev.roster.api.secrets.StoreConnection.Type;
 import dev.roster.api.secrets.StoreFailure.Cause;
+import dev.roster.client.RosterClient;
 import dev.roster.server.config.reference.StoreClient;
 import dev.roster.server.secretstore.StoreClients;
 import dev.roster.server.settings.CaFile;
+import dev.roster.test.RosterProcess;
+import dev.roster.test.RosterProcessBuilder;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +53,34 @@ class AwsClientIT {
                 // Moto reports this in XML, so the cause that AWS gives is in StoreClientsTest.
                 assertThatThrownBy(() -> wrong.read("shop/db")).hasMessageContaining("403");
             }
+        }
+    }
+
+    @Test
+    void aRotationReachesAWatchingClientWithoutANewVersion(@TempDir Path directory) throws IOException {
+        RosterProcessBuilder builder = RosterProcess.builder();
+        MotoServer.ENVIRONMENT.forEach(builder::environment);
+        try (MotoServer moto = new MotoServer(directory); RosterProcess server = builder.build()) {
+            moto.create("prod/shop/db", "{\"user\": \"blue\", \"password\": \"sesame-1\"}");
+            moto.create("prod/shop/key", "whole");
+            MemberApi api = MemberApi.of(server.start().awaitReady(), server.adminPassword());
+            api.require("PUT", "/api/v1/namespaces/default/secret-stores/aws", """
+                    {"connection": {"type": "aws_secrets_manager", "auth": "aws_environment", "address": "%s",
+                                    "region": "%s", "prefix": "prod/"},
+                     "access": [{"items": ["shop"], "paths": ["shop/*"]}], "pollInterval": "PT1S"}"""
+                    .formatted(moto.uri(), MotoServer.REGION), "If-None-Match", "*");
+            api.publish("shop", 0, "u={aws}shop/db#user\np={aws}shop/db#password\nk={aws}shop/key");
+
+            try (RosterClient client = api.client()) {
+                List<String> received = new CopyOnWriteArrayList<>();
+                client.watch()
+                        .config("shop", state -> received.add(state.item().version() + " " + state.item().content()))
+                        .await(LocalService.PATIENCE);
+                moto.rotate("prod/shop/db", "{\"user\": \"green\", \"password\": \"sesame-2\"}");
+                await().atMost(LocalService.PATIENCE).until(() -> received.size() > 1);
+                assertThat(received).containsExactly("1 u=blue\np=sesame-1\nk=whole", "1 u=green\np=sesame-2\nk=whole");
+            }
+            assertThat(server.log()).doesNotContain("sesame", MotoServer.SECRET_ACCESS_KEY);
         }
     }
 
