@@ -4482,13 +4482,13 @@ paths:
                 total: 1
                 inNeed: 1
                 counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0}
                 findings:
                   - {namespace: production, name: orders, concern: {kind: down, instances: 1, total: 3, detail: '', shared: [], text: 1 of 3 instances is down}}
                 namespaces:
                   - name: production
                     counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0}
+                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0}
                     servicesDown: 1
                     requiredApprovals: 2
         '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -4524,7 +4524,7 @@ paths:
                 namespace: default
                 revision: 42
                 counts: {services: 302, servicesInNeed: 0, instances: 1556, healthyInstances: 1555, items: 84, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0}
                 services: []
                 items: []
                 changeSets: []
@@ -10309,6 +10309,16 @@ components:
         rollbacks: {type: array, items: {$ref: '#/components/schemas/RolloutEvent'}, description: 'Rollouts that the analysis has rolled back within a day; absent from an older server'}
         application: {$ref: '#/components/schemas/ApplicationStatus', description: 'The one that was asked for; absent if none was, or if the namespace has nothing of it'}
         tokens: {type: array, items: {$ref: '#/components/schemas/ExpiringToken'}, description: 'Tokens that are in use and about to expire, the next first'}
+        stores: {type: array, items: {$ref: '#/components/schemas/FailingStore'}, description: 'Secret stores that fail, the oldest failure first'}
+    FailingStore:
+      type: object
+      description: A secret store from which references cannot be refreshed, as far as the caller may read their items
+      required: [name, references, item, failure]
+      properties:
+        name: {type: string}
+        references: {type: integer, format: int32, description: 'How many references fail'}
+        item: {type: string, description: 'The item with the oldest failure'}
+        failure: {$ref: '#/components/schemas/StoreFailure'}
     ExpiringToken:
       type: object
       description: A token that an application uses and that is about to expire; of several, the first to expire
@@ -10333,11 +10343,11 @@ components:
         applications: {$ref: '#/components/schemas/ApplicationListing', description: 'Absent unless they were asked for'}
     Finding:
       type: object
-      description: Something that needs attention. It has one of concern, item, changeSet, lock, regression, failure, rollback and token; a failure may also have a regression.
+      description: Something that needs attention. It has one of concern, item, changeSet, lock, regression, failure, rollback, token and store; a failure may also have a regression.
       required: [namespace, name]
       properties:
         namespace: {type: string, description: 'Its namespace'}
-        name: {type: string, description: 'The name of the service, item, lock or application, or the title of the change set'}
+        name: {type: string, description: 'The name of the service, item, lock, store or application, or the title of the change set'}
         concern: {$ref: '#/components/schemas/ServiceConcern'}
         item: {$ref: '#/components/schemas/AdoptionSummary'}
         changeSet: {$ref: '#/components/schemas/ChangeSet'}
@@ -10347,6 +10357,7 @@ components:
         failure: {$ref: '#/components/schemas/RequestFailure', description: 'A service whose requests fail'}
         rollback: {$ref: '#/components/schemas/RolloutEvent', description: 'A rollout that the analysis has rolled back'}
         token: {$ref: '#/components/schemas/ExpiringToken'}
+        store: {$ref: '#/components/schemas/FailingStore'}
     NamespaceStatus:
       type: object
       required: [name, counts, servicesDown]
@@ -10357,7 +10368,7 @@ components:
         requiredApprovals: {type: integer, format: int32, description: 'Approvals that a publication needs, 0 for none; absent if the caller may read no items'}
     OverviewCounts:
       type: object
-      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions, failingServices, rollbacks, expiringTokens]
+      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions, failingServices, rollbacks, expiringTokens, failingStores]
       properties:
         services: {type: integer, format: int32, description: 'All services'}
         servicesInNeed: {type: integer, format: int32, description: 'Services that need attention'}
@@ -10377,6 +10388,7 @@ components:
         failingServices: {type: integer, format: int32, description: 'Services whose requests fail'}
         rollbacks: {type: integer, format: int32, description: 'Rollouts that the analysis has rolled back within a day'}
         expiringTokens: {type: integer, format: int32, description: 'Applications that use a token that is about to expire'}
+        failingStores: {type: integer, format: int32, description: 'Secret stores from which references cannot be refreshed'}
     Activity:
       type: object
       description: 'A page of the timeline'
@@ -10389,7 +10401,7 @@ components:
         restoredAt: {type: string, format: date-time, description: 'When a backup was last restored, which removed the changes made after that backup; absent if never'}
     ActivityEntry:
       type: object
-      description: 'A change in the timeline. It has one of change, canary and log level'
+      description: 'A change in the timeline. It has one of change, canary, log level and rotated'
       required: [at, topic, namespace, name]
       properties:
         at: {type: string, format: date-time, description: 'When'}
@@ -10402,6 +10414,7 @@ components:
         logLevel: {$ref: '#/components/schemas/TemporaryLogLevel', description: 'A temporary log level, as it was set'}
         changeSet: {$ref: '#/components/schemas/ChangeSetSummary', description: 'The change set that published the version, if the caller may read it'}
         effect: {$ref: '#/components/schemas/VersionEffect', description: 'What the version has changed; absent if that is no longer known'}
+        rotated: {type: array, items: {type: string}, description: 'The references of the item that got a new value from their store; only the last rotation of each is known'}
     VersionEffect:
       type: object
       description: 'What a version has changed in its item'
@@ -11253,7 +11266,6 @@ components:
 
     StoreConnection:
       type: object
-      additionalProperties: false
       properties:
         type: {$ref: '#/components/schemas/StoreConnectionType'}
         address: {type: string, description: 'Required for Vault; by default the endpoint of the region for AWS'}
@@ -11269,7 +11281,6 @@ components:
     StoreConnectionAuth: {type: string, enum: [token, approle, kubernetes, access_key, aws_environment]}
     StoreAccess:
       type: object
-      additionalProperties: false
       required: [items, paths]
       properties:
         items: {type: array, items: {type: string}, description: 'Names of items, which may end in `*`'}

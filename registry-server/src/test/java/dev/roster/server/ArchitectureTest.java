@@ -211,7 +211,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
         check(classes().that().resideInAPackage(in("overview")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("overview"), in("store"), in("argument"), in("security"),
                         in("registry"), in("config.."), in("coordination"), in("rollout.."), in("loglevel"),
-                        "dev.roster.api.overview", "dev.roster.api.logging", "dev.roster.routing",
+                        "dev.roster.api.overview", "dev.roster.api.secrets", "dev.roster.api.logging",
+                        "dev.roster.routing",
                         "com.github.benmanes.caffeine.."))
                 .because("people look at all features at once, and features must not know one another"));
     }

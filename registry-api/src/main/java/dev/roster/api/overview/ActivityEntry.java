@@ -3,10 +3,11 @@ package dev.roster.api.overview;
 import dev.roster.api.config.ChangeSetSummary;
 import dev.roster.api.logging.TemporaryLogLevel;
 import java.time.Instant;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change in the timeline. It has one of change, canary and log level.
+ * A change in the timeline. It has one of change, canary, log level and rotated.
  *
  * @param at when
  * @param topic {@code configuration}, {@code flags}, {@code routing}, {@code deployments}, {@code instances} or
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param logLevel a temporary log level, as it was set
  * @param changeSet the change set that published the version, if the caller may read it
  * @param effect what the version has changed; null if that is no longer known
+ * @param rotated the references of the item that got a new value from their store; only the last rotation of each is known
  */
 public record ActivityEntry(Instant at, String topic, String namespace, String name, @Nullable String relation,
         @Nullable RecentChange change, @Nullable RolloutEvent canary, @Nullable TemporaryLogLevel logLevel,
-        @Nullable ChangeSetSummary changeSet, @Nullable VersionEffect effect) {}
+        @Nullable ChangeSetSummary changeSet, @Nullable VersionEffect effect, @Nullable List<String> rotated) {}

@@ -32,13 +32,15 @@ import org.jspecify.annotations.Nullable;
  * @param rollbacks rollouts that the analysis has rolled back within a day; null from an older server
  * @param application the one that was asked for; null if none was, or if the namespace has nothing of it
  * @param tokens those that are in use and about to expire, the next first; null from an older server
+ * @param stores secret stores that fail, the oldest failure first; null from an older server
  */
 public record Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
         List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
         List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners,
         @Nullable List<AdoptionSummary> ineffectiveItems, @Nullable List<ChangeRegression> regressions,
         @Nullable List<RequestFailure> failures, @Nullable List<RolloutEvent> rollbacks,
-        @Nullable ApplicationStatus application, @Nullable List<ExpiringToken> tokens) {
+        @Nullable ApplicationStatus application, @Nullable List<ExpiringToken> tokens,
+        @Nullable List<FailingStore> stores) {
     public Overview {
         services = List.copyOf(services);
         items = List.copyOf(items);
@@ -51,6 +53,7 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
         failures = failures == null ? null : List.copyOf(failures);
         rollbacks = rollbacks == null ? null : List.copyOf(rollbacks);
         tokens = tokens == null ? null : List.copyOf(tokens);
+        stores = stores == null ? null : List.copyOf(stores);
     }
 
     /** Creates an overview without regressions. */
@@ -59,7 +62,7 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
             List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners,
             @Nullable List<AdoptionSummary> ineffectiveItems) {
         this(namespace, revision, counts, services, items, changeSets, approvals, grayReleases, locks, maintenance,
-                owners, ineffectiveItems, null, null, null, null, null);
+                owners, ineffectiveItems, null, null, null, null, null, null);
     }
 
     /** Creates an overview without property states. */

@@ -22,11 +22,12 @@ package dev.roster.api.overview;
  * @param failingServices services whose requests fail
  * @param rollbacks rollouts that the analysis has rolled back within a day
  * @param expiringTokens applications that use a token that is about to expire
+ * @param failingStores secret stores from which references cannot be refreshed
  */
 public record OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
         int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
         int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions,
-        int failingServices, int rollbacks, int expiringTokens) {
+        int failingServices, int rollbacks, int expiringTokens, int failingStores) {
 
     /** Creates counts without regressions. */
     public OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
@@ -34,7 +35,7 @@ public record OverviewCounts(int services, int servicesInNeed, int instances, in
             int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems) {
         this(services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets,
                 waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems,
-                untriedItems, 0, 0, 0, 0);
+                untriedItems, 0, 0, 0, 0, 0);
     }
 
     /** Creates counts without property states. */
@@ -45,10 +46,10 @@ public record OverviewCounts(int services, int servicesInNeed, int instances, in
                 waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, 0, 0);
     }
 
-    /** Returns how many services, items, change sets, locks, publications, rollouts and tokens need attention. */
+    /** Returns how many services, items, change sets, locks, publications, rollouts, tokens and stores need attention. */
     public int attention() {
         return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks + regressions
-                + failingServices + rollbacks + expiringTokens;
+                + failingServices + rollbacks + expiringTokens + failingStores;
     }
 
     /** Returns how many change sets and gray releases are on their way to everybody. */

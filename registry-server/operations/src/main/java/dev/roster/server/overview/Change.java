@@ -9,6 +9,7 @@ import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.registry.InstanceChange;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import java.time.Instant;
+import java.util.List;
 
 /** Something that has changed in a namespace. */
 public sealed interface Change {
@@ -21,6 +22,9 @@ public sealed interface Change {
 
     /** Something happened to a gray release. */
     record OfGrayRelease(Instant at, GrayRelease release, GrayRelease.GrayEvent event) implements Change {}
+
+    /** References of an item got new values from their secret store. */
+    record OfRotation(Instant at, ItemKey item, List<String> references) implements Change {}
 
     /** A change set was published. */
     record OfChangeSet(Instant at, ChangeSet set) implements Change {}

@@ -157,6 +157,7 @@ public final class LastChanges {
             case Change.OfGrayRelease(var _, var release, var event) ->
                 event.kind() == GrayRelease.GrayEvent.Kind.STARTED
                         && onset.versions().getOrDefault(release.item(), 0L) == release.version();
+            case Change.OfRotation rotation -> onset.versions().containsKey(rotation.item());
             default -> true;
         };
     }

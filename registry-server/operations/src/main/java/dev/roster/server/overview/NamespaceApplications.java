@@ -100,6 +100,7 @@ public final class NamespaceApplications {
                 Stream.concat(summary.failedItems().stream(), summary.untriedItems().stream())
                         .flatMap(one -> ownerOf(one.item().name()).stream()),
                 summary.failedChangeSets().stream().flatMap(this::ownersOf),
+                summary.references().stream().flatMap(one -> ownerOf(new ItemName(one.item())).stream()),
                 summary.tokens().stream().map(one -> one.application()),
                 summary.regressions().stream().map(one -> one.service().value()),
                 summary.rollbacks().stream()

@@ -10,6 +10,7 @@ import dev.roster.server.config.delivery.ItemAdoption;
 import dev.roster.server.config.delivery.ItemAdoptions;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.reference.ReferenceStatuses;
 import dev.roster.server.coordination.ClaimDirectory;
 import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.registry.HealthSurvey;
@@ -120,7 +121,11 @@ public final class NamespaceSummaries {
                         .filter(one -> caller.may(Role.READER, one.getKey().place()))
                         .map(one -> new FailingService(one.getKey(), one.getValue()))
                         .sorted(Comparator.comparingDouble(one -> -one.rate().percent())).toList(),
-                rollbacks(caller, namespace), tokens.in(caller, namespace));
+                rollbacks(caller, namespace), tokens.in(caller, namespace),
+                new ReferenceStatuses(store.view()).failing(namespace).stream()
+                        .filter(one -> caller.may(Role.READER,
+                                AccessScope.of(AccessScope.Kind.ITEMS, namespace, one.item())))
+                        .toList());
     }
 
     private List<RolloutEvent> rollbacks(Caller caller, NamespaceName namespace) {

@@ -1,6 +1,8 @@
 package dev.roster.server.overview;
 
+import dev.roster.api.overview.FailingStore;
 import dev.roster.api.overview.RolloutEvent;
+import dev.roster.api.secrets.ReferenceStatus;
 import dev.roster.server.config.Emergencies.Unreviewed;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet;
@@ -14,6 +16,7 @@ import dev.roster.server.rollout.watch.Regression;
 import dev.roster.server.security.TokenExpiries;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,12 +42,13 @@ import java.util.stream.Stream;
  * @param failing services whose requests fail, the worst first
  * @param rollbacks rollouts that the analysis has rolled back, and that nothing has followed yet
  * @param tokens those that are in use and about to expire, the next first
+ * @param references those that cannot be refreshed from their secret stores
  */
 public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> items, List<ChangeSet> changeSets,
         int approvals,
         List<GrayRelease> grayReleases, List<OrderedClaims> locks, List<Unreviewed> emergencies,
         List<HostMaintenance> maintenance, List<Regression> regressions, List<FailingService> failing,
-        List<RolloutEvent> rollbacks, List<TokenExpiries.Expiry> tokens) {
+        List<RolloutEvent> rollbacks, List<TokenExpiries.Expiry> tokens, List<ReferenceStatus> references) {
 
     private static final Set<ChangeSet.Status> WAITING = Set.of(ChangeSet.Status.IN_REVIEW, ChangeSet.Status.APPROVED,
             ChangeSet.Status.SCHEDULED);
@@ -77,6 +81,18 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                 service -> service.key().name().equals(one.service()) && !one.at().isBefore(service.onset().at())));
     }
 
+    /** Returns the stores of the failing references, the oldest failure first. */
+    public List<FailingStore> failingStores() {
+        Map<String, FailingStore> stores = new LinkedHashMap<>();
+        references.stream()
+                .map(one -> new FailingStore(one.store(), 1, one.item(), Objects.requireNonNull(one.failure())))
+                .sorted(Comparator.comparing(one -> one.failure().since()))
+                .forEach(one -> stores.merge(one.name(), one,
+                        (first, _) -> new FailingStore(first.name(), first.references() + 1, first.item(),
+                                first.failure())));
+        return List.copyOf(stores.values());
+    }
+
     /** Returns the change sets that were not published at their time. */
     public List<ChangeSet> failedChangeSets() {
         return only(changeSets, set -> set.failure() != null);
@@ -107,7 +123,8 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                 only(regressions, one -> item.test(one.item().name()) || service.test(one.service().value())),
                 only(failing, one -> service.test(one.key().name().value())),
                 only(rollbacks, one -> isCanary(one) ? service.test(one.name()) : item.test(new ItemName(one.name()))),
-                only(tokens, one -> service.test(one.application())));
+                only(tokens, one -> service.test(one.application())),
+                only(references, one -> item.test(new ItemName(one.item()))));
     }
 
     static boolean isCanary(RolloutEvent rollout) {
@@ -139,6 +156,8 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                 .ofNullable(isCanary(one) ? ofServices.get(one.name()) : owners.get(new ItemName(one.name())))
                 .ifPresent(count));
         tokens.forEach(one -> Optional.ofNullable(ofServices.get(one.application())).ifPresent(count));
+        references.stream().flatMap(one -> Stream.ofNullable(owners.get(new ItemName(one.item())))
+                .map(owner -> Map.entry(owner, one.store()))).distinct().map(Map.Entry::getKey).forEach(count);
         locks.forEach(lock -> count.accept(lock.claims().getFirst().owner()));
         return ServiceHealth.Distribution.of(counts);
     }

@@ -11,6 +11,7 @@ import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.reference.Rotation;
 import dev.roster.server.loglevel.LogLevelHistory;
 import dev.roster.server.overview.TimelineEntry.Topic;
 import dev.roster.server.registry.HostMaintenances;
@@ -114,6 +115,12 @@ public final class Timeline {
                 .flatMap(service -> CanaryState.history(view, service))
                 .forEach(one -> page.add(Topic.DEPLOYMENTS, one.service(), "canary",
                         new Change.OfCanary(one.since(), one.describe(view))));
+        (scope == null
+                ? Rotation.in(view, namespace)
+                : scope.items().keySet().stream().flatMap(item -> Rotation.of(view, item)))
+                .filter(one -> wanted.test(one.item()))
+                .forEach(one -> page.add(one.item(), "rotation",
+                        new Change.OfRotation(one.at(), one.item(), one.references())));
         if (query.topics().contains(Topic.LOG_LEVELS)) {
             logLevels.of(caller, namespace).forEach(one -> page.add(Topic.LOG_LEVELS, one.service(), one.level().id(),
                     new Change.OfLogLevel(one.level().setAt(), one.level())));

@@ -51,8 +51,9 @@ public record TimelineEntry(Position position, Topic topic, NamespaceName namesp
 
     Optional<ItemKey> item() {
         return change instanceof Change.OfItem || change instanceof Change.OfGrayRelease
-                ? Optional.of(new ItemKey(namespace, new ItemName(name)))
-                : Optional.empty();
+                || change instanceof Change.OfRotation
+                        ? Optional.of(new ItemKey(namespace, new ItemName(name)))
+                        : Optional.empty();
     }
 
     boolean isReadableBy(Caller caller) {

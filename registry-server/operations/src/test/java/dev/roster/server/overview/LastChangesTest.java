@@ -15,8 +15,11 @@ import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.fixture.MemorySecretStore;
+import dev.roster.server.fixture.Vaults;
 import dev.roster.server.loglevel.LogLevelHistory;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.InstanceHistory;
@@ -47,7 +50,9 @@ class LastChangesTest {
 
     private final LocalStore local = new LocalStore();
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();
-    private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters);
+    private final MemorySecretStore remote = new MemorySecretStore();
+    private final SecretVault vault = Vaults.open(local).with(remote.clients);
+    private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, meters, vault);
     private final RequestHistory requests = new RequestHistory(new NoPeers(), _ -> true, local.clock);
     private final ServedRequests served = new ServedRequests(local.store, requests, (_, _) -> false, new NoPeers(),
             _ -> true, local.clock);
@@ -93,6 +98,19 @@ class LastChangesTest {
                 RestoreMark.next(local.store.view(), "backup", local.clock.instant())))));
 
         assertThat(blamed()).isEmpty();
+    }
+
+    @Test
+    void aRotationIsNamedInsteadOfTheVersionBeforeIt() {
+        remote.bind(local, vault, NamespaceName.DEFAULT, null, "*", "db");
+        remote.rotate(local, vault, "db", "first");
+        releases.publish(ADMIN, ITEM, new Publication(DocumentFormat.YAML, "a: '{vault}db#password'", null),
+                new Expectation.Version(1));
+        serve(20, 2, 0);
+        remote.rotate(local, vault, "db", "second");
+        serve(5, 2, 9);
+
+        assertThat(blamed()).map(TimelineEntry::change).singleElement().isInstanceOf(Change.OfRotation.class);
     }
 
     private void serve(int seconds, long version, int errors) {

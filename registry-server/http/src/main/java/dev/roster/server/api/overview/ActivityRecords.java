@@ -75,13 +75,15 @@ final class ActivityRecords {
             Change change = entry.change();
             RolloutEvent canary = change instanceof Change.OfCanary one ? one.canary() : null;
             TemporaryLogLevel level = change instanceof Change.OfLogLevel one ? one.level() : null;
+            List<String> rotated = change instanceof Change.OfRotation one ? one.references() : null;
             ApplicationScope.Relation relation = entry.relation();
             return new ActivityEntry(change.at(), entry.topic().name().toLowerCase(Locale.ROOT),
                     entry.namespace().value(), entry.name(),
                     relation == null ? null : relation.name().toLowerCase(Locale.ROOT),
-                    canary == null && level == null ? RecentChangeController.record(change) : null, canary, level,
+                    canary == null && level == null && rotated == null ? RecentChangeController.record(change) : null,
+                    canary, level,
                     detailed && change instanceof Change.OfItem one ? changeSet(one) : null,
-                    detailed ? effect(change) : null);
+                    detailed ? effect(change) : null, rotated);
         }
 
         private @Nullable VersionEffect effect(Change change) {

@@ -56,7 +56,7 @@ final class GlobalOverviewController {
 
     /** Worst first. Failures come before the lesser issues of services, which can be many. */
     private enum Severity {
-        REQUESTS_FAIL, SERVICE_DOWN, REGRESSION, ROLLBACK, ITEM_FAILED, CHANGE_SET_FAILED, TOKEN, SERVICE_WARNING, ITEM_NOT_APPLIED, LOCK_HELD
+        REQUESTS_FAIL, SERVICE_DOWN, REGRESSION, ROLLBACK, STORE, ITEM_FAILED, CHANGE_SET_FAILED, TOKEN, SERVICE_WARNING, ITEM_NOT_APPLIED, LOCK_HELD
     }
 
     /** A finding whose record is created only if it is listed; {@code rank} orders those of one severity. */
@@ -160,6 +160,7 @@ final class GlobalOverviewController {
                 .add(new Ranked(Severity.LOCK_HELD, 0, () -> Finding.of(CoordinationRecords.summary(lock)))));
         summary.tokens().forEach(token -> found
                 .add(new Ranked(Severity.TOKEN, 0, () -> Finding.of(name, OverviewController.token(token)))));
+        summary.failingStores().forEach(one -> found.add(new Ranked(Severity.STORE, 0, () -> Finding.of(name, one))));
         return found;
     }
 
@@ -175,6 +176,6 @@ final class GlobalOverviewController {
                 sum.applyAsInt(OverviewCounts::hostsInMaintenance), sum.applyAsInt(OverviewCounts::ineffectiveItems),
                 sum.applyAsInt(OverviewCounts::untriedItems), sum.applyAsInt(OverviewCounts::regressions),
                 sum.applyAsInt(OverviewCounts::failingServices), sum.applyAsInt(OverviewCounts::rollbacks),
-                sum.applyAsInt(OverviewCounts::expiringTokens));
+                sum.applyAsInt(OverviewCounts::expiringTokens), sum.applyAsInt(OverviewCounts::failingStores));
     }
 }

@@ -99,7 +99,8 @@ final class OverviewController {
                 first(shown.regressions(), limit, OverviewController::regression),
                 first(shown.failing(), limit, activity.writer(caller, true)::failure),
                 first(shown.rollbacks(), limit, one -> one), status,
-                first(shown.tokens(), limit, OverviewController::token));
+                first(shown.tokens(), limit, OverviewController::token),
+                first(shown.failingStores(), limit, one -> one));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
     }
 
@@ -111,7 +112,7 @@ final class OverviewController {
                 shown.grayReleases().size(), shown.locks().size(), shown.emergencies().size(),
                 shown.maintenance().size(), shown.ineffectiveItems().size(), shown.untriedItems().size(),
                 shown.otherRegressions().size(), shown.failing().size(), shown.rollbacks().size(),
-                shown.tokens().size());
+                shown.tokens().size(), shown.failingStores().size());
     }
 
     static ChangeRegression regression(Regression one) {

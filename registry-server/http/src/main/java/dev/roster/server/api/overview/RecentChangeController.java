@@ -58,7 +58,7 @@ final class RecentChangeController {
                     release.item().name().value(), release.version(), null, GrayRecords.event(event), null, null, null);
             case Change.OfChangeSet(var at, var set) -> new RecentChange(at, Kind.CHANGE_SET,
                     set.about().title(), set.key().id(), null, null, ChangeSetRecords.summary(set), null, null);
-            case Change.OfCanary _,Change.OfLogLevel _ ->
+            case Change.OfCanary _,Change.OfLogLevel _,Change.OfRotation _ ->
                 throw new IllegalArgumentException("only in the activity: " + change);
             case Change.OfHost(var at, var maintenance) -> new RecentChange(at, Kind.MAINTENANCE,
                     maintenance.host(), 0, null, null, null, RegistryRecords.maintenance(maintenance), null);

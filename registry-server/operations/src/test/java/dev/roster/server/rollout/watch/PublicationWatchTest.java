@@ -19,9 +19,11 @@ import dev.roster.server.config.Release;
 import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.config.undo.Undos;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.fixture.MemorySecretStore;
 import dev.roster.server.fixture.Vaults;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.ServiceName;
@@ -57,11 +59,14 @@ class PublicationWatchTest {
             {"flags": {"f": {"state": "%s", "variants": {"on": true, "off": false}, "defaultVariant": "%s"}}}""";
 
     private final LocalStore local = new LocalStore();
+    private final MemorySecretStore remote = new MemorySecretStore();
+    private final SecretVault vault = Vaults.open(local).with(remote.clients);
     private final ConfigReleases releases = new ConfigReleases(local.store, local.clock, new SimpleMeterRegistry(),
-            Vaults.open(local));
+            vault);
     private final NamespaceRules rules = new NamespaceRules(local.store);
+    private final RequestHistory history = new RequestHistory(new NoPeers(), _ -> true, local.clock);
     private final ServedRequests served = new ServedRequests(local.store,
-            new RequestHistory(new NoPeers(), _ -> true, local.clock), (_, _) -> false, new NoPeers(), _ -> true,
+            history, (_, _) -> false, new NoPeers(), _ -> true,
             local.clock);
     private final PublicationWatch watch = new PublicationWatch(local.store, served, new AutomaticUndo(
             new Undos(local.store, releases, new ChangeSets(local.store, local.clock),
@@ -97,6 +102,21 @@ class PublicationWatchTest {
         assertThat(open()).isEmpty();
         run(40, 0);
         assertThat(local.store.view().count(Regression.ALL)).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void lateFailuresAreNotThoseOfAPublicationIfARotationCameBetween(boolean rotated) {
+        remote.bind(local, vault, SHOP, null, "*", "db");
+        remote.rotate(local, vault, "db", "first");
+        publish("application", "password: '{vault}db#password'");
+        run(60, 0);
+        publish("orders", "size: 11");
+        run(30, 0);
+        remote.rotate(local, vault, "db", rotated ? "second" : "first");
+        run(20, 50);
+
+        assertThat(open()).hasSize(rotated ? 0 : 1);
     }
 
     @Test
@@ -296,6 +316,7 @@ class PublicationWatchTest {
             served.report(ADMIN, new ServiceKey(SHOP, new ServiceName("orders")),
                     new RequestReportRequest("one", null, null,
                             items, changed, Duration.ofSeconds(1), errors, 0, 0, 0, List.of(50)));
+            history.send();
             watch.round();
         }
     }

@@ -16,6 +16,7 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -148,6 +149,11 @@ public final class ServedRequests {
         return new MemberQuery.Responses<>(IntStream.range(0, questions.size())
                 .mapToObj(i -> members.values().stream().map(all -> all.get(i)).reduce(Evidence.NONE, Evidence::plus))
                 .toList(), members.unheard());
+    }
+
+    /** Returns the items that the instances of a service have reported. */
+    public Set<ItemKey> itemsOf(ServiceKey service) {
+        return history.uses(service).items();
     }
 
     /** Returns the recent publications after which a member has just seen failures. */

@@ -6,6 +6,7 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.RolloutPolicy;
+import dev.roster.server.config.reference.Rotation;
 import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.rollout.analysis.Analysis;
 import dev.roster.server.rollout.analysis.Change;
@@ -91,8 +92,17 @@ public final class PublicationWatch {
         evidence(view, change, version)
                 .filter(one -> one.getKey().namespace().equals(item.namespace()))
                 .map(one -> Map.entry(one.getKey(), Analysis.ofFailures(LIMITS, one.getValue())))
-                .filter(one -> one.getValue().failed()).max(Comparator.comparing(one -> one.getValue().kind()))
+                .filter(one -> one.getValue().failed())
+                .filter(one -> one.getValue().kind() == Judgement.Kind.FAILING_FROM_THE_START
+                        || !hasRotatedSince(view, one.getKey(), version))
+                .max(Comparator.comparing(one -> one.getValue().kind()))
                 .ifPresent(worst -> record(view, item, version, worst.getKey(), worst.getValue()));
+    }
+
+    /** Clients report the same version after a rotation, so its failures look like late ones of the publication. */
+    private boolean hasRotatedSince(ReadView view, ServiceKey service, ReleaseEntry version) {
+        return requests.itemsOf(service).stream().flatMap(item -> Rotation.of(view, item))
+                .anyMatch(rotation -> rotation.at().isAfter(version.publishedAt()));
     }
 
     /** A promotion is also judged together with its gray release, whose failures would otherwise excuse it. */
