@@ -478,7 +478,7 @@ apply:
   tokenSecret: ""
   # string: name of a secret with 'username' and 'password' of an admin.
   userSecret: ""
-  # string: name of a secret with the keys that passwordFrom, privateKeyFrom and webhookSecretFrom name.
+  # string: name of a secret with the keys that passwordFrom, privateKeyFrom, webhookSecretFrom and credentialFrom name.
   gitSecret: ""
   # integer, seconds: how long the job waits for the members. Keep it below Helm's --timeout.
   waitSeconds: 240

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Git sources. Manifests only name their secrets. A run without any secrets keeps the stored ones, so that a drift check
@@ -40,10 +39,12 @@ record GitMapper(GitSources sources) implements SectionMapper {
         Optional<GitSource> sameUrl = stored
                 .filter(one -> one.settings().location().url().equals(settings.location().url()));
         GitCredentials.Update secrets = new GitCredentials.Update(
-                secret(value, PASSWORD, sameUrl.filter(GitSource::hasPassword).isPresent(), context),
+                SecretName.resolve(value, PASSWORD, sameUrl.filter(GitSource::hasPassword).isPresent(), context),
                 // Without a key of its own, the source keeps the one that the server generated.
-                value.find(PRIVATE_KEY).isEmpty() ? null : secret(value, PRIVATE_KEY, sameUrl.isPresent(), context),
-                secret(value, WEBHOOK, stored.filter(GitSource::hasWebhook).isPresent(), context));
+                value.find(PRIVATE_KEY).isEmpty()
+                        ? null
+                        : SecretName.resolve(value, PRIVATE_KEY, sameUrl.isPresent(), context),
+                SecretName.resolve(value, WEBHOOK, stored.filter(GitSource::hasWebhook).isPresent(), context));
         Object form = form(id, settings, value.find(PASSWORD).isPresent(), value.find(WEBHOOK).isPresent());
         boolean untouched = context.secrets().isEmpty() && find(caller, id).equals(Optional.of(form));
         return new Desired(form, !untouched && sources.check(caller, id.namespace(), settings, secrets),
@@ -78,26 +79,6 @@ record GitMapper(GitSources sources) implements SectionMapper {
                 .map(String::strip).filter(path -> !path.isEmpty()).toList();
     }
 
-    /** Returns null to keep the stored secret, and an empty string to remove it. */
-    private static @Nullable String secret(YamlValue source, String field, boolean stored, Context context) {
-        YamlValue name = source.find(field).orElse(null);
-        if (name == null) {
-            return "";
-        }
-        String secret = context.secrets().getOrDefault(name.text(), "");
-        if (!secret.isEmpty()) {
-            return secret;
-        }
-        if (stored && context.secrets().isEmpty()) {
-            return null;
-        }
-        // The name is not repeated: it may be the secret itself, by mistake.
-        throw name.mistake(context.secrets().containsKey(name.text())
-                ? "the secret that " + field + " names is empty"
-                : field + " must name a file in the folder given with --secrets"
-                        + Mistakes.suggestion(context.secrets().keySet(), name.text()));
-    }
-
     private static Object form(ObjectId id, Settings settings, boolean hasPassword, boolean hasWebhook) {
         GitLocation location = settings.location();
         return new ExportedForm().with("url", location.url(), null).with("branch", location.branch(), "main")
@@ -111,14 +92,5 @@ record GitMapper(GitSources sources) implements SectionMapper {
                 .with("username", settings.username(), "").with("hostKeys", settings.hostKeys(), List.of())
                 .with(PASSWORD, hasPassword ? new SecretName(id.ns() + "-git-password") : null, null)
                 .with(WEBHOOK, hasWebhook ? new SecretName(id.ns() + "-git-webhook") : null, null).build();
-    }
-
-    /** The name that an export gives a secret. The declared name is not stored, so differences show none. */
-    record SecretName(String value) {
-
-        @Override
-        public String toString() {
-            return "(secret)";
-        }
     }
 }

@@ -55,8 +55,8 @@ final class ManifestWriter {
 
         FormRepresenter(DumperOptions options) {
             super(options);
-            representers.put(GitMapper.SecretName.class,
-                    name -> representScalar(Tag.STR, ((GitMapper.SecretName) name).value()));
+            representers.put(SecretName.class,
+                    name -> representScalar(Tag.STR, ((SecretName) name).value()));
             // Quoted and escaped, unusual text survives editors and changed line ends.
             representers.put(String.class, text -> representScalar(Tag.STR, (String) text,
                     ((String) text).matches("(?!/)[ -~\\p{L}]*")

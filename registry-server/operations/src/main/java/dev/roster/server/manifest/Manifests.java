@@ -10,6 +10,7 @@ import dev.roster.server.config.HistoryPolicies;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.check.MetadataSupply;
 import dev.roster.server.config.git.GitSources;
+import dev.roster.server.config.reference.SecretStores;
 import dev.roster.server.feed.Namespaces;
 import dev.roster.server.manifest.Plan.Step;
 import dev.roster.server.problem.ProblemException;
@@ -55,7 +56,7 @@ public final class Manifests {
 
     public Manifests(Store store, Namespaces namespaces, Users users, Groups groups, Applications applications,
             MetadataSupply metadata, Grants grants, Quotas quotas, NamespaceRules rules, HistoryPolicies policies,
-            GitSources sources, ServiceDefinitions definitions) {
+            GitSources sources, SecretStores secretStores, ServiceDefinitions definitions) {
         this.store = store;
         this.namespaces = namespaces;
         ownership = new Ownership(store);
@@ -69,6 +70,7 @@ public final class Manifests {
             case PUBLISH_RULES -> new NamespaceMappers.RulesMapper(rules);
             case HISTORY_POLICY -> new NamespaceMappers.HistoryMapper(policies);
             case ROLLOUT_POLICY -> new RolloutPolicyMapper(rules);
+            case SECRET_STORES -> new SecretStoreMapper(secretStores);
             case GIT -> new GitMapper(sources);
             case SERVICES -> new ServiceMapper(definitions, store);
         };

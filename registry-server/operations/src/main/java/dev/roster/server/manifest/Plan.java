@@ -4,6 +4,7 @@ import dev.roster.api.manifest.ApplyResult;
 import dev.roster.api.manifest.ManifestChange;
 import dev.roster.api.manifest.ManifestChange.ManifestAction;
 import dev.roster.server.config.git.GitSources;
+import dev.roster.server.config.reference.SecretStores;
 import dev.roster.server.feed.Namespaces;
 import dev.roster.server.manifest.Mistakes.Mistake;
 import dev.roster.server.manifest.NamespaceMappers.RulesMapper;
@@ -79,6 +80,7 @@ final class Plan implements SectionMapper.Context {
         mistakes.collect(this::requireRoomInGroups);
         mistakes.collect(() -> requireRoom(Section.NAMESPACES, Namespaces.MAX_LABELS));
         mistakes.collect(() -> requireRoom(Section.GIT, GitSources.MAX_SOURCES));
+        mistakes.collect(this::requireRoomForStores);
         mistakes.requireNone();
         // These exclude each other, so either one comes after the removal of the other.
         steps.sort(Comparator.comparing(this::isGitOrReview));
@@ -157,6 +159,9 @@ final class Plan implements SectionMapper.Context {
 
     private void delete(ObjectId id, SectionMapper mapper) {
         requireRightToChange(id);
+        mapper.obstacleToDeleting(caller, id).ifPresent(obstacle -> {
+            throw mistake(id, obstacle);
+        });
         List<String> details = ExportedForm.differences(outcome.remove(id), null);
         details.addAll(switch (id.section()) {
             case APPLICATIONS -> List.of("its tokens are revoked");
@@ -217,6 +222,18 @@ final class Plan implements SectionMapper.Context {
         steps.stream().filter(step -> step.id.section() == section && step.action == ManifestAction.CREATE).skip(room)
                 .findFirst().ifPresent(step -> {
                     throw mistake(step.id, step.id + " exceeds the limit of " + most + " on a server");
+                });
+    }
+
+    private void requireRoomForStores() {
+        requireRoom(Section.SECRET_STORES, SecretStores.MAX_ALL_STORES);
+        Map<String, Integer> counts = new HashMap<>();
+        Stream.concat(current.all().stream(), declared.keySet().stream())
+                .filter(id -> id.section() == Section.SECRET_STORES).distinct().forEach(id -> {
+                    if (counts.merge(id.ns(), 1, Integer::sum) > SecretStores.MAX_STORES
+                            && !current.all().contains(id)) {
+                        throw mistake(id, id + " exceeds the limit of " + SecretStores.MAX_STORES + " in a namespace");
+                    }
                 });
     }
 

@@ -25,6 +25,8 @@ enum Section {
             "config.set-history-policy"), //
     ROLLOUT_POLICY("rolloutPolicy", "rollout policy", "config/rollout-policy/{ns}", "config.set-rollout-policy",
             "config.set-rollout-policy"), //
+    SECRET_STORES("secretStores", "store", "config/secret-store/{ns}/{name}", "config.bind-secret-store",
+            "config.unbind-secret-store"), //
     GIT("git", "Git source", "config/git/source/{ns}", "config.follow-git", "config.unfollow-git"), //
     APPLICATIONS("applications", "application", "security/application/{ns}:{name}", "application.put",
             "application.delete"), //

@@ -14,6 +14,11 @@ interface SectionMapper {
     /** Validates a declaration as completely as its feature will. Writes nothing. */
     Desired read(Caller caller, ObjectId id, YamlValue value, Context context);
 
+    /** Returns why {@link #delete} would be rejected. */
+    default Optional<String> obstacleToDeleting(Caller caller, ObjectId id) {
+        return Optional.empty();
+    }
+
     void delete(Caller caller, ObjectId id);
 
     /** Describes the access to these namespaces that a stored object gives; empty if it gives none. */

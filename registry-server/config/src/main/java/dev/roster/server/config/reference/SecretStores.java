@@ -50,10 +50,10 @@ import org.jspecify.annotations.Nullable;
 public final class SecretStores {
 
     /** Limit (Configuration): Secret stores of a namespace. */
-    private static final int MAX_STORES = 16;
+    public static final int MAX_STORES = 16;
 
     /** Limit (Configuration): Secret stores of all namespaces. */
-    private static final int MAX_ALL_STORES = 256;
+    public static final int MAX_ALL_STORES = 256;
 
     private final Store store;
     private final SecretVault vault;
@@ -126,14 +126,17 @@ public final class SecretStores {
         });
     }
 
-    /** Rejects what {@link #set} would reject, and returns whether it would change anything. Writes nothing. */
+    /** Rejects what {@link #set} would reject, and returns whether it would replace the credential. Writes nothing. */
     public boolean check(Caller caller, NamespaceName namespace, String name, SecretStoreRequest request) {
         Update update = decide(store.view(), caller, namespace, name, request);
         StoreBinding before = update.before;
-        return before == null || !before.connection().equals(update.next.connection())
-                || !before.access().equals(update.next.access())
-                || !before.pollInterval().equals(update.next.pollInterval())
-                || (update.credential != null && !update.credential.equals(before.credential(vault)));
+        return before != null && update.credential != null && !update.credential.equals(before.credential(vault));
+    }
+
+    /** Validates settings on their own, and returns them as they would be stored. */
+    public static SecretStoreRequest withDefaults(SecretStoreRequest request) {
+        return new SecretStoreRequest(StoreSettings.connection(request.connection()), request.credential(),
+                StoreSettings.access(request.access()), StoreSettings.pollInterval(request.pollInterval()));
     }
 
     /** The credential is null if it stays. */
@@ -197,8 +200,14 @@ public final class SecretStores {
         }
     }
 
-    /** Returns the next step: the values of as many items as fit, and the store itself once none is left. */
-    private Txn removal(ReadView view, StoreBinding binding) {
+    /** Rejects what {@link #remove} would reject. Writes nothing. */
+    public void checkRemoval(Caller caller, NamespaceName namespace, String name) {
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
+        ReadView view = store.view();
+        requireUnused(view, get(view, namespace, name));
+    }
+
+    private static void requireUnused(ReadView view, StoreBinding binding) {
         List<String> users = new ReferenceStatuses(view).all(binding.namespace()).stream()
                 .filter(one -> one.store().equals(binding.name()) && one.changedAt() != null).map(ReferenceStatus::item)
                 .distinct()
@@ -208,6 +217,11 @@ public final class SecretStores {
                     "The secret store " + binding.name() + " is in use. Remove its references from these items first: "
                             + String.join(", ", users));
         }
+    }
+
+    /** Returns the next step: the values of as many items as fit, and the store itself once none is left. */
+    private Txn removal(ReadView view, StoreBinding binding) {
+        requireUnused(view, binding);
         ValueBatch batch = new ValueBatch(Compare.unchanged(view, binding.key()));
         batch.compares.add(
                 new Compare(ReferenceValues.keys(binding.namespace()), Compare.Field.MODIFIED, Compare.Relation.LESS,
