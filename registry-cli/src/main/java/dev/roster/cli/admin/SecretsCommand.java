@@ -16,13 +16,14 @@ import picocli.CommandLine.Parameters;
 import tools.jackson.databind.json.JsonMapper;
 
 /** Shows and replaces the keys that protect secrets of a running server. */
-@Command(name = "secrets", description = "Shows and rotates the keys that protect configuration secrets.", footer = SecretsCommand.EXAMPLE)
+@Command(name = "secrets", description = "Rotates the keys that protect secrets, and checks references to secret stores.", subcommands = {
+        ReferenceCommands.References.class, ReferenceCommands.Refresh.class}, footer = SecretsCommand.EXAMPLE)
 public final class SecretsCommand {
     static final String EXAMPLE = "%nExample: bin/roster secrets rotate shop";
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     @Mixin
-    private final ServerConnection server = new ServerConnection();
+    final ServerConnection server = new ServerConnection();
 
     @Command(name = "keys", description = "Shows the keys that encrypt a namespace's secrets.", footer = "%nExample: bin/roster secrets keys shop")
     String keys(@Parameters(paramLabel = "NAMESPACE", description = "Whose secrets.") String namespace)

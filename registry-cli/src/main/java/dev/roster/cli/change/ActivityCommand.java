@@ -77,6 +77,7 @@ public final class ActivityCommand extends ApiCommand {
                 .ifPresent(one -> row.accept(one.by(), words("canary", one.version(), one.status(), one.cause())));
         Optional.ofNullable(entry.logLevel())
                 .ifPresent(one -> row.accept(one.setBy(), words(one.logger(), one.level())));
+        Optional.ofNullable(entry.rotated()).ifPresent(all -> row.accept(null, "rotated " + String.join(", ", all)));
         RecentChange change = entry.change();
         if (change != null) {
             Optional.ofNullable(change.version())

@@ -10,6 +10,7 @@ import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.publish.Published;
+import dev.roster.internal.CipherMask;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -126,7 +127,8 @@ public final class EarlierRuns {
         Set<String> changed = after
                 .differences(TextEntries.of(version.format(), Objects.toString(change.before(), "")));
         return !changed.isEmpty()
-                && api.findVersion(change.name(), version.version(), "masked").map(ConfigItem::content)
+                && api.findVersion(change.name(), version.version(), "cipher").map(CipherMask::mask)
+                        .map(ConfigItem::content)
                         .map(text -> TextEntries.of(version.format(), text))
                         .filter(text -> changed.stream().allMatch(name -> text.agrees(after, name))).isPresent();
     }

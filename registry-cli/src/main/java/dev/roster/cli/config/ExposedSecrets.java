@@ -3,6 +3,7 @@ package dev.roster.cli.config;
 import dev.roster.api.config.ConfigComparison;
 import dev.roster.cli.config.Diagnostic.Severity;
 import dev.roster.cli.publish.TextDiff;
+import dev.roster.internal.ReferenceSyntax;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -49,7 +50,7 @@ final class ExposedSecrets {
 
     private static boolean isPlain(String value) {
         return !value.isEmpty() && !value.startsWith("${") && !value.startsWith("{not-secret}")
-                && !value.contains(TextDiff.MASK);
+                && !value.contains(TextDiff.MASK) && !ReferenceSyntax.isReference(value);
     }
 
     private static String lastPart(String name) {

@@ -16,6 +16,7 @@ import dev.roster.cli.publish.Published;
 import dev.roster.cli.publish.TextDiff;
 import dev.roster.cli.publish.WaitOptions;
 import dev.roster.client.RosterRejectedException;
+import dev.roster.internal.ReferenceSyntax;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -148,7 +149,9 @@ final class FileCommands {
             if (marker.isPresent()) {
                 return List.of(marker.get().toString());
             }
-            boolean plain = document.mayHavePlainSecrets(api);
+            // Where a reference is gone, the file may have its value.
+            boolean plain = document.mayHavePlainSecrets(api)
+                    || ReferenceSyntax.count(document.text()) < ReferenceSyntax.count(before);
             if (!plain && !TextDiff.hasSecrets(before) && !TextDiff.hasSecrets(document.text())) {
                 return TextDiff.unified(name, before, document.file(), document.storedText());
             }
@@ -163,7 +166,8 @@ final class FileCommands {
                         ? !TextDiff.hasSecrets(document.text())
                         : one.from().value().contains(TextDiff.MASK));
                 Optional.ofNullable(one.to())
-                        .map(next -> secret && !next.value().equals(TextDiff.MASK) ? "(not shown)" : next.value())
+                        .map(next -> secret && !next.value().equals(TextDiff.MASK)
+                                && !ReferenceSyntax.isReference(next.value()) ? "(not shown)" : next.value())
                         .ifPresent(value -> lines.add("+" + Table.cell(one.name() + "=" + value)));
             });
             lines.add(comparison != null && comparison.complete()

@@ -5,28 +5,36 @@ import dev.roster.api.config.ConfigItem;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.cli.publish.TextDiff;
 import dev.roster.client.RosterRejectedException;
+import dev.roster.internal.ReferenceSyntax;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Compares a file that has secrets in plain text with its item, for a caller who may read them. */
 final class PlainSecrets {
     private static final Pattern ENCRYPTED = Pattern.compile("\\{cipher}rs1\\.[\\w-]*(\\{/cipher})?");
+    /** A reference is taken with its quotes, which the server chooses anew for its value. */
+    private static final Pattern REPLACED = Pattern
+            .compile(ENCRYPTED + "|[\"']?" + ReferenceSyntax.REFERENCE + "[\"']?");
 
     private PlainSecrets() {}
 
     /**
-     * Returns a decrypted text with markers at its secrets, so that they stay secrets wherever it is published.
+     * Returns a decrypted text with markers at its secrets, so that they stay secrets wherever it is published. References
+     * stay references: a marked value would replace one, and end its rotation.
      *
      * @return empty if the two texts differ in more than their secrets
      */
     static Optional<String> marked(ConfigItem encrypted, String plain) {
         boolean closed = encrypted.format() == ConfigFormat.XML || encrypted.format() == ConfigFormat.TEXT;
         // The server puts a decrypted value in double quotes.
-        String[] between = ENCRYPTED.split(closed || encrypted.format() == ConfigFormat.PROPERTIES
+        String stored = closed || encrypted.format() == ConfigFormat.PROPERTIES
                 ? encrypted.content()
-                : encrypted.content().replaceAll("'(\\{cipher}rs1\\.[\\w-]*)'", "\"$1\""), -1);
+                : encrypted.content().replaceAll("'(\\{cipher}rs1\\.[\\w-]*)'", "\"$1\"");
+        String[] between = REPLACED.split(stored, -1);
+        List<String> replaced = REPLACED.matcher(stored).results().map(MatchResult::group).toList();
         if (!plain.startsWith(between[0])) {
             return Optional.empty();
         }
@@ -39,7 +47,10 @@ final class PlainSecrets {
             if (end < start || !plain.startsWith(between[at], end)) {
                 return Optional.empty();
             }
-            text.append("{secret}").append(plain, start, end).append(closed ? "{/secret}" : "").append(between[at]);
+            String original = replaced.get(at - 1);
+            text.append(TextDiff.hasSecrets(original)
+                    ? "{secret}" + plain.substring(start, end) + (closed ? "{/secret}" : "")
+                    : original).append(between[at]);
             start = end + between[at].length();
         }
         return Optional.of(text.toString());
@@ -54,8 +65,14 @@ final class PlainSecrets {
         return text.replace("{secret}", "").replace("{/secret}", "");
     }
 
-    /** Returns a version with its secrets decrypted; empty if the caller may not read them, or it is gone. */
+    /** Returns a version with its references, and its secrets decrypted; empty if the caller may not read them, or it is gone. */
     static Optional<String> read(NamespaceApi api, String item, long version) {
+        return resolved(api, item, version).map(plain -> api.findVersion(item, version, "cipher")
+                .filter(stored -> ReferenceSyntax.count(stored.content()) > 0).flatMap(stored -> marked(stored, plain))
+                .map(PlainSecrets::withoutMarkers).orElse(plain));
+    }
+
+    private static Optional<String> resolved(NamespaceApi api, String item, long version) {
         try {
             return api.comparesSecrets()
                     ? api.findVersion(item, version, "plain").map(ConfigItem::content)
@@ -66,8 +83,11 @@ final class PlainSecrets {
         }
     }
 
-    /** Returns whether a text differs from an item only in that its secrets are not encrypted. */
+    /** Returns whether a text differs from an item only in that its secrets are not encrypted, or its references resolved. */
     static boolean isSame(NamespaceApi api, ConfigItem item, String text) {
+        if (ReferenceSyntax.count(text) < ReferenceSyntax.count(item.content())) {
+            return resolved(api, item.name(), item.version()).filter(text::equals).isPresent();
+        }
         if (!TextDiff.hasSecrets(item.content()) || !mayBeIn(text)) {
             return false;
         }

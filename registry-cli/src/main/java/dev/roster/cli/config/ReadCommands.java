@@ -14,6 +14,7 @@ import dev.roster.cli.command.Table;
 import dev.roster.cli.connection.ApiCommand;
 import dev.roster.cli.connection.NamespaceApi;
 import dev.roster.client.ApiCall;
+import dev.roster.internal.CipherMask;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -71,7 +72,7 @@ final class ReadCommands {
             ApiCall call = version == null
                     ? api.get("/configs/{item}", item)
                     : api.get("/configs/{item}/versions/{version}", item, version);
-            ConfigItem found = api.ask(call.query("secrets", secrets), ConfigItem.class);
+            ConfigItem found = shown(api.ask(inForm(call), ConfigItem.class));
             if (file == null || file.toString().equals("-")) {
                 return Result.ofContent(found, found.content().getBytes(StandardCharsets.UTF_8));
             }
@@ -100,8 +101,10 @@ final class ReadCommands {
             byte[] present = Files.exists(target) ? Files.readAllBytes(target) : content;
             return present.length > 0 && !Arrays.equals(present, content) && BaseRecord.read(target)
                     .find(api.namespace(), item).filter(base -> base.version() > 0)
-                    .flatMap(base -> api.find(api.get("/configs/{item}/versions/{version}", item, base.version())
-                            .query("secrets", secrets), ConfigItem.class))
+                    .flatMap(base -> api.find(
+                            inForm(api.get("/configs/{item}/versions/{version}", item, base.version())),
+                            ConfigItem.class))
+                    .map(this::shown)
                     .flatMap(base -> forFile(api, base)).filter(base -> Arrays.equals(present, base)).isEmpty();
         }
 
@@ -110,6 +113,14 @@ final class ReadCommands {
             return (isPlain()
                     ? PlainSecrets.marked(api.version(item, found.version()), found.content())
                     : Optional.of(found.content())).map(text -> text.getBytes(StandardCharsets.UTF_8));
+        }
+
+        private ApiCall inForm(ApiCall call) {
+            return call.query("secrets", secrets.equals("masked") ? "cipher" : secrets);
+        }
+
+        private ConfigItem shown(ConfigItem found) {
+            return secrets.equals("masked") ? CipherMask.mask(found) : found;
         }
 
         private boolean isPlain() {
@@ -151,9 +162,10 @@ final class ReadCommands {
 
         @Override
         protected Result run(NamespaceApi api) throws Refused {
-            EffectiveConfig config = api.ask(api.get("/effective-config").query("application", application)
-                    .query("profiles", profiles).query("prefix", property).query("secrets", "masked"),
-                    EffectiveConfig.class);
+            EffectiveConfig config = CipherMask.mask(api.ask(
+                    api.get("/effective-config").query("application", application)
+                            .query("profiles", profiles).query("prefix", property).query("secrets", "cipher"),
+                    EffectiveConfig.class));
             if (config.properties().isEmpty()) {
                 throw new Refused("None of the items " + config.items().stream().map(EffectiveItem::name).toList()
                         + " in namespace " + api.namespace() + " sets "

@@ -12,11 +12,21 @@ import picocli.CommandLine.ScopeType;
 /** The options of a command that works in one namespace, which its actions inherit. */
 public class NamespaceOptions {
     @Mixin
-    public final ServerConnection server = new ServerConnection();
+    public final ServerConnection server;
 
     @Option(names = {"-n",
             "--namespace"}, paramLabel = "NAME", scope = ScopeType.INHERIT, description = "The namespace. Default: that of the context, or default.")
     private @Nullable String namespace;
+
+    public NamespaceOptions() {
+        this(new ServerConnection(), null);
+    }
+
+    /** For an action whose group has only the server's options. */
+    public NamespaceOptions(ServerConnection server, @Nullable String namespace) {
+        this.server = server;
+        this.namespace = namespace;
+    }
 
     public final String namespace() throws Refused {
         return server.namespace(namespace);

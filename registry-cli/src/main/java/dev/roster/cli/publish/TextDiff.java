@@ -3,6 +3,7 @@ package dev.roster.cli.publish;
 import com.github.difflib.DiffUtils;
 import com.github.difflib.UnifiedDiffUtils;
 import com.github.difflib.patch.Patch;
+import dev.roster.internal.CipherMask;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -22,7 +23,7 @@ public final class TextDiff {
     }
 
     public static String masked(String text) {
-        return CIPHER.matcher(text).replaceAll(MASK);
+        return CipherMask.mask(text);
     }
 
     /** Returns a unified diff, with encrypted secrets masked. A text that is null counts as empty. */

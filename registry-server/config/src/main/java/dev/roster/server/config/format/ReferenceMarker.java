@@ -1,12 +1,12 @@
 package dev.roster.server.config.format;
 
+import dev.roster.internal.ReferenceSyntax;
 import java.util.regex.Pattern;
 
 /** What a reference to a secret store begins with: the store's name in braces. */
 public final class ReferenceMarker {
 
-    /** The names of stores. Their fixed beginnings keep other prefixes, such as <code>{bcrypt}</code>, ordinary text. */
-    public static final String STORE_NAME = "(?:vault|aws)(?:-[a-z0-9-]{1,32})?";
+    public static final String STORE_NAME = ReferenceSyntax.STORE_NAME;
 
     /** Its group is the name. It does not match a placeholder. */
     public static final Pattern PATTERN = Pattern.compile("(?<!\\$)\\{(" + STORE_NAME + ")}");

@@ -1,5 +1,6 @@
 package dev.roster.server.config.secret;
 
+import dev.roster.internal.ReferenceSyntax;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
@@ -23,7 +24,7 @@ public record SecretReference(String store, String path, String field) {
     static final String SYNTAX = "{STORE}path#field as a whole value without anchor or tag, and followed by {/STORE} in XML and"
             + " plain text. A path has up to 200 letters, digits and /_.+=@!- and no segment . or ..";
 
-    private static final String PATH = "[\\w/.+=@!-]{1,200}";
+    private static final String PATH = ReferenceSyntax.PATH;
     private static final String MARKER = ReferenceMarker.PATTERN.pattern();
 
     /** Spring Cloud Config writes a colon after the marker. */
