@@ -9,6 +9,7 @@ import { language } from './editor-language.js';
 import { effectAt, findingsAt, marks, positionOf, showCheck } from './editor-marks.js';
 import { nameOf, placeAt } from './editor-outline.js';
 import { Properties, describe } from './editor-properties.js';
+import { references, referencesAt } from './editor-references.js';
 import { replaceSecret, secretAt, secrets } from './editor-secrets.js';
 import { PHRASES, element, words } from './editor-texts.js';
 
@@ -54,7 +55,7 @@ export class CodeEditor {
           'aria-labelledby': 'content-label', 'aria-describedby': 'editor-escape findings', 'aria-invalid': String(this.#invalid),
           tabindex: '0',
         })),
-        this.#language.of([language(format, doc), completion(format, this.#properties)]), secrets,
+        this.#language.of([language(format, doc), completion(format, this.#properties)]), secrets, references,
         lineNumbers(), marks, foldGutter(), history(), drawSelection(), bracketMatching(), search({ top: true }),
         EditorState.allowMultipleSelections.of(true),
         highlightActiveLine(), highlightActiveLineGutter(), highlightSpecialChars({ addSpecialChars: HIDDEN }),
@@ -139,6 +140,7 @@ export class CodeEditor {
         ...actions.map(action => button(action.name, () => action.apply(view, line.from, line.to))))),
       effect ? element('p', '', element('b', `effect-${effect.kind}`, effect.label), ' ', effect.detail) : '',
       secret ? element('p', '', words('secret-hint'), button(words('secret-replace'), () => replaceSecret(view, this.#format, secret))) : '',
+      ...referencesAt(line).slice(0, 3).map(text => element('p', '', text)),
       property ? describe(property) : '');
     this.#notes.querySelectorAll('button')[focused]?.focus();
   }

@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 public class ActivityRows {
     static final String PATH = "/namespaces/{namespace}/activity";
 
-    private static final int MAX_FLAGS = 3;
+    private static final int MAX_LINES = 3;
 
     private final MessageSource messages;
     private final FlagSentences flags;
@@ -68,6 +68,13 @@ public class ActivityRows {
         if (level != null) {
             return plain(entry, service, text("activity.log-level", level.logger(), level.level()), level.reason(),
                     level.setBy());
+        }
+        List<String> rotated = entry.rotated();
+        if (rotated != null) {
+            List<Line> shown = rotated.stream().limit(MAX_LINES).map(one -> new Line(one, text("stores.rotated")))
+                    .toList();
+            return new ActivityRow(entry, Address.of(ns, "configs", name).toString(),
+                    new Line(name, text("stores.rotation")), shown, rotated.size() - shown.size(), null, null, null);
         }
         RecentChange change = entry.change();
         if (change == null) {
@@ -142,7 +149,7 @@ public class ActivityRows {
                             .map(one -> line("activity.value.", one.name(), one.before(), one.after())).toList();
             count = Math.max(effect.count(), lines.size());
         }
-        List<Line> shown = lines.stream().limit(MAX_FLAGS).toList();
+        List<Line> shown = lines.stream().limit(MAX_LINES).toList();
         return new ActivityRow(entry, link.toString(), new Line(title(entry.name()), text), shown, count - shown.size(),
                 note, by, undo);
     }

@@ -16,6 +16,7 @@ import dev.roster.client.ApiCall;
 import dev.roster.client.RosterRejectedException;
 import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
+import dev.roster.internal.CipherMask;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -48,11 +49,11 @@ record Catalog(Api api, String namespace) {
     }
 
     Optional<ConfigItem> current(String item) {
-        return api.find(masked(get(item, "")), ConfigItem.class, NO_ITEM);
+        return api.find(encrypted(get(item, "")), ConfigItem.class, NO_ITEM).map(CipherMask::mask);
     }
 
     ConfigItem version(String item, long version) {
-        return api.ask(masked(get(item, "/versions/" + version)), ConfigItem.class);
+        return CipherMask.mask(api.ask(encrypted(get(item, "/versions/" + version)), ConfigItem.class));
     }
 
     /** The latest versions, newest first. Empty if there never was one, or the user may not know. */
@@ -118,12 +119,12 @@ record Catalog(Api api, String namespace) {
     EffectiveConfig effective(Target target, String instance, String prefix) {
         ApiCall call = about(target, "/effective-config").query("prefix", prefix);
         if (instance.isEmpty()) {
-            return api.ask(call, EffectiveConfig.class);
+            return CipherMask.mask(api.ask(call, EffectiveConfig.class));
         }
         // A gray release may name an instance by either of its ids.
-        return api.ask(findClient(target, instance)
+        return CipherMask.mask(api.ask(findClient(target, instance)
                 .map(client -> call.query("instance", client.client()).query("registryId", client.instance()))
-                .orElseGet(() -> call.query("instance", instance)), EffectiveConfig.class);
+                .orElseGet(() -> call.query("instance", instance)), EffectiveConfig.class));
     }
 
     private Optional<ItemClient> findClient(Target target, String id) {
@@ -136,7 +137,8 @@ record Catalog(Api api, String namespace) {
     }
 
     ConfigComparison compare(String item, long from, long to) {
-        return api.ask(masked(get(item, "/comparison")).query("from", from).query("to", to), ConfigComparison.class);
+        return api.ask(get(item, "/comparison").query("secrets", "masked").query("from", from).query("to", to),
+                ConfigComparison.class);
     }
 
     /**
@@ -164,11 +166,11 @@ record Catalog(Api api, String namespace) {
     }
 
     private ApiCall about(Target target, String path) {
-        return masked(get(path)).query("application", target.application()).query("profiles",
+        return encrypted(get(path)).query("application", target.application()).query("profiles",
                 target.profilesParameter());
     }
 
-    private static ApiCall masked(ApiCall call) {
-        return call.query("secrets", "masked");
+    private static ApiCall encrypted(ApiCall call) {
+        return call.query("secrets", "cipher");
     }
 }

@@ -7,6 +7,7 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Slice;
+import dev.roster.internal.ReferenceSyntax;
 import jakarta.servlet.http.HttpServletResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -34,7 +35,8 @@ class EffectiveController {
     private static final Facets<EffectiveProperty> FACETS = new Facets<>(List.of(
             new Facets.Facet<>("overriding", property -> !property.overridden().isEmpty()),
             new Facets.Facet<>("gray", property -> property.chosen().gray()),
-            new Facets.Facet<>("secrets", property -> property.chosen().value().contains(Catalog.MASK)),
+            new Facets.Facet<>("secrets", property -> property.chosen().value().contains(Catalog.MASK)
+                    || ReferenceSyntax.isReference(property.chosen().value())),
             new Facets.Facet<>("open", property -> !property.open().isEmpty())));
 
     /**

@@ -12,9 +12,11 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Slice;
+import dev.roster.console.stores.References;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -82,6 +84,7 @@ class ItemController {
             }
         }
         model.addAttribute("listing", Listing.around(line, current.content(), notes));
+        model.addAttribute("references", References.of(api, ns, item, Stream.of(current.content())));
         KubernetesView.addTo(model, ns, api);
         return "console/catalog/item";
     }

@@ -6,6 +6,8 @@ import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.console.diff.DiffView;
 import dev.roster.console.gateway.GatewayException;
+import dev.roster.console.stores.References;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
@@ -100,6 +102,8 @@ final class EditorPage {
 
     private void show(Situation situation) {
         page.addObject("situation", situation).addObject("offers", situation.offers(step.way(), Action.PUBLISH));
+        page.addObject("references", References.of(item.api(), item.namespace(), item.name(),
+                Optional.ofNullable(situation.current()).map(ConfigItem::content).stream()));
         if (step.set() != situation.setId()) {
             with(EditFlaw.outdated("editor.flaw.set-ended"));
             page.addObject("step", step.forDraft(0, ""));

@@ -20,7 +20,7 @@ enum Area {
     /** What programs store. */
     KEYS("k", true), COORDINATION("l", true),
     /** The administration of a namespace. */
-    ADMINISTRATION("z", true), RULES("w", true), ACCESS("r", true), APPLICATIONS("p", true),
+    ADMINISTRATION("z", true), RULES("w", true), STORES("q", true), ACCESS("r", true), APPLICATIONS("p", true),
     /** The administration of users and tokens. */
     TOKENS("t", false), USERS("u", false), GROUPS("e", false), AUDIT("a", false),
     /** The administration of the server. */
@@ -101,7 +101,7 @@ enum Area {
             case KEYS -> rights.maySome(Role.READER, namespace, Kind.KV);
             case RULES -> rights.may(Role.READER, namespace);
             case CLUSTER, PROTOCOLS, AGENTS, DATACENTERS -> rights.mayEverywhere(Role.READER);
-            case ACCESS, APPLICATIONS -> rights.may(Role.ADMIN, namespace);
+            case STORES, ACCESS, APPLICATIONS -> rights.may(Role.ADMIN, namespace);
             case AUDIT, USERS, GROUPS -> rights.mayEverywhere(Role.ADMIN);
             case SEARCH, ACCOUNT, NONE -> false;
         };

@@ -4,6 +4,7 @@ import dev.roster.api.config.AdoptionSummary;
 import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetVerdict;
 import dev.roster.api.overview.ExpiringToken;
+import dev.roster.api.overview.FailingStore;
 import dev.roster.api.overview.Finding;
 import dev.roster.api.overview.Overview;
 import dev.roster.api.overview.OverviewCounts;
@@ -31,7 +32,7 @@ record OverviewPage(Overview state, @Nullable String owner, long keys) {
         return owner == null && keys + counts.services() + counts.items() + counts.attention() + counts.underWay() == 0;
     }
 
-    /** What needs attention: requests, publications, rollouts, services, items, change sets, locks and tokens, each the worst first. */
+    /** What needs attention: requests, publications, rollouts, stores, services, items, change sets, locks and tokens, each the worst first. */
     List<Finding> findings() {
         String ns = state.namespace();
         List<ChangeRegression> regressions = Objects.requireNonNullElse(state.regressions(), List.of());
@@ -41,6 +42,8 @@ record OverviewPage(Overview state, @Nullable String owner, long keys) {
                         regressions.stream().filter(one -> failures.stream().noneMatch(other -> other.includes(one)))
                                 .map(one -> Finding.of(ns, one)),
                         Objects.requireNonNullElse(state.rollbacks(), List.<RolloutEvent>of()).stream()
+                                .map(one -> Finding.of(ns, one)),
+                        Objects.requireNonNullElse(state.stores(), List.<FailingStore>of()).stream()
                                 .map(one -> Finding.of(ns, one)),
                         state.services().stream()
                                 .map(one -> Finding.of(ns, one.name(), one.concern())

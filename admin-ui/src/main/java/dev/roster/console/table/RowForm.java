@@ -3,6 +3,7 @@ package dev.roster.console.table;
 import dev.roster.api.config.ItemProperty;
 import dev.roster.api.config.PropertyEditRequest;
 import dev.roster.api.config.PropertyEditRequest.Action;
+import dev.roster.internal.ReferenceSyntax;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -100,7 +101,9 @@ record RowForm(String row, Integer document, String property, String value, Stri
     List<PropertyEditRequest> save() {
         List<PropertyEditRequest> edits = new ArrayList<>();
         String prefix = secret ? MARK : wasSecret() ? NOT_SECRET : "";
-        String written = value.startsWith(MARK) || value.startsWith(prefix) ? value : prefix + value;
+        // With either marker, a reference that replaces a secret would be taken for its new value.
+        boolean moved = wasSecret() && ReferenceSyntax.isReference(value);
+        String written = moved || value.startsWith(MARK) || value.startsWith(prefix) ? value : prefix + value;
         boolean keepsSecret = wasSecret() && value.isEmpty();
         if (adds() || (open() && !keepsSecret && !written.equals(oldValue))) {
             edits.add(new PropertyEditRequest(adds() ? Action.ADD : Action.SET, document, property, written));

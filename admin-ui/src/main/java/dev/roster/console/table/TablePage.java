@@ -12,9 +12,11 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.GatewayException;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.layout.Slice;
+import dev.roster.console.stores.References;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.HttpStatusCode;
@@ -91,6 +93,8 @@ final class TablePage {
                     ? RowForm.adding(table.format() == ConfigFormat.JSON)
                     : table.properties().stream().filter(one -> key(one).equals(opened)).findFirst()
                             .map(RowForm::editing).orElse(row);
+            page.addObject("references", References.of(api, namespace, item,
+                    table.properties().stream().flatMap(one -> Stream.ofNullable(one.value()))));
             page.addObject("table", table).addObject("slice",
                     new Slice<>(table.properties(), table.offset(), table.matching()));
         }

@@ -23,7 +23,7 @@ class FramePagesTest extends ConsoleTest {
 
         for (String area : areas) {
             assertThat(browser.open(area).select("[aria-current=page]").eachAttr("href"))
-                    .contains(area.replaceFirst("(rules|access|applications)$", "administration"));
+                    .contains(area.replaceFirst("(rules|stores|access|applications)$", "administration"));
             browser.press(browser.button("Go"), Map.of("name", "not-there-yet"));
 
             assertThat(browser.location()).isEqualTo(area.replace(namespace, "not-there-yet"));

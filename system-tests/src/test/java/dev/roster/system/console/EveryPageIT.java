@@ -59,7 +59,7 @@ class EveryPageIT {
             "/effective",
             "/flags", "/flags/new", "/flags?set=orders", "/flags/orders/_segment",
             "/compare", "/changes", "/emergencies", "/rules", "/git", "/git/settings", "/coordination", "/keys",
-            "/access", "/applications");
+            "/access", "/applications", "/stores", "/stores/settings");
 
     @RegisterExtension
     static final CompanyConsole company = new CompanyConsole();
