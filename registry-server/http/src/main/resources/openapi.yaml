@@ -11302,7 +11302,7 @@ components:
         connection: {$ref: '#/components/schemas/StoreConnection'}
         access: {type: array, items: {$ref: '#/components/schemas/StoreAccess'}}
         pollInterval: {type: string, format: duration}
-        secrets: {type: integer, description: How many of its secrets items refer to}
+        secrets: {type: integer, format: int32, description: How many of its secrets items refer to}
         failure: {$ref: '#/components/schemas/StoreFailure'}
     SecretStorePage:
       type: object
