@@ -11657,6 +11657,7 @@ components:
         name: {type: string, description: Name of the item; required}
         fetchedVersion: {type: integer, format: int64, minimum: 0, default: 0, description: The version that it has fetched last}
         appliedVersion: {type: integer, format: int64, minimum: 0, default: 0, description: The version that it uses}
+        appliedRevision: {type: integer, format: int64, minimum: 0, description: 'The `revision` of the item as it was applied, which a rotation raises'}
         errors: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/BindingError'}}
         properties:
           type: array
@@ -11712,6 +11713,12 @@ components:
         application: {type: string}
         fetchedVersion: {type: integer, format: int64, description: 0 for none}
         appliedVersion: {type: integer, format: int64, description: 'The version that it uses, 0 for none'}
+        appliedRevision: {type: integer, format: int64, description: The `revision` of the item as it has applied it. Absent if not reported}
+        olderSecrets:
+          type: boolean
+          description: |
+            Whether it lacks the last rotation of a referenced secret; its `state` is then `unknown` at best. Absent if there was no
+            rotation, or if it reports no revision.
         errors: {type: array, items: {$ref: '#/components/schemas/BindingError'}}
         reportedAt: {type: string, format: date-time, description: Since when it says so}
         profiles:

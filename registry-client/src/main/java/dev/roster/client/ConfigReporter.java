@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * minute. While the server is away the next one is tried
  * at the next of these times. May be used by any thread; no method waits.
  *
- * <p>A server of 0.1.0 rejects fields that it does not know. It gets the report again without them, and the full form
+ * <p>An older server rejects fields that it does not know. It gets the report again without them, and the full form
  * is tried again with another member or after ten minutes.
  */
 public final class ConfigReporter implements AutoCloseable {
@@ -41,7 +41,7 @@ public final class ConfigReporter implements AutoCloseable {
     /** How often a report is repeated: the server forgets those that are three minutes old. */
     static final Duration REPEAT = Duration.ofMinutes(1);
 
-    /** How long reports keep the form of 0.1.0 after a member has rejected the full one. */
+    /** How long reports keep an older form after a member has rejected the full one. */
     static final Duration OLD_FORM = Duration.ofMinutes(10);
 
     private static final Duration SHORTEST_DELAY = Duration.ofMillis(100);
@@ -56,9 +56,10 @@ public final class ConfigReporter implements AutoCloseable {
     private final Consumer<ConfigReporter> onClose;
     private final AtomicBoolean waiting = new AtomicBoolean();
 
-    /** By namespace, what was told last and when. Guarded by this, as are the next two. */
+    /** By namespace, what was told last and when. Guarded by this, as are the next three. */
     private final Map<String, Told> told = new HashMap<>();
     private boolean failing;
+    private int acceptedForm;
     private Instant oldFormUntil = Instant.MIN;
     private volatile @Nullable Future<?> task;
     private volatile boolean moved;
@@ -159,21 +160,35 @@ public final class ConfigReporter implements AutoCloseable {
     }
 
     private void sendInAcceptedForm(String namespace, DeliveryReportRequest report, Instant now) {
-        DeliveryReportRequest old = inOldForm(report);
-        if (now.isBefore(oldFormUntil)) {
-            send(namespace, old);
-            return;
-        }
-        try {
-            send(namespace, report);
-        } catch (RosterRejectedException e) {
-            if (e.problem().status() != 400 || old.equals(report)) {
-                throw e;
+        List<DeliveryReportRequest> forms = List.of(report, withoutRevisions(report), inOldForm(report));
+        int first = now.isBefore(oldFormUntil) ? acceptedForm : 0;
+        int form = first;
+        while (true) {
+            try {
+                send(namespace, forms.get(form));
+                break;
+            } catch (RosterRejectedException e) {
+                form = forms.lastIndexOf(forms.get(form)) + 1;
+                if (e.problem().status() != 400 || form == forms.size()) {
+                    throw e;
+                }
+                LOG.debug("Reporting in an older form: {}", e.getMessage());
             }
-            send(namespace, old);
-            oldFormUntil = now.plus(OLD_FORM);
-            LOG.debug("Reporting without the states of properties: {}", e.getMessage());
         }
+        if (form != first) {
+            acceptedForm = form;
+            oldFormUntil = now.plus(OLD_FORM);
+        }
+    }
+
+    private static DeliveryReportRequest withoutRevisions(DeliveryReportRequest report) {
+        List<ItemDeliveryRequest> items = report.items();
+        return items == null
+                ? report
+                : new DeliveryReportRequest(report.application(), report.healthy(),
+                        items.stream().map(item -> new ItemDeliveryRequest(item.name(), item.fetchedVersion(),
+                                item.appliedVersion(), item.errors(), item.properties())).toList(),
+                        report.service(), report.instance());
     }
 
     private static DeliveryReportRequest inOldForm(DeliveryReportRequest report) {

@@ -134,6 +134,25 @@ class ConfigReporterTest {
         assertThat(forms()).endsWith("old", "new", "new").hasSize(7);
     }
 
+    @Test
+    void keepsThePropertyStatesForAServerThatOnlyRejectsRevisions() {
+        Answer unknownField = Answer.problem(400, "invalid-argument", "");
+        ConfigReporter reporter = client.reportConfig("orders-1",
+                () -> Map.of("default", new DeliveryReportRequest("orders", true,
+                        List.of(new ItemDeliveryRequest("orders", version.incrementAndGet(), 1L, List.of(), List.of(),
+                                7L)),
+                        "orders", "127.0.0.1:8080")));
+        server.next(unknownField);
+        change(reporter);
+        change(reporter);
+        server.next(unknownField);
+        change(reporter);
+
+        assertThat(forms()).containsExactly("new", "new", "new", "new", "old");
+        assertThat(server.asked()).map(one -> one.body().contains("appliedRevision")).containsExactly(true, false,
+                false, false, false);
+    }
+
     private List<String> forms() {
         return server.asked().stream().map(one -> Stream.of("properties", "service", "instance")
                 .filter(one.body()::contains).count())

@@ -20,15 +20,28 @@ import org.jspecify.annotations.Nullable;
  * @param properties the properties that changed since its start or are overridden, the most urgent first; possibly only
  *     the first of them; null if it does not report on properties
  * @param propertyCount how many properties it has reported
+ * @param appliedRevision the {@code revision} of the item as it has applied it, null if not reported
+ * @param olderSecrets whether it lacks the last rotation of a referenced secret; null if there was none, or if it reports
+ *     no revision
  */
 public record ItemClient(String client, @Nullable String application, long fetchedVersion, long appliedVersion,
         List<BindingError> errors, Instant reportedAt, @Nullable List<String> profiles, @Nullable String service,
         @Nullable String instance, @Nullable ClientState state, @Nullable List<PropertyReport> properties,
-        @Nullable Integer propertyCount) {
+        @Nullable Integer propertyCount, @Nullable Long appliedRevision, @Nullable Boolean olderSecrets) {
     public ItemClient {
         errors = List.copyOf(errors);
         profiles = profiles == null ? null : List.copyOf(profiles);
         properties = properties == null ? null : List.copyOf(properties);
+    }
+
+    /** Creates a client that reports no revision. */
+    public ItemClient(String client, @Nullable String application, long fetchedVersion, long appliedVersion,
+            List<BindingError> errors, Instant reportedAt, @Nullable List<String> profiles, @Nullable String service,
+            @Nullable String instance, @Nullable ClientState state, @Nullable List<PropertyReport> properties,
+            @Nullable Integer propertyCount) {
+        this(client, application, fetchedVersion, appliedVersion, errors, reportedAt, profiles, service, instance,
+                state,
+                properties, propertyCount, null, null);
     }
 
     /** Creates a client without a registry id and property states. */

@@ -12,9 +12,17 @@ import org.jspecify.annotations.Nullable;
  * @param errors why the fetched version was not applied, or not by all of the application; at most 20
  * @param properties the properties that have changed since the application started, and those that are overridden; at
  *     most 100, the most urgent first; null if the application does not report on properties
+ * @param appliedRevision the {@code revision} of the item as it was applied, which a rotation raises; null if not reported
  */
 public record ItemDeliveryRequest(@Nullable String name, @Nullable Long fetchedVersion, @Nullable Long appliedVersion,
-        @Nullable List<BindingError> errors, @Nullable List<PropertyReport> properties) {
+        @Nullable List<BindingError> errors, @Nullable List<PropertyReport> properties,
+        @Nullable Long appliedRevision) {
+
+    /** Creates a report without a revision. */
+    public ItemDeliveryRequest(@Nullable String name, @Nullable Long fetchedVersion, @Nullable Long appliedVersion,
+            @Nullable List<BindingError> errors, @Nullable List<PropertyReport> properties) {
+        this(name, fetchedVersion, appliedVersion, errors, properties, null);
+    }
 
     /** Creates a report that says nothing about properties. */
     public ItemDeliveryRequest(@Nullable String name, @Nullable Long fetchedVersion, @Nullable Long appliedVersion,

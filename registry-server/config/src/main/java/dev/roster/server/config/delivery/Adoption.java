@@ -63,6 +63,11 @@ public record Adoption(long revision, ItemKey item, long version, int clients, i
                     failed + other.failed, unhealthy + other.unhealthy, states.plus(other.states));
         }
 
+        Count unconfirmed() {
+            return new Count(version, clients, applied - states.inEffect(), fetched, failed, unhealthy,
+                    states.unconfirmed());
+        }
+
         /** Returns these counts with other states. */
         public Count with(StateCounts others) {
             return new Count(version, clients, applied, fetched, failed, unhealthy, others);
@@ -90,6 +95,10 @@ public record Adoption(long revision, ItemKey item, long version, int clients, i
         /** Creates a client that names no registered instance. */
         public Client(ClientName client, @Nullable String application, ItemReport report, Instant reportedAt) {
             this(client, application, report, reportedAt, null, null);
+        }
+
+        Client with(ItemReport other) {
+            return new Client(client, application, other, reportedAt, service, instance);
         }
 
         boolean isShownTo(Caller caller, ItemKey item) {

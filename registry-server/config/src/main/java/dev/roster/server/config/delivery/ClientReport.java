@@ -2,11 +2,13 @@ package dev.roster.server.config.delivery;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,8 +69,9 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
     }
 
     /** Returns the most urgent state among the items that exist for the client. */
-    DeliveryState state() {
-        return items.stream().filter(item -> item.fetched() > 0 || !item.errors().isEmpty()).map(ItemReport::state)
+    DeliveryState state(ToLongFunction<ItemKey> rotatedAt) {
+        return items.stream().filter(item -> item.fetched() > 0 || !item.errors().isEmpty())
+                .map(item -> item.after(rotatedAt.applyAsLong(new ItemKey(namespace, item.item()))).state())
                 .min(Comparator.naturalOrder()).orElse(DeliveryState.LOADED);
     }
 
@@ -80,9 +83,11 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
      * @param applied the version that it uses, 0 for none
      * @param errors why the fetched version was not applied, or only partly; at most {@value #MAX_ERRORS}
      * @param properties the states of its properties; rejected ones count as errors if there are no others
+     * @param revision the item's revision as the application has applied it, 0 if not reported
+     * @param rotatedAt the revision of the item's last rotation; 0 if there was none, or until {@link #after} has set it
      */
     public record ItemReport(ItemName item, long fetched, long applied, List<BindingError> errors,
-            PropertyStates properties) {
+            PropertyStates properties, long revision, long rotatedAt) {
 
         /** Limit (Configuration): Errors reported for an item. */
         public static final int MAX_ERRORS = 20;
@@ -91,11 +96,20 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
         public ItemReport {
             check("fetchedVersion", fetched);
             check("appliedVersion", applied);
+            if (revision < 0) {
+                throw new InvalidArgumentException("appliedRevision", revision, "the revision of the item");
+            }
             if (errors.size() > MAX_ERRORS) {
                 throw new InvalidArgumentException("errors", errors.size() + " errors",
                         "at most " + MAX_ERRORS + " errors");
             }
             errors = errors.isEmpty() ? rejections(properties) : List.copyOf(errors);
+        }
+
+        /** Creates a report without a revision. */
+        public ItemReport(ItemName item, long fetched, long applied, List<BindingError> errors,
+                PropertyStates properties) {
+            this(item, fetched, applied, errors, properties, 0, 0);
         }
 
         /** Creates a report that says nothing about properties. */
@@ -104,7 +118,26 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
         }
 
         ItemReport with(List<BindingError> otherErrors, PropertyStates otherProperties) {
-            return new ItemReport(item, fetched, applied, otherErrors, otherProperties);
+            return new ItemReport(item, fetched, applied, otherErrors, otherProperties, revision, rotatedAt);
+        }
+
+        /** Returns this report with the revision that the application has applied. */
+        public ItemReport at(long appliedRevision) {
+            return new ItemReport(item, fetched, applied, errors, properties, appliedRevision, rotatedAt);
+        }
+
+        /** Returns what this report means after a rotation. What was in effect before it may no longer be. */
+        ItemReport after(long rotation) {
+            if (rotation == 0) {
+                return this;
+            }
+            ItemReport compared = new ItemReport(item, fetched, applied, errors, properties, revision, rotation);
+            return compared.hasOlderSecrets() ? compared.with(errors, properties.unconfirmed()) : compared;
+        }
+
+        /** Returns whether the application is known to lack the last rotation. */
+        public boolean hasOlderSecrets() {
+            return revision > 0 && revision < rotatedAt;
         }
 
         /** Returns the most urgent state. */
@@ -112,9 +145,9 @@ public record ClientReport(NamespaceName namespace, ClientName client, @Nullable
             return errors.isEmpty() ? properties.worst() : DeliveryState.REJECTED;
         }
 
-        /** Returns false if there are errors, a restart is due, or a property changed by the version is overridden. */
+        /** Returns false if there are errors, a rotation or restart is due, or a property changed by the version is overridden. */
         boolean isApplied() {
-            return switch (state()) {
+            return !hasOlderSecrets() && switch (state()) {
                 case REJECTED, NEEDS_RESTART -> false;
                 case OVERRIDDEN -> !overridesChange();
                 case UNKNOWN, LOADED, NOT_USED, IN_EFFECT -> true;

@@ -1,6 +1,7 @@
 package dev.roster.server.config.delivery;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.delivery.Adoption.Client;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import java.time.Instant;
@@ -23,6 +24,14 @@ record ConfigSubscriber(NamespaceName namespace, ClientReport all, ItemReport re
             instance = all.client().value();
         }
         return all.healthy() && (service == null || health.isWell(namespace, service, instance));
+    }
+
+    ItemKey item() {
+        return new ItemKey(namespace, report.item());
+    }
+
+    ConfigSubscriber after(long rotation) {
+        return rotation == 0 ? this : new ConfigSubscriber(namespace, all, report.after(rotation), since);
     }
 
     Client named() {

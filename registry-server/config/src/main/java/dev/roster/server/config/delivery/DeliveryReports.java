@@ -9,6 +9,7 @@ import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.ClientReport.BindingError;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
+import dev.roster.server.config.reference.ReferenceStatuses;
 import dev.roster.server.platform.FairLimit;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
@@ -25,7 +26,6 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -95,11 +96,10 @@ public final class DeliveryReports {
     private final Counter received;
     private final Counter refused;
 
-    /** In the order of the last report, the oldest first. Guarded by itself, as are the next five. */
+    /** In the order of the last report, the oldest first. Guarded by itself, as are the next four. */
     private final Map<Reporter, Kept> reports = new LinkedHashMap<>();
     private final Map<String, SequencedSet<Reporter>> byUser = new HashMap<>();
     private final ReportBudget budget = new ReportBudget();
-    private final Map<DeliveryState, Integer> byState = new EnumMap<>(DeliveryState.class);
     private long second;
     private FairLimit<String> ofSecond = new FairLimit<>(MAX_REPORTS_PER_SECOND);
     private volatile @Nullable DeliveryObserver observer;
@@ -139,7 +139,7 @@ public final class DeliveryReports {
         Gauge.builder("roster.config.reporting", this, DeliveryReports::size)
                 .description("Applications whose configuration report this member holds").register(meters);
         for (DeliveryState state : DeliveryState.values()) {
-            Gauge.builder("roster.config.clients", this, all -> all.size(state))
+            Gauge.builder("roster.config.clients", this, all -> (double) all.size(state))
                     .description("Reporting clients by their worst property state: rejected, needs_restart, overridden,"
                             + " unknown, loaded, not_used or in_effect")
                     .tag("state", state.name().toLowerCase(Locale.ROOT)).register(meters);
@@ -170,7 +170,6 @@ public final class DeliveryReports {
                     mayClaimService(caller, report) ? report : report.withoutService());
             Kept kept = new Kept(caller.name(), bounded, now, since(bounded, now, before),
                     caller.readsSecrets(report.namespace()));
-            byState.merge(bounded.state(), 1, Integer::sum);
             reports.put(reporter, kept);
             byUser.computeIfAbsent(kept.user, _ -> new LinkedHashSet<>()).add(reporter);
             change(kept);
@@ -285,7 +284,9 @@ public final class DeliveryReports {
     /** Returns the other members' summaries of an item. */
     List<DeliverySummary> toldByOthers(ReadView view, ItemKey item) {
         return view.read(SummaryRecord.keys(item), MAX_MEMBERS).keys().stream().filter(this::isOfOthers)
-                .map(stored -> StatesRecord.read(view, item.name(), stored)).toList();
+                .map(stored -> RevisionsRecord.complete(view, item, stored,
+                        StatesRecord.read(view, item.name(), stored)))
+                .toList();
     }
 
     /** Returns whether a summary is another member's. This member's own is older than its in-memory reports. */
@@ -301,7 +302,7 @@ public final class DeliveryReports {
             reports.values().stream().filter(kept -> kept.report.namespace().equals(namespace))
                     .forEach(kept -> forEach(kept, followers::add));
         }
-        return followers;
+        return afterRotations(followers);
     }
 
     /** Returns this member's clients of all namespaces, in one pass over the reports. */
@@ -312,6 +313,7 @@ public final class DeliveryReports {
             reports.values().forEach(kept -> forEach(kept,
                     followers.computeIfAbsent(kept.report.namespace(), _ -> new ArrayList<>())::add));
         }
+        followers.replaceAll((_, all) -> afterRotations(all));
         return followers;
     }
 
@@ -364,7 +366,7 @@ public final class DeliveryReports {
         synchronized (reports) {
             dropOld(clock.instant());
             reports.values().forEach(kept -> forEach(kept, one -> {
-                List<ConfigSubscriber> ofItem = followers.get(new ItemKey(one.namespace(), one.report().item()));
+                List<ConfigSubscriber> ofItem = followers.get(one.item());
                 if (ofItem != null) {
                     ofItem.add(one);
                 }
@@ -372,7 +374,7 @@ public final class DeliveryReports {
         }
         Map<ItemKey, DeliverySummary> summaries = new LinkedHashMap<>();
         followers.forEach((item, all) -> summaries.put(item,
-                DeliverySummary.of(all, Objects.requireNonNull(currentVersions.get(item)), health)));
+                DeliverySummary.of(afterRotations(all), Objects.requireNonNull(currentVersions.get(item)), health)));
         return summaries;
     }
 
@@ -383,11 +385,25 @@ public final class DeliveryReports {
         }
     }
 
-    private int size(DeliveryState state) {
+    private long size(DeliveryState state) {
+        List<Kept> all;
         synchronized (reports) {
             dropOld(clock.instant());
-            return byState.getOrDefault(state, 0);
+            all = List.copyOf(reports.values());
         }
+        ToLongFunction<ItemKey> rotations = rotations();
+        return all.stream().filter(kept -> kept.report.state(rotations) == state).count();
+    }
+
+    /** Returns the revisions of items' last rotations, for one thread and one moment. Each is read once. */
+    ToLongFunction<ItemKey> rotations() {
+        Map<ItemKey, Long> known = new HashMap<>();
+        return item -> known.computeIfAbsent(item, _ -> new ReferenceStatuses(store.view()).rotatedAt(item));
+    }
+
+    private List<ConfigSubscriber> afterRotations(List<ConfigSubscriber> followers) {
+        ToLongFunction<ItemKey> rotations = rotations();
+        return followers.stream().map(one -> one.after(rotations.applyAsLong(one.item()))).toList();
     }
 
     /** Evicts expired reports. They are in time order unless the clock was set back; then some expire late. */
@@ -411,7 +427,6 @@ public final class DeliveryReports {
                 all.remove(new Reporter(kept.report.namespace(), kept.report.client()));
                 return all.isEmpty() ? null : all;
             });
-            byState.merge(kept.report.state(), -1, Integer::sum);
             change(kept);
         }
     }

@@ -91,10 +91,8 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
 
     private static Client shortened(Client one, int propertyCharacters) {
         ItemReport report = one.report();
-        return new Client(one.client(), one.application(),
-                report.with(report.errors().stream().limit(MAX_SHARED_ERRORS).toList(),
-                        report.properties().cutTo(propertyCharacters)),
-                one.reportedAt(), one.service(), one.instance());
+        return one.with(report.with(report.errors().stream().limit(MAX_SHARED_ERRORS).toList(),
+                report.properties().cutTo(propertyCharacters)));
     }
 
     /** Merges this with another member's summary. */

@@ -160,7 +160,8 @@ public final class ItemAdoptions {
             ItemName item = SummaryRecord.item(stored.key());
             Tally tally = tallies.get(item);
             if (tally != null && reports.isOfOthers(stored)) {
-                tally.add(StatesRecord.readCounts(view, item, stored));
+                tally.add(RevisionsRecord.complete(view, new ItemKey(namespace, item), stored,
+                        StatesRecord.readCounts(view, item, stored)));
             }
         });
         return tallies;

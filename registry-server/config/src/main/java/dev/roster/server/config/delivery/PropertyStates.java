@@ -55,6 +55,16 @@ public record PropertyStates(DeliveryState worst, long version, long overriddenV
                         sorted.size(), sorted);
     }
 
+    /** Returns these states with nothing in effect. A report does not say which properties a rotation changes. */
+    PropertyStates unconfirmed() {
+        return new PropertyStates(worst.compareTo(DeliveryState.UNKNOWN) < 0 ? worst : DeliveryState.UNKNOWN, version,
+                overriddenVersion, total, listed.stream().map(one -> one.state() == DeliveryState.IN_EFFECT
+                        ? new Property(one.name(), DeliveryState.UNKNOWN, "a rotation has not been applied",
+                                one.version())
+                        : one)
+                        .sorted(ORDER).toList());
+    }
+
     /** Returns the approximate size of the list in characters. */
     int size() {
         return listed.stream().mapToInt(Property::size).sum();

@@ -23,7 +23,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,17 +50,19 @@ public final class SharedReports implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SharedReports.class);
 
     /** The values that a summary is stored as. */
-    private record Encoded(Value summary, Value states, Value masked) {
-        static final Encoded NONE = new Encoded(Value.EMPTY, Value.EMPTY, Value.EMPTY);
+    private record Encoded(Value summary, Value states, Value masked, Value revisions, long rotatedAt) {
+        static final int KEYS = 4;
+        static final Encoded NONE = new Encoded(Value.EMPTY, Value.EMPTY, Value.EMPTY, Value.EMPTY, 0);
 
-        static Encoded of(DeliverySummary shared, SortedMap<String, Integer> masked) {
+        static Encoded of(DeliverySummary shared, SortedMap<String, Integer> masked, long rotatedAt) {
             return shared.isEmpty()
                     ? NONE
-                    : new Encoded(SummaryRecord.write(shared), StatesRecord.write(shared), MaskedRecord.write(masked));
+                    : new Encoded(SummaryRecord.write(shared), StatesRecord.write(shared), MaskedRecord.write(masked),
+                            RevisionsRecord.write(shared, rotatedAt), rotatedAt);
         }
 
         int size() {
-            return summary.size() + states.size() + masked.size();
+            return summary.size() + states.size() + masked.size() + revisions.size();
         }
     }
 
@@ -113,6 +117,11 @@ public final class SharedReports implements AutoCloseable {
     }
 
     private void tell() {
+        // A rotation outdates clients that report nothing new.
+        ToLongFunction<ItemKey> rotations = reports.rotations();
+        reports.markChanged(told.entrySet().stream()
+                .filter(one -> one.getValue().rotatedAt() != rotations.applyAsLong(one.getKey())).map(Map.Entry::getKey)
+                .collect(Collectors.toSet()));
         Set<ItemKey> changed = reports.takeChanged(MAX_ITEMS_OF_A_ROUND);
         changed.addAll(reports.watched(MAX_WATCHED_OF_A_ROUND));
         boolean done = false;
@@ -138,15 +147,20 @@ public final class SharedReports implements AutoCloseable {
     private Map<ItemKey, Encoded> next(Set<ItemKey> changed) {
         Map<ItemKey, Encoded> next = new HashMap<>();
         int bytes = 0;
+        // Before the summaries, so that none passes for newer than it is.
+        Map<ItemKey, Long> rotatedAt = changed.stream()
+                .collect(Collectors.toMap(item -> item, reports.rotations()::applyAsLong));
         Map<ItemKey, SortedMap<String, Integer>> masked = reports.withoutSecrets(changed);
         for (Map.Entry<ItemKey, DeliverySummary> entry : reports.summaries(changed).entrySet()) {
             ItemKey item = entry.getKey();
             DeliverySummary summary = entry.getValue();
-            Encoded value = Encoded.of(summary.shared(), masked.getOrDefault(item, new TreeMap<>()));
+            Encoded value = Encoded.of(summary.shared(), masked.getOrDefault(item, new TreeMap<>()),
+                    rotatedAt.getOrDefault(item, 0L));
             if (value.equals(told.getOrDefault(item, Encoded.NONE))) {
                 continue;
             }
-            if (bytes > 0 && bytes + value.size() > MAX_BYTES_OF_A_ROUND) {
+            if (next.size() == Txn.MAX_OPERATIONS / Encoded.KEYS
+                    || (bytes > 0 && bytes + value.size() > MAX_BYTES_OF_A_ROUND)) {
                 reports.markChanged(Set.of(item));
                 continue;
             }
@@ -166,6 +180,7 @@ public final class SharedReports implements AutoCloseable {
             operations.add(store(key, value.summary()));
             operations.add(store(StatesRecord.key(key), value.states()));
             operations.add(store(MaskedRecord.key(key), value.masked()));
+            operations.add(store(RevisionsRecord.key(key), value.revisions()));
         });
         Outcome.await(store.commit(Txn.of(operations.toArray(Operation[]::new))));
         written.increment();

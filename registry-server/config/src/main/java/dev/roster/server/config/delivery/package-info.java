@@ -14,13 +14,15 @@
  * <li>{@code config/delivery-states/<namespace>/<item>/<member>}: the property states and registry ids of that summary,
  * written in the same transaction. It is a key of its own because older members read summaries strictly. They still get
  * a true {@code applied}, since the summary itself leaves out clients that have not tried their version
+ * <li>{@code config/delivery-revisions/<namespace>/<item>/<member>}: the applied revisions of that summary's clients
  * </ul>
  * So every member can serve cluster-wide figures from its own replica, without calling other members. A client that
  * switches members is counted twice until its report to the first one expires.
  *
  * <p>A client's state for an item is the first that one of its properties has: rejected, needs restart, overridden,
  * unknown, loaded, not used, in effect. The first two do not count as applied, and neither does overridden if this
- * version changed the property.
+ * version changed the property. A client whose revision is from before the item's last rotation has not applied it
+ * either, and its state is unknown at best: released clients know no other state for it.
  *
  * <h2>Compatibility of property states</h2>
  *

@@ -14,6 +14,7 @@ import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.ClientReport.BindingError;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.security.Caller;
@@ -121,6 +122,62 @@ class SharedReportsTest {
         assertThat(adoption.applied()).isEqualTo(2);
         assertThat(adoption.failed()).isEqualTo(1);
         assertThat(adoption.pending()).extracting(pending -> pending.client().value()).containsExactly("b", "d");
+    }
+
+    @Test
+    void noMemberCountsAClientWithAnOlderSecretAsInEffect() {
+        reportRevision("a", 5);
+        reportRevision("b", 5);
+        one.shared.tick();
+        assertThat(two.adoption().of(1).states().inEffect()).isEqualTo(2);
+
+        rotate(9);
+        assertInEffect(0, true, true);
+        reportRevision("b", 9);
+        one.shared.tick();
+        assertInEffect(1, true, false);
+        assertThat(local.store.view().find(Key.of("config/delivery-revisions/default/orders/one")).orElseThrow().value()
+                .toBytes()).as("format 1").isEqualTo(HexFormat.of().parseHex("01120a12"));
+    }
+
+    @Test
+    void aClientWithoutARevisionKeepsItsStateAfterARotation() {
+        reportRevision("a", 0);
+        one.shared.tick();
+
+        rotate(9);
+        one.shared.tick();
+
+        assertInEffect(1, false);
+    }
+
+    private void reportRevision(String client, long revision) {
+        PropertyStates states = PropertyStates
+                .of(List.of(new PropertyStates.Property("password", DeliveryState.IN_EFFECT, null, 1)));
+        one.reports.add(APPLICATION, new ClientReport(NamespaceName.DEFAULT, new ClientName(client), "orders", true,
+                List.of(new ItemReport(ORDERS.name(), 1, 1, List.of(), states).at(revision))));
+    }
+
+    private void rotate(long revision) {
+        Outcome.await(local.store.commit(Txn.of(new PutKey(ReferenceValues.key(ORDERS.secretPlace()),
+                new ReferenceValues(ORDERS.secretPlace(), revision, List.of(), "").toValue()))));
+    }
+
+    private void assertInEffect(int clients, Boolean... olderSecrets) {
+        assertThat(one.meters.get("roster.config.clients").tag("state", "in_effect").gauge().value())
+                .isEqualTo(clients);
+        for (Member member : List.of(one, two)) {
+            ItemAdoption listed = new ItemAdoptions(local.store, member.reports).all(APPLICATION, NamespaceName.DEFAULT)
+                    .getFirst();
+            assertThat(List.of(member.adoption().applied(), member.adoption().of(1).states().inEffect(), listed.well(),
+                    listed.states().inEffect())).containsOnly(clients);
+            assertThat(listed.states().loaded(listed.well())).isZero();
+            List<Client> named = new ItemClients(local.store, member.reports).list(APPLICATION, ORDERS, "", null, 10)
+                    .named();
+            assertThat(named).map(client -> client.report().hasOlderSecrets()).containsExactly(olderSecrets);
+            assertThat(named).flatMap(client -> client.report().properties().listed())
+                    .filteredOn(property -> property.state() == DeliveryState.IN_EFFECT).hasSize(clients);
+        }
     }
 
     @Test

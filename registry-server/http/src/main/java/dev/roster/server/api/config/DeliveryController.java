@@ -118,7 +118,7 @@ final class DeliveryController {
         List<BindingError> errors = request.errors();
         return new ItemReport(new ItemName(name), number(request.fetchedVersion()), number(request.appliedVersion()),
                 errors == null ? List.of() : errors.stream().map(DeliveryController::error).toList(),
-                properties(request.properties()));
+                properties(request.properties())).at(number(request.appliedRevision()));
     }
 
     private static PropertyStates properties(@Nullable List<PropertyReport> sent) {

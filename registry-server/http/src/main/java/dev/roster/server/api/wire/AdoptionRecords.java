@@ -49,7 +49,8 @@ public final class AdoptionRecords {
                 errors(report), client.reportedAt(), profiles, client.service(), client.instance(),
                 ClientState.valueOf(report.state().name()),
                 reported ? properties.listed().stream().map(AdoptionRecords::property).toList() : null,
-                reported ? properties.total() : null);
+                reported ? properties.total() : null, report.revision() == 0 ? null : report.revision(),
+                (report.revision() == 0 || report.rotatedAt() == 0) ? null : report.hasOlderSecrets());
     }
 
     /** Returns an application that has not applied the current version. */
