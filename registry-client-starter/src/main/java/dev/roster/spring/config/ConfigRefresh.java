@@ -3,6 +3,7 @@ package dev.roster.spring.config;
 import dev.roster.api.config.PropertyState;
 import dev.roster.spring.config.RosterConfigEvent.Problem;
 import dev.roster.spring.config.binding.BindingProblems;
+import dev.roster.spring.config.binding.MaskedFailure;
 import dev.roster.spring.config.binding.PropertyNames;
 import dev.roster.spring.config.binding.RosterConfigRejectedException;
 import dev.roster.spring.config.binding.TrialBinding;
@@ -92,6 +93,7 @@ final class ConfigRefresh {
             RuntimeException e = thrown instanceof RuntimeException plain ? plain : new IllegalStateException(thrown);
             // While the environment still has the values that must be masked.
             List<Problem> problems = BindingProblems.of(e, environment);
+            RuntimeException masked = masked(e);
             before.restore(environment.getPropertySources());
             Map<String, Long> versions = source.pending();
             // For its side effects: Actuator shows the values that were bound last, and a setter may write a static field.
@@ -105,14 +107,14 @@ final class ConfigRefresh {
                 source.postpone();
             }
             tell(new RosterConfigEvent.Rejected(springCloudsUpdate == null ? versions : Map.of(), problems, e));
-            throw e instanceof RosterConfigRejectedException ? e : new RosterConfigRejectedException(problems, e);
+            throw new RosterConfigRejectedException(problems, masked);
         }
         Map<String, Long> versions = source.pending();
         // First, so that no report has the new version without its states.
         try {
             states.refreshed(versions, source.namespace(), changed, effects, scoped);
         } catch (RuntimeException | LinkageError e) {
-            LOG.warn("The states of the changed properties could not be found", e);
+            LOG.warn("The states of the changed properties could not be found", masked(e));
         }
         source.accept();
         if (!versions.isEmpty()) {
@@ -169,6 +171,10 @@ final class ConfigRefresh {
                 + ", see the log";
     }
 
+    private RuntimeException masked(Throwable failure) {
+        return MaskedFailure.of(failure, context.getEnvironment());
+    }
+
     private EffectiveChangeEvent event(Set<String> changed, @Nullable Runnable springCloudsUpdate) {
         return new EffectiveChangeEvent(context, changed, springCloudsUpdate != null);
     }
@@ -196,7 +202,7 @@ final class ConfigRefresh {
                 throw e;
             }
             String name = live.getClass().getSimpleName();
-            LOG.warn("{} failed, so the changed properties may not have reached all beans", name, e);
+            LOG.warn("{} failed, so the changed properties may not have reached all beans", name, masked(e));
             return changed.stream().map(property -> new Effect(property, name, PropertyState.UNKNOWN,
                     "the starter could not update it, see the log")).toList();
         }
@@ -221,7 +227,7 @@ final class ConfigRefresh {
             return true;
         } catch (RuntimeException | Error e) {
             cause.addSuppressed(e);
-            LOG.error("Some beans could not be rolled back after a failed refresh", e);
+            LOG.error("Some beans could not be rolled back after a failed refresh", masked(e));
             return false;
         }
     }
@@ -231,7 +237,7 @@ final class ConfigRefresh {
         try {
             context.publishEvent(event);
         } catch (RuntimeException | Error e) {
-            LOG.error("A listener failed on {}", event, e);
+            LOG.error("A listener failed on {}", event, masked(e));
         }
     }
 }

@@ -47,6 +47,13 @@ public sealed interface RosterConfigEvent {
             versions = Collections.unmodifiableMap(new TreeMap<>(versions));
             problems = List.copyOf(problems);
         }
+
+        /** Leaves out the failure's message, which may quote a secret. */
+        @Override
+        public String toString() {
+            return "Rejected[versions=" + versions + ", problems=" + problems + ", failure="
+                    + failure.getClass().getName() + "]";
+        }
     }
 
     /**

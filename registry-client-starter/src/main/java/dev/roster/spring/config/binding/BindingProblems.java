@@ -35,8 +35,10 @@ public final class BindingProblems {
             return List.of();
         }
         ConfigurationPropertiesBindException ofBean = find(failure, ConfigurationPropertiesBindException.class);
-        ValueMask mask = new ValueMask(environment,
-                ofBean == null ? binding.getName() : PropertyNames.of(ofBean.getAnnotation().prefix()));
+        ConfigurationPropertyName bean = ofBean == null
+                ? binding.getName()
+                : PropertyNames.of(ofBean.getAnnotation().prefix());
+        ValueMask mask = new ValueMask(environment, name -> PropertyNames.contains(bean, name));
         BindValidationException validation = find(binding, BindValidationException.class);
         if (validation != null) {
             ConfigurationPropertyName prefix = validation.getValidationErrors().getName();

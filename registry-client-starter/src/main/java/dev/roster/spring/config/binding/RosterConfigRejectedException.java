@@ -18,7 +18,7 @@ public final class RosterConfigRejectedException extends RuntimeException {
             boolean external) {
         super("the application does not work with it: "
                 + (problems.isEmpty()
-                        ? cause
+                        ? (cause instanceof MaskedFailure ? cause.getMessage() : cause)
                         : String.join("; ", problems.stream().map(RosterConfigEvent.Problem::toString).toList())),
                 cause);
         this.problems = List.copyOf(problems);

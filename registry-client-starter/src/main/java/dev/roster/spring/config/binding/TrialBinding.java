@@ -119,14 +119,16 @@ public final class TrialBinding {
         }
     }
 
-    private static void attempt(Runnable trial, List<RosterConfigRejectedException> failures) {
+    private void attempt(Runnable trial, List<RosterConfigRejectedException> failures) {
         try {
             trial.run();
         } catch (RosterConfigRejectedException e) {
             failures.add(e);
         } catch (RuntimeException | LinkageError e) {
             // No evidence against the version.
-            LOG.debug("A trial could not be made", e);
+            if (LOG.isDebugEnabled()) {
+                LOG.debug("A trial could not be made", MaskedFailure.of(e, context.getEnvironment()));
+            }
         }
     }
 

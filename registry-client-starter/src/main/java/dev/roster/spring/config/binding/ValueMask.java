@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -19,9 +21,10 @@ import org.springframework.core.env.Environment;
  * Takes values out of the message of a setter, constructor or validator. It may quote any property of its bean, or what
  * a placeholder in one stands for, and that may be a secret.
  *
- * @param prefix of the bean's properties
+ * @param properties those that the message may quote
  */
-record ValueMask(Environment environment, ConfigurationPropertyName prefix) {
+record ValueMask(Environment environment, Predicate<ConfigurationPropertyName> properties) {
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]{5,}");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)");
 
     /** A message about one value keeps other values that are shorter: they are more likely its limits. */
@@ -39,7 +42,7 @@ record ValueMask(Environment environment, ConfigurationPropertyName prefix) {
             collect(subject, own);
             for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
                 if (source instanceof IterableConfigurationPropertySource names) {
-                    names.stream().filter(name -> PropertyNames.contains(prefix, name))
+                    names.stream().filter(properties)
                             .forEach(name -> collect(valueOf(name, source), all));
                 }
             }
@@ -56,7 +59,10 @@ record ValueMask(Environment environment, ConfigurationPropertyName prefix) {
                     ? masked.replace(value, "***")
                     : masked.replaceAll("(?<!\\p{Alnum})" + Pattern.quote(value) + "(?!\\p{Alnum})", "***");
         }
-        return masked;
+        // The message may quote a part, such as the password of a URL, or change its case.
+        Set<String> words = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        longestFirst.forEach(value -> WORD.matcher(value).results().forEach(word -> words.add(word.group())));
+        return WORD.matcher(masked).replaceAll(word -> words.contains(word.group()) ? "***" : word.group());
     }
 
     /** Adds a value as it is written and as it is resolved, and those of its placeholders. */

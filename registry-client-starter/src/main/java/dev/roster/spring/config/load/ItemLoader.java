@@ -49,7 +49,7 @@ final class ItemLoader {
                 ? new RosterConfigInvalidException(item, source.advice().secrets(item))
                 : thrown;
         String message = String.valueOf(failure.getMessage());
-        // The message of a parser quotes the document, so it stays in the log.
+        // The message of a parser may quote a key, so it stays in the log.
         if (!source.unreadable(resource.item(),
                 failure.isAboutSecrets() ? message : "not valid " + item.format() + ", see the log")) {
             throw failure;

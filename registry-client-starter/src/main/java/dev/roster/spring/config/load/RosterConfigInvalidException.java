@@ -1,7 +1,6 @@
 package dev.roster.spring.config.load;
 
 import dev.roster.api.config.ConfigItem;
-import org.jspecify.annotations.Nullable;
 
 /** A configuration item cannot be turned into properties. */
 public final class RosterConfigInvalidException extends RuntimeException {
@@ -25,8 +24,10 @@ public final class RosterConfigInvalidException extends RuntimeException {
         this.secrets = true;
     }
 
-    RosterConfigInvalidException(ConfigItem item, @Nullable Throwable cause) {
-        super(name(item) + ", is not valid " + item.format() + (cause == null ? "" : ": " + cause.getMessage()), cause);
+    /** Keeps neither the cause nor the indented lines of its message, in which the parser quotes the document. */
+    RosterConfigInvalidException(ConfigItem item, Throwable cause) {
+        super(name(item) + ", is not valid " + item.format() + ": "
+                + String.valueOf(cause.getMessage()).replaceAll("\n {4}.*", ""));
         this.description = String.valueOf(getMessage());
         this.action = "Publish a corrected version of the item, or roll it back to an earlier one.";
         this.secrets = false;

@@ -1,6 +1,7 @@
 package dev.roster.spring.config.startup;
 
 import dev.roster.spring.config.RosterConfigEvent.Problem;
+import dev.roster.spring.config.binding.MaskedFailure;
 import dev.roster.spring.config.binding.RosterConfigRejectedException;
 import dev.roster.spring.config.binding.TrialBinding;
 import dev.roster.spring.config.live.LoggingLevelRefresher;
@@ -73,7 +74,8 @@ final class StartTrials {
         } catch (RosterConfigRejectedException e) {
             return e.problems();
         } catch (RuntimeException | LinkageError e) {
-            log.warn("The configuration could not be validated; startup continues with it", e);
+            log.warn("The configuration could not be validated; startup continues with it",
+                    MaskedFailure.of(e, context.getEnvironment()));
         }
         return List.of();
     }
