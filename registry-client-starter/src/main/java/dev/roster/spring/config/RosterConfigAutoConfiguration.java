@@ -7,8 +7,10 @@ import dev.roster.spring.config.live.LoggingLevelRefresher;
 import dev.roster.spring.config.live.SelectiveRebinder;
 import dev.roster.spring.config.load.ImportedItems;
 import java.time.InstantSource;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -98,7 +100,8 @@ public final class RosterConfigAutoConfiguration {
     @ConditionalOnMissingBean
     RosterConfigRefresher rosterConfigRefresher(ImportedItems source, ContextRefresher refresher,
             ConfigurableApplicationContext context, @Qualifier("rosterRefreshExecutor") ExecutorService thread) {
-        return new RosterConfigRefresher(source, refresher, context, thread);
+        return new RosterConfigRefresher(source, refresher, context, thread,
+                pause -> CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS, thread));
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -1,11 +1,15 @@
 package dev.roster.spring.config;
 
+import dev.roster.spring.config.binding.MaskedFailure;
 import dev.roster.spring.config.load.ImportedItems;
+import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -17,23 +21,33 @@ import org.springframework.context.ConfigurableApplicationContext;
  * Refreshes the application when a version is published: {@code @ConfigurationProperties} are bound anew and
  * {@code @RefreshScope} beans are made anew. Begins when the application is ready, on a thread of its own; changes that come
  * while a refresh runs are taken in by the next one. If a refresh fails, the application goes on and the log says why.
+ *
+ * <p>A rejected rotation is retried with growing pauses: the database may accept the login later, and no version follows.
  */
 final class RosterConfigRefresher implements ApplicationListener<ApplicationReadyEvent> {
     private static final Logger LOG = LoggerFactory.getLogger(RosterConfigRefresher.class);
+
+    private static final Duration FIRST_PAUSE = Duration.ofMillis(500);
+    private static final Duration LONGEST_PAUSE = Duration.ofMinutes(1);
 
     private final ImportedItems source;
     private final ContextRefresher refresher;
     private final ConfigurableApplicationContext context;
     private final Executor thread;
     private final AtomicBoolean waiting = new AtomicBoolean();
+    private final Function<Duration, Executor> later;
+    /** The revision that is being retried, 0 for none. Only the thread of refreshes uses it. */
+    private long retried;
 
     /**
      * Makes a refresher.
      *
      * @param thread runs one refresh after another
+     * @param later runs a task on that thread after a pause
      */
     RosterConfigRefresher(ImportedItems source, ContextRefresher refresher, ConfigurableApplicationContext context,
-            Executor thread) {
+            Executor thread, Function<Duration, Executor> later) {
+        this.later = later;
         this.source = source;
         this.refresher = refresher;
         this.context = context;
@@ -51,16 +65,41 @@ final class RosterConfigRefresher implements ApplicationListener<ApplicationRead
     private void changed() {
         if (waiting.compareAndSet(false, true)) {
             try {
-                thread.execute(this::refresh);
+                thread.execute(() -> {
+                    waiting.set(false);
+                    refresh();
+                    startRetries();
+                });
             } catch (RejectedExecutionException e) {
                 LOG.debug("Closed: no more refreshes");
             }
         }
     }
 
+    private void startRetries() {
+        long blocked = source.blockedRevision();
+        if (blocked != 0 && blocked != retried) {
+            retry(blocked, FIRST_PAUSE);
+        }
+        retried = blocked;
+    }
+
+    private void retry(long revision, Duration pause) {
+        later.apply(pause).execute(() -> {
+            if (revision != retried || !context.isActive()) {
+                return;
+            }
+            source.retryRotations();
+            refresh();
+            startRetries();
+            if (revision == retried) {
+                retry(revision, Collections.min(List.of(pause.multipliedBy(2), LONGEST_PAUSE)));
+            }
+        });
+    }
+
     // The edge of the thread: binding, beans and listeners of the application may throw anything.
     private void refresh() {
-        waiting.set(false);
         List<String> outdated = source.outdated();
         if (outdated.isEmpty()) {
             return;
@@ -69,14 +108,17 @@ final class RosterConfigRefresher implements ApplicationListener<ApplicationRead
             ConfigRefresh own = context.getBeanProvider(ConfigRefresh.class).getIfUnique();
             Set<String> keys = own == null ? refreshByApplication() : own.ofItems();
             LOG.info("Refreshed with configuration {}: {}", outdated, keys.isEmpty() ? "nothing changed" : keys);
-        } catch (RuntimeException | Error e) {
+        } catch (RuntimeException | Error thrown) {
+            // An application's own refresher has masked nothing.
+            Throwable e = thrown.getCause() instanceof MaskedFailure
+                    ? thrown
+                    : MaskedFailure.of(thrown, context.getEnvironment());
             if (!context.isActive()) {
                 LOG.debug("Closed during a refresh", e);
                 return;
             }
             LOG.error("Configuration {} was not applied; the application keeps its previous configuration: {}",
-                    outdated,
-                    e.getMessage(), e);
+                    outdated, e.getMessage(), e);
         }
         // An item that does not parse ends a refresh before the following ones are loaded.
         if (!source.outdated().equals(outdated)) {

@@ -44,6 +44,11 @@
  * other items are still applied. If a bean also
  * fails with its old values, an error is logged and the application needs a restart, which tries the version again.
  *
+ * <p>A rotation of a referenced secret arrives as the same version with another hash. If it is rejected, it is retried,
+ * and never recorded for the next start. While the current version is rejected, the one in use is read again after each
+ * change of the item, and at a start with the last good copy, so that it has the current secrets. A published password is
+ * not retried, since failed logins with a mistyped one could lock the account.
+ *
  * <h2>Records and value annotations</h2>
  *
  * <p>{@code RefreshableProperties} holders switch before listeners receive {@code RosterConfigEvent.Applied}. A

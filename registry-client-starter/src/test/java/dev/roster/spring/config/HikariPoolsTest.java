@@ -236,7 +236,7 @@ class HikariPoolsTest {
         String rotated = base + "db.maximum-pool-size=1\ndb.password=third";
 
         assertThat(application.reject(rotated)).containsExactly("db.password: the database denied the login "
-                + "(SQL state 28000). Change it in the database first, then publish again");
+                + "(SQL state 28000). Change it in the database first, then publish again; a rotation is retried");
         assertThat(pool.getPassword()).isEqualTo("first");
         assertThat(query("select session_id()")).isEqualTo(session);
 

@@ -47,6 +47,7 @@ public final class FakeRoster implements AutoCloseable {
     private final Map<String, String> definitions = new TreeMap<>();
     private final Map<String, String> configs = new TreeMap<>();
     private final Map<String, Long> versions = new TreeMap<>();
+    private final Map<String, String> history = new TreeMap<>();
     private final List<OutputStreamOfEvents> streams = new ArrayList<>();
     private final NavigableMap<Long, String> changes = new TreeMap<>();
     private ExecutorService threads;
@@ -197,6 +198,19 @@ public final class FakeRoster implements AutoCloseable {
                 namespace(item), item.substring(item.indexOf('/') + 1), format,
                 content.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n").replace("\t", "\\t"),
                 version, content.hashCode(), itemRevision).strip());
+        history.put(item + "/versions/" + version, configs.get(item));
+        change("", config(item));
+        return this;
+    }
+
+    /** Replaces a value in all versions of an item, as a rotation does. Unlike the server, it goes by the value's text. */
+    public synchronized FakeRoster rotate(String item, String from, String to) {
+        revision++;
+        history.replaceAll((path, json) -> !path.startsWith(item + "/")
+                ? json
+                : json.replace("Hash\": \"", "Hash\": \"" + (json.contains(from) ? revision : "")).replace(from, to)
+                        .replaceFirst("\\d+}$", revision + "}"));
+        configs.put(item, history.get(item + "/versions/" + versions.get(item)));
         change("", config(item));
         return this;
     }
@@ -337,7 +351,11 @@ public final class FakeRoster implements AutoCloseable {
 
     private synchronized void answer(HttpExchange exchange, String path, String body) throws IOException {
         Matcher matcher = INSTANCE.matcher(path);
-        if (path.endsWith("/services")) {
+        String version = history
+                .get(path.replace("/api/v1/namespaces/", "").replace("/configs/", "/").replaceFirst("^default/", ""));
+        if (version != null) {
+            answer(exchange, 200, version);
+        } else if (path.endsWith("/services")) {
             answer(exchange, 200, "{\"revision\": %d, \"items\": [%s]}".formatted(revision,
                     services.keySet().stream()
                             .map(name -> "{\"namespace\": \"default\", \"name\": \"%s\", \"instances\": 1}"

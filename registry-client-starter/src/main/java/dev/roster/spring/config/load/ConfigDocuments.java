@@ -36,7 +36,7 @@ final class ConfigDocuments {
      * @throws RosterConfigInvalidException if it does not parse, or its secrets are masked
      */
     static List<PropertySource<?>> parse(String name, ConfigItem item) {
-        if (item.content().contains(MASK)) {
+        if (isMasked(item)) {
             throw new RosterConfigInvalidException(item);
         }
         List<PropertySource<?>> sources;
@@ -53,6 +53,10 @@ final class ConfigDocuments {
             throw new RosterConfigInvalidException(item, e);
         }
         return sources.isEmpty() ? List.of(new MapPropertySource(name, Map.of())) : sources;
+    }
+
+    static boolean isMasked(ConfigItem item) {
+        return item.content().contains(MASK);
     }
 
     /** Returns the content without a byte-order mark, which Boot would take for a part of the first name. */

@@ -3,12 +3,16 @@ package dev.roster.spring.config.load;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.watch.ConfigState;
 import dev.roster.client.ImportedConfig;
+import dev.roster.client.RosterException;
+import dev.roster.client.RosterRejectedException;
 import dev.roster.spring.config.ItemName;
 import dev.roster.spring.config.RosterConfigEvent.Problem;
 import dev.roster.spring.config.RosterConfigSource.Report;
 import dev.roster.spring.config.binding.PropertyNames;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigImport {
     private final ItemName name;
     private final ImportedConfig watched;
+    private final LongFunction<ConfigItem> versions;
     private boolean known;
     private @Nullable ConfigItem loaded;
     private @Nullable ConfigItem applied;
@@ -25,13 +30,18 @@ public final class ConfigImport {
     private List<Problem> problems = List.of();
     private boolean external;
     private boolean retry;
+    /** The applied version with newer values of its references, for the next load while the current one is rejected. */
+    private @Nullable ConfigItem rotated;
+    /** The item's revision at which the applied version was last read again, and had no newer values. */
+    private long comparedRevision;
+    private String seenPublication = "";
     /** Shared by the items of a change set. Volatile, as is the next, since other items read them. */
     private volatile long seenRevision;
     private volatile boolean hasRejection;
     private List<ConfigImport> companions = List.of();
 
-    /** Identifies a version of an item that may not exist. */
-    public record Version(long number, String hash) {
+    /** Identifies the content of an item that may not exist. A rotation keeps the number and changes the hash. */
+    private record Version(long number, String hash) {
         private static final Version NONE = new Version(0, "");
 
         static Version of(@Nullable ConfigItem item) {
@@ -39,7 +49,8 @@ public final class ConfigImport {
         }
     }
 
-    ConfigImport(ItemName name, ImportedConfig watched) {
+    ConfigImport(ItemName name, ImportedConfig watched, LongFunction<ConfigItem> versions) {
+        this.versions = versions;
         this.name = name;
         this.watched = watched;
     }
@@ -62,14 +73,84 @@ public final class ConfigImport {
         ConfigItem current = state == null ? null : state.item();
         seen = Version.of(current);
         seenRevision = current == null ? 0 : current.revision();
-        loaded = seen.equals(rejected) && !retry ? applied : current;
+        seenPublication = publication(current);
+        ConfigItem before = rotated == null ? applied : rotated;
+        loaded = seen.equals(rejected) && !retry ? before : current;
+        rotated = null;
         retry = false;
         return loaded;
     }
 
-    /** Returns the version that was current at the last load. */
-    public synchronized Version seen() {
-        return seen;
+    /** Identifies the version that was current at the last load, whatever values its references had. */
+    public synchronized String seenPublication() {
+        return seenPublication;
+    }
+
+    /** The number alone is used again after a restore. */
+    private static String publication(@Nullable ConfigItem item) {
+        return item == null ? "" : item.version() + "@" + item.publishedAt();
+    }
+
+    private boolean hasRejectedRotation() {
+        return seen.equals(rejected) && seenPublication.equals(publication(applied));
+    }
+
+    /** Returns the item's revision if a rejection may be keeping a rotated secret from the application, or else 0. */
+    synchronized long blockedRevision() {
+        long revision = watched.current().map(ConfigState::item).map(ConfigItem::revision).orElse(0L);
+        return seen.equals(rejected) && applied != null && revision != comparedRevision ? revision : 0;
+    }
+
+    /** Has the next refresh try the version in use with the current values of its references. May call the server. */
+    void retryRotation() {
+        long revision;
+        ConfigItem inUse;
+        synchronized (this) {
+            revision = blockedRevision();
+            inUse = applied;
+            if (revision == 0 || inUse == null) {
+                return;
+            }
+            if (hasRejectedRotation()) {
+                retry = true;
+                return;
+            }
+        }
+        readAgain(inUse).ifPresent(read -> compare(inUse, read, revision));
+    }
+
+    private synchronized void compare(ConfigItem inUse, ConfigItem read, long revision) {
+        if (!inUse.equals(applied)) {
+            return;
+        }
+        if (Version.of(read).equals(Version.of(inUse))) {
+            applied = read;
+            comparedRevision = revision;
+        } else {
+            rotated = read;
+        }
+    }
+
+    /** Returns the same item if the server no longer gives that version in full, and nothing if it is unreachable. */
+    private Optional<ConfigItem> readAgain(ConfigItem item) {
+        try {
+            ConfigItem read = versions.apply(item.version());
+            return Optional
+                    .of(publication(read).equals(publication(item)) && !ConfigDocuments.isMasked(read) ? read : item);
+        } catch (RosterRejectedException e) {
+            return Set.of(403, 404).contains(e.problem().status()) ? Optional.of(item) : Optional.empty();
+        } catch (RosterException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** Returns the newest revision at which the item had the content in use; 0 if none is in use. */
+    public synchronized long appliedRevision() {
+        ConfigItem inUse = applied;
+        return inUse == null
+                ? 0
+                : watched.current().map(ConfigState::item)
+                        .filter(current -> Version.of(current).equals(Version.of(inUse))).orElse(inUse).revision();
     }
 
     /** Returns whether the version that was loaded last was published and rejected together with that of another item. */
@@ -83,7 +164,7 @@ public final class ConfigImport {
     }
 
     synchronized boolean isOutdated() {
-        return retry || hasNewVersion();
+        return retry || rotated != null || hasNewVersion();
     }
 
     synchronized boolean hasNewVersion() {
@@ -94,9 +175,9 @@ public final class ConfigImport {
         return !Version.of(loaded).equals(Version.of(applied));
     }
 
-    /** Returns whether the current version is rejected, and not for a cause known to be outside the application. */
+    /** Returns whether the current version is rejected, unless the cause is a rotation or outside the application. */
     public synchronized boolean hasLastingRejection() {
-        return seen.equals(rejected) && !external;
+        return seen.equals(rejected) && !external && !hasRejectedRotation();
     }
 
     /** Returns the line in the log for a start with the last good copy. */
@@ -120,7 +201,10 @@ public final class ConfigImport {
     }
 
     synchronized void reject(String why, List<Problem> atFault, boolean externalCause) {
-        if (isPending()) {
+        if (!Version.of(loaded).equals(seen)) {
+            // Only newer values of the version in use were tried, so the current one keeps its reason.
+            loaded = applied;
+        } else if (isPending()) {
             external = externalCause;
             rejected = Version.of(loaded);
             hasRejection = true;
@@ -145,13 +229,16 @@ public final class ConfigImport {
 
     /** Returns whether there is a last good copy of another version than the loaded one. */
     public synchronized boolean canFallBack() {
-        return watched.lastGood().filter(copy -> !Version.of(copy.item()).equals(Version.of(loaded))).isPresent();
+        return !seen.equals(rejected)
+                && watched.lastGood().filter(copy -> !Version.of(copy.item()).equals(Version.of(loaded))).isPresent();
     }
 
     /** Rejects the loaded version in favor of the last good copy, if there is one. For the start of the application. */
     public synchronized void fallBack(String why, List<Problem> atFault) {
         watched.lastGood().ifPresent(copy -> {
-            applied = copy.item();
+            ConfigItem item = copy.item();
+            // A password in the copy may have been rotated since.
+            applied = item == null || publication(item).equals(seenPublication) ? item : readAgain(item).orElse(item);
             reject(why, atFault, false);
         });
     }

@@ -142,7 +142,9 @@ public final class ImportedItems {
 
     private ConfigImport subscribe(ItemName name) {
         return entries.computeIfAbsent(name, key -> new ConfigImport(key,
-                client.inNamespace(key.namespace()).watch().importConfig(key.name(), this::delivered)));
+                client.inNamespace(key.namespace()).watch().importConfig(key.name(), this::delivered),
+                version -> client.inNamespace(key.namespace()).retryingFor(Duration.ZERO).configs().version(key.name(),
+                        version)));
     }
 
     /**
@@ -260,6 +262,17 @@ public final class ImportedItems {
     public void retryAfter(Set<String> changed) {
         entries.values().stream().filter(entry -> entry.mayBeSolvedBy(changed)).forEach(ConfigImport::retry);
         onChange.run();
+    }
+
+    /** Returns the newest revision of the items whose rejection may be keeping a rotated secret out; 0 for none. */
+    public long blockedRevision() {
+        return entries.values().stream().mapToLong(ConfigImport::blockedRevision).max().orElse(0);
+    }
+
+    /** Has the next refresh try the rotated secrets of those items, in the versions that are in use. May call the server. */
+    public void retryRotations() {
+        entries.values().forEach(ConfigImport::retryRotation);
+        onReport.run();
     }
 
     private void decided() {

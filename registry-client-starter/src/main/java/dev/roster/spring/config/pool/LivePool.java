@@ -209,7 +209,7 @@ final class LivePool {
                     .findFirst().orElseGet(() -> properties.suspect(changed));
             throw new RosterConfigRejectedException(List.of(new Problem(property, null,
                     "the database denied the login (SQL state " + state
-                            + "). Change it in the database first, then publish again")),
+                            + "). Change it in the database first, then publish again; a rotation is retried")),
                     failure, true);
         }
         LOG.warn("{} gets new credentials without a trial: {}", name, failure.getMessage());

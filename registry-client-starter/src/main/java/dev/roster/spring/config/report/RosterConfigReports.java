@@ -6,10 +6,12 @@ import dev.roster.api.config.ItemDeliveryRequest;
 import dev.roster.api.config.PropertyReport;
 import dev.roster.api.registry.InstanceImports;
 import dev.roster.client.ConfigReporter;
+import dev.roster.spring.config.ItemName;
 import dev.roster.spring.config.PropertyStates;
 import dev.roster.spring.config.ReportedItems;
 import dev.roster.spring.config.RosterConfigEvent.Problem;
 import dev.roster.spring.config.RosterConfigSource;
+import dev.roster.spring.config.load.ConfigImport;
 import dev.roster.spring.config.load.ImportedItems;
 import dev.roster.spring.health.ApplicationHealth;
 import dev.roster.spring.health.ApplicationHealth.State;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
@@ -110,11 +113,14 @@ public final class RosterConfigReports
     @Override
     public Map<String, DeliveryReportRequest> reports() {
         Map<String, List<ItemDeliveryRequest>> items = new TreeMap<>();
+        // First, so that no revision is newer than the states that are reported with it.
+        Map<ItemName, Long> revisions = source.imports().stream()
+                .collect(Collectors.toMap(ConfigImport::name, ConfigImport::appliedRevision));
         for (RosterConfigSource.Report report : source.reports()) {
             List<ItemDeliveryRequest> ofNamespace = items.computeIfAbsent(report.item().namespace(),
                     name -> new ArrayList<>());
             if (ofNamespace.size() < MAX_ITEMS) {
-                ofNamespace.add(item(report));
+                ofNamespace.add(item(report, revisions.getOrDefault(report.item(), 0L)));
             }
         }
         others.stream().flatMap(other -> other.deliveries().stream()).forEach(item -> {
@@ -155,7 +161,7 @@ public final class RosterConfigReports
         }
     }
 
-    private ItemDeliveryRequest item(RosterConfigSource.Report report) {
+    private ItemDeliveryRequest item(RosterConfigSource.Report report, long revision) {
         Long rejected = report.rejected();
         List<BindingError> errors = List.of();
         if (rejected != null && rejected == report.current()) {
@@ -164,7 +170,7 @@ public final class RosterConfigReports
                     : report.problems().stream().limit(MAX_ERRORS).map(RosterConfigReports::error).toList();
         }
         return new ItemDeliveryRequest(report.item().name(), report.current(), report.applied(), errors,
-                states == null ? null : properties(states.of(report)));
+                states == null ? null : properties(states.of(report)), revision == 0 ? null : revision);
     }
 
     /** The server rejects a report that has a name twice, as two long ones may after the cut. */

@@ -168,7 +168,7 @@ public final class RejectionFile {
     private static String fingerprint(ImportedItems source, ConfigurableEnvironment environment)
             throws IOException {
         StringBuilder all = new StringBuilder(Arrays.toString(environment.getActiveProfiles()));
-        source.imports().forEach(item -> all.append(item.name()).append(item.seen()));
+        source.imports().forEach(item -> all.append(item.name()).append(item.seenPublication()));
         for (String entry : System.getProperty("java.class.path", "").split(File.pathSeparator, -1)) {
             Path root = Path.of(entry);
             if (!entry.isEmpty() && Files.exists(root)) {
