@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
@@ -123,10 +124,8 @@ final class DeploymentRestarter {
     }
 
     private void addReportedProperties(Deployment deployment, RestartHistory history, Instant now) {
-        List<ItemClients> items = pending.stream().filter(item -> {
-            RestartHistory.Restart last = history.restarts().get(item.name());
-            return last == null || last.version() != item.version();
-        }).toList();
+        List<ItemClients> items = pending.stream().filter(item -> isNew(item, history.restarts().get(item.name()), now))
+                .toList();
         if (items.isEmpty()) {
             return;
         }
@@ -139,7 +138,21 @@ final class DeploymentRestarter {
                 .flatMap(pod -> Stream.of(pod.getMetadata().getName(), pod.getStatus().getPodIP()))
                 .collect(Collectors.toSet());
         items.stream().filter(item -> needsRestart(item, pods)).forEach(item -> history.restarts().put(item.name(),
-                new RestartHistory.Restart(item.version(), RolloutCause.PROPERTIES, now, null)));
+                new RestartHistory.Restart(item.version(), RolloutCause.PROPERTIES, now, null, rotation(item))));
+    }
+
+    /** Returns whether the last restart was for another version, or for older values of its references. */
+    static boolean isNew(ItemClients item, RestartHistory.@Nullable Restart last, Instant now) {
+        Long rotation = rotation(item);
+        return last == null || last.version() != item.version()
+                || (rotation != null && !rotation.equals(last.rotation()) && !last.startedAt().equals(now));
+    }
+
+    private static @Nullable Long rotation(ItemClients item) {
+        return item.named().stream()
+                .filter(client -> client.appliedVersion() == item.version()
+                        && Objects.equals(client.olderSecrets(), false))
+                .findFirst().map(ItemClient::appliedRevision).orElse(null);
     }
 
     /**

@@ -21,7 +21,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * What the controller remembers about a Deployment, in an annotation. It is written together with the restart, so each
- * version causes at most one, whichever replica leads.
+ * version or rotation causes at most one, whichever replica leads.
  *
  * @param format 1
  * @param files the version of each ConfigMap and Secret that the pods have; 0 if it was empty or missing
@@ -33,8 +33,13 @@ record RestartHistory(int format, Map<String, Long> files, Map<String, String> d
     private static final int FORMAT = 1;
     private static final Instant LATEST = Instant.parse("2199-01-01T00:00:00Z");
 
-    /** Once {@code completedReplicas} is set, later rollouts of the Deployment no longer count for this version. */
-    record Restart(long version, RolloutCause cause, Instant startedAt, @Nullable Integer completedReplicas) {
+    /**
+     * Once {@code completedReplicas} is set, later rollouts of the Deployment no longer count for this version.
+     *
+     * @param rotation the item's revision that the pods reported, if a secret of it was ever rotated. Release 0.2.0 drops it.
+     */
+    record Restart(long version, RolloutCause cause, Instant startedAt, @Nullable Integer completedReplicas,
+            @Nullable Long rotation) {
         Restart {
             Objects.requireNonNull(cause);
             // Roster would reject the whole status report for such a value.
@@ -90,14 +95,14 @@ record RestartHistory(int format, Map<String, Long> files, Map<String, String> d
         files.put(reference, file.version());
         String digest = digests.put(reference, file.digest());
         if (version != null && (digest == null ? version != file.version() : !digest.equals(file.digest()))) {
-            restarts.put(file.item(), new Restart(file.version(), RolloutCause.FILES, now, null));
+            restarts.put(file.item(), new Restart(file.version(), RolloutCause.FILES, now, null, null));
         }
     }
 
     void recordCompleted(Deployment deployment) {
         rollouts(deployment).filter(rollout -> rollout.state() == RolloutState.COMPLETE).forEach(rollout -> restarts
-                .put(rollout.item(),
-                        new Restart(rollout.version(), rollout.cause(), rollout.startedAt(), rollout.replicas())));
+                .computeIfPresent(rollout.item(), (_, last) -> new Restart(rollout.version(), rollout.cause(),
+                        rollout.startedAt(), rollout.replicas(), last.rotation())));
     }
 
     static Stream<DeploymentRollout> rollouts(Deployment deployment) {

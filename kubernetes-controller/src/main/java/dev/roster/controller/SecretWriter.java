@@ -20,6 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>It neither lists nor creates Secrets: either right would give it the other credentials of the namespace.
  */
 final class SecretWriter {
+    /** Also finds rotations of referenced secrets, which raise the revision of an item but do not change its listing. */
     private static final Duration CHECK = Duration.ofSeconds(30);
     private static final long TOKEN_SECONDS = 600;
 

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.json.JsonMapper;
 
 class DeploymentRestarterTest {
     private static final String FORMAT_1 = """
@@ -27,6 +28,27 @@ class DeploymentRestarterTest {
         assertThat(needsRestart(client("web-10", 2, ClientState.NEEDS_RESTART))).as("another pod").isFalse();
         assertThat(needsRestart(client("web-1", 3, ClientState.NEEDS_RESTART))).as("a gray release").isFalse();
         assertThat(needsRestart(waiting, client("web-2", 1, ClientState.REJECTED))).isFalse();
+    }
+
+    @Test
+    void restartsOnceForEachRotation() {
+        String annotation = FORMAT_1.replace("}}}", ",\"rotation\":7}}}");
+        RestartHistory.Restart last = JsonMapper.shared().readValue(annotation, RestartHistory.class).restarts()
+                .get("a");
+        Instant later = last.startedAt().plusSeconds(60);
+
+        assertThat(DeploymentRestarter.isNew(rotated(7, false), last, later)).isFalse();
+        assertThat(DeploymentRestarter.isNew(rotated(5, true), last, later)).as("a pod that lags").isFalse();
+        assertThat(DeploymentRestarter.isNew(rotated(9, false), last, later)).isTrue();
+        assertThat(DeploymentRestarter.isNew(rotated(9, false), last, last.startedAt())).as("restarting for a file")
+                .isFalse();
+    }
+
+    private static ItemClients rotated(long revision, boolean older) {
+        return new ItemClients("default", "a", 2, 1,
+                List.of(new ItemClient("web-1", "web", 2, 2, List.of(), Instant.EPOCH,
+                        null, null, null, ClientState.NEEDS_RESTART, null, null, revision, older)),
+                true);
     }
 
     @Test
