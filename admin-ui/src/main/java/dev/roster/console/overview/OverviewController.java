@@ -16,6 +16,7 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.kubernetes.KubernetesView;
 import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Shell;
+import dev.roster.console.services.ReferenceAdoption;
 import dev.roster.console.session.Rights;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -121,6 +122,7 @@ class OverviewController {
             model.addAttribute("findings", FindingRow.of(page.findings(), activity, rights));
             model.addAttribute("changes", activity.latest(api, rights, ns, app, CHANGES));
             model.addAttribute("requests", RequestsCard.of(api, rights, ns, app, range));
+            model.addAttribute("secrets", ReferenceAdoption.of(status, rights, api));
         }
         return "console/overview/application";
     }

@@ -1,0 +1,111 @@
+package dev.roster.console.services;
+
+import dev.roster.api.config.ClientState;
+import dev.roster.api.config.ItemClient;
+import dev.roster.api.config.ItemClients;
+import dev.roster.api.overview.ApplicationStatus;
+import dev.roster.api.secrets.ReferenceStatus;
+import dev.roster.api.security.Grant.Kind;
+import dev.roster.api.security.Role;
+import dev.roster.client.ApiCall;
+import dev.roster.console.delivery.States;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.session.Rights;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The references in an item of an application, and which of its instances have their values.
+ *
+ * @param instances the most urgent first
+ * @param complete false if other members have clients that are not listed
+ */
+public record ReferenceAdoption(String item, List<ReferenceStatus> references,
+        Map<Standing, List<ItemClient>> instances, boolean complete) {
+    private static final int MAX_ITEMS = 10;
+
+    /** Its message is {@code app.secrets.<name>}. */
+    public enum Standing {
+        OLDER, NEEDS_RESTART, NOT_REPORTED, UNCONFIRMED, CURRENT;
+
+        static Standing of(ItemClient client, long version, boolean rotated) {
+            ClientState state = States.state(client);
+            if (Objects.equals(client.olderSecrets(), true)) {
+                return OLDER;
+            }
+            if (state == ClientState.NEEDS_RESTART) {
+                return NEEDS_RESTART;
+            }
+            if (rotated && client.olderSecrets() == null) {
+                return NOT_REPORTED;
+            }
+            return client.appliedVersion() >= version
+                    && (state == ClientState.IN_EFFECT || state == ClientState.NOT_USED) ? CURRENT : UNCONFIRMED;
+        }
+
+        /** Returns the class of its mark. */
+        public String style() {
+            return switch (this) {
+                case OLDER, NEEDS_RESTART -> "warning";
+                case NOT_REPORTED, UNCONFIRMED -> "starting";
+                case CURRENT -> "up";
+            };
+        }
+    }
+
+    /** Returns those of an application's own and imported items that have references. */
+    public static List<ReferenceAdoption> of(ApplicationStatus application, Rights rights, Api api) {
+        String ns = application.namespace();
+        Map<String, List<ReferenceStatus>> byItem = references(ns, rights, api).stream()
+                .collect(Collectors.groupingBy(ReferenceStatus::item));
+        if (byItem.isEmpty()) {
+            return List.of();
+        }
+        return Stream.of(application.items(), List.of("application"), imports(ns, application.name(), rights, api))
+                .flatMap(List::stream).distinct().filter(byItem::containsKey).limit(MAX_ITEMS)
+                .flatMap(item -> ServiceItems.clients(ns, item, application.name(), api).stream())
+                .map(clients -> group(application.name(), byItem.getOrDefault(clients.name(), List.of()), clients))
+                .toList();
+    }
+
+    private static ReferenceAdoption group(String application, List<ReferenceStatus> references, ItemClients clients) {
+        boolean rotated = references.stream().anyMatch(one -> one.revision() > 0);
+        return new ReferenceAdoption(clients.name(), references,
+                ServiceItems.byId(application, clients).values().stream().sorted(Comparator.comparing(States::id))
+                        .collect(Collectors.groupingBy(one -> Standing.of(one, clients.version(), rotated),
+                                TreeMap::new, Collectors.toList())),
+                clients.complete());
+    }
+
+    private static List<ReferenceStatus> references(String ns, Rights rights, Api api) {
+        try {
+            return rights.maySome(Role.READER, ns, Kind.ITEMS)
+                    ? api.all(ApiCall.get("/namespaces/{namespace}/secret-references", ns), ReferenceStatus.class)
+                            .toList()
+                    : List.of();
+        } catch (RefusedException e) {
+            // An older server.
+            if (e.is("not-found")) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    /** Returns what one instance imports from its own namespace. */
+    private static List<String> imports(String ns, String service, Rights rights, Api api) {
+        if (!rights.may(Role.READER, ns, Kind.SERVICES, service)) {
+            return List.of();
+        }
+        return Services.find(ns, service, api).flatMap(found -> found.instances().stream().findFirst())
+                .map(instance -> Services.report(ns, service, instance.id(), api).imports()).stream()
+                .flatMap(imports -> imports.items().stream()).filter(item -> item.startsWith(ns + "/"))
+                .map(item -> item.substring(ns.length() + 1)).toList();
+    }
+}
