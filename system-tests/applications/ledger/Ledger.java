@@ -61,6 +61,16 @@ public class Ledger implements ApplicationRunner {
         return String.valueOf(pool.getMaximumPoolSize());
     }
 
+    @GetMapping("/password")
+    String password() {
+        return pool.getPassword();
+    }
+
+    @GetMapping("/succeeded")
+    long succeeded() {
+        return succeeded.sum();
+    }
+
     @GetMapping("/finish")
     String finish() throws InterruptedException {
         finished = true;

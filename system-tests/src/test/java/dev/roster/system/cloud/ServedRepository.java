@@ -20,13 +20,13 @@ import org.eclipse.jgit.transport.UploadPack;
 import org.eclipse.jgit.util.FileUtils;
 
 /** A Git repository in a folder, which others fetch on loopback by Git's smart HTTP. */
-final class ServedRepository implements AutoCloseable {
+public final class ServedRepository implements AutoCloseable {
 
     private final Path folder;
     private final Git git;
     private final HttpServer http;
 
-    ServedRepository(Path folder) throws IOException, GitAPIException {
+    public ServedRepository(Path folder) throws IOException, GitAPIException {
         NoMachineSettings.install();
         this.folder = folder;
         this.git = Git.init().setDirectory(folder.toFile()).setInitialBranch("main").call();
@@ -34,12 +34,12 @@ final class ServedRepository implements AutoCloseable {
         http.start();
     }
 
-    String url() {
+    public String url() {
         return "http://127.0.0.1:" + http.getAddress().getPort() + "/config.git";
     }
 
     /** Commits texts by their paths to the current branch. */
-    void commit(Map<String, String> files) throws IOException, GitAPIException {
+    public void commit(Map<String, String> files) throws IOException, GitAPIException {
         for (Map.Entry<String, String> file : files.entrySet()) {
             Path path = folder.resolve(file.getKey());
             Files.createDirectories(path.getParent());

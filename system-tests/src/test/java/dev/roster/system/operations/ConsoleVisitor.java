@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 
 /** Somebody at a browser without script, who signs in to the console and looks at pages. */
-final class ConsoleVisitor implements AutoCloseable {
+public final class ConsoleVisitor implements AutoCloseable {
 
     private static final Pattern CSRF = Pattern.compile("name=\"_csrf\"[^>]*value=\"([^\"]*)\"");
 
@@ -30,18 +30,18 @@ final class ConsoleVisitor implements AutoCloseable {
      * @param server where the console is, without a path
      * @param tls whom the browser trusts, and the certificate that it shows
      */
-    ConsoleVisitor(URI server, SSLContext tls) {
+    public ConsoleVisitor(URI server, SSLContext tls) {
         this.browser = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).cookieHandler(new CookieManager())
                 .followRedirects(HttpClient.Redirect.NORMAL).sslContext(tls).build();
         this.console = server;
     }
 
-    HttpResponse<String> open(String path) throws IOException, InterruptedException {
+    public HttpResponse<String> open(String path) throws IOException, InterruptedException {
         return browser.send(HttpRequest.newBuilder(console.resolve(path)).build(), BodyHandlers.ofString());
     }
 
     /** Fills the form in; returns the page that comes of it. */
-    HttpResponse<String> signIn(String user, String password) throws IOException, InterruptedException {
+    public HttpResponse<String> signIn(String user, String password) throws IOException, InterruptedException {
         Matcher csrf = CSRF.matcher(open("/console/sign-in").body());
         assertThat(csrf.find()).isTrue();
         String form = "username=" + user + "&password=" + URLEncoder.encode(password, StandardCharsets.UTF_8)

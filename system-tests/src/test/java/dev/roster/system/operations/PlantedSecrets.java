@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Creates a distinct secret for each purpose, and searches files for all of them: plain, URL-encoded and in Base64. */
-final class PlantedSecrets {
+public final class PlantedSecrets {
     private final Path folder;
     private final Map<String, String> byPurpose = new LinkedHashMap<>();
 
     /** The folder takes the files that hold secrets. */
-    PlantedSecrets(Path folder) {
+    public PlantedSecrets(Path folder) {
         this.folder = folder;
     }
 
@@ -36,7 +36,7 @@ final class PlantedSecrets {
     }
 
     /** Returns a password that URL encoding changes. */
-    String password(String purpose) {
+    public String password(String purpose) {
         return plant(purpose, "p+/" + text(purpose) + "&=");
     }
 
@@ -51,7 +51,7 @@ final class PlantedSecrets {
     }
 
     /** Returns a valid join token or master key, as the prefix says. */
-    String key(String purpose, String prefix) {
+    public String key(String purpose, String prefix) {
         byte[] secret = sha256(purpose.getBytes(US_ASCII));
         byte[] bytes = Arrays.copyOf(secret, 36);
         System.arraycopy(sha256((prefix + new String(secret, ISO_8859_1)).getBytes(ISO_8859_1)), 0, bytes, 32, 4);
@@ -59,7 +59,7 @@ final class PlantedSecrets {
     }
 
     /** Adds a secret to those that are searched for, and returns it. */
-    String plant(String purpose, String secret) {
+    public String plant(String purpose, String secret) {
         byPurpose.put(purpose, secret);
         return secret;
     }
@@ -74,11 +74,12 @@ final class PlantedSecrets {
     }
 
     /** Returns a line for each secret in each file below a folder. */
-    List<String> findIn(Path logs) throws IOException {
+    public List<String> findIn(Path logs) throws IOException {
         List<String> found = new ArrayList<>();
         try (Stream<Path> files = Files.walk(logs)) {
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-                List<String> lines = Files.readAllLines(file, ISO_8859_1);
+                // The preallocated files of a data directory are mostly zeros.
+                List<String> lines = Files.readAllLines(file, ISO_8859_1).stream().map(String::trim).toList();
                 byPurpose.forEach((purpose, secret) -> {
                     List<String> forms = forms(secret);
                     lines.stream().filter(line -> forms.stream().anyMatch(line::contains)).findFirst()

@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * An application from a folder of {@code system-tests/applications}, set up as {@code bin/roster app} prints it. Beyond
  * that it only gets a free port on the loopback address and a home directory of its own.
  */
-final class Application implements AutoCloseable {
+public final class Application implements AutoCloseable {
 
     /** Only a test that fails waits so long. */
     static final Duration PATIENCE = Duration.ofSeconds(120);
@@ -58,7 +58,7 @@ final class Application implements AutoCloseable {
      * @param name its name and folder; the main class is {@code name.Name}
      * @param directory an empty directory, which becomes its working directory and its home
      */
-    Application(RosterProcess roster, String namespace, String name, BootLine line, Path directory,
+    public Application(RosterProcess roster, String namespace, String name, BootLine line, Path directory,
             List<Path> jars) throws IOException {
         this.roster = roster;
         this.namespace = namespace;
@@ -98,7 +98,7 @@ final class Application implements AutoCloseable {
     }
 
     /** Writes a file in its working directory. */
-    Application withFile(String file, String content) throws IOException {
+    public Application withFile(String file, String content) throws IOException {
         Path path = directory.resolve(file);
         Files.createDirectories(path.getParent());
         Files.writeString(path, content);
@@ -133,7 +133,7 @@ final class Application implements AutoCloseable {
     }
 
     /** Starts it, or kills it and starts it again, and waits until it has started. */
-    Application start(String... arguments) throws IOException {
+    public Application start(String... arguments) throws IOException {
         launch(arguments);
         await().atMost(PATIENCE).until(() -> output().contains("Started " + mainClass()) || !isAlive());
         assertThat(isAlive()).as(this::output).isTrue();
@@ -155,7 +155,7 @@ final class Application implements AutoCloseable {
     }
 
     /** Returns the id that it has by default. */
-    String id() {
+    public String id() {
         return "127.0.0.1:" + port;
     }
 
@@ -167,11 +167,11 @@ final class Application implements AutoCloseable {
         return process != null && process.process().isAlive();
     }
 
-    String output() {
+    public String output() {
         return process == null ? "" : process.output();
     }
 
-    String get(String path) throws IOException, InterruptedException {
+    public String get(String path) throws IOException, InterruptedException {
         return send(request(path)).body();
     }
 

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The oldest and the newest Spring Boot that a starter supports. */
-enum BootLine {
+public enum BootLine {
     BOOT_3_5("3.5"), BOOT_4_2("4.2");
 
     private static final Pattern ROSTER_JAR = Pattern.compile("(registry-[\\w-]+)-\\d[\\d.]*(-SNAPSHOT)?\\.jar");
@@ -31,7 +31,7 @@ enum BootLine {
     }
 
     /** Returns the jars of an application with a web server, JDBC and Actuator. */
-    List<Path> jars() {
+    public List<Path> jars() {
         return jars("boot");
     }
 

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Debian's PostgreSQL with a new database on a free loopback port. Every login needs its password. */
-final class Postgres implements AutoCloseable {
+public final class Postgres implements AutoCloseable {
 
     private static final String ADMIN = "postgres";
     private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
@@ -30,7 +30,7 @@ final class Postgres implements AutoCloseable {
     record Result(boolean succeeded, String output) {}
 
     /** Starts it in an empty directory that other users can reach. */
-    Postgres(Path directory) throws IOException, InterruptedException {
+    public Postgres(Path directory) throws IOException, InterruptedException {
         Tools.require("pg_ctlcluster");
         this.directory = directory;
         try (Stream<Path> versions = Files.list(VERSIONS)) {
@@ -55,12 +55,12 @@ final class Postgres implements AutoCloseable {
         assertThat(server.isAlive()).as(Files.readString(log)).isTrue();
     }
 
-    String url() {
+    public String url() {
         return "jdbc:postgresql://127.0.0.1:" + port + "/postgres";
     }
 
     /** Runs statements as the administrator, and returns the rows. */
-    List<String> sql(String statements) throws IOException, InterruptedException {
+    public List<String> sql(String statements) throws IOException, InterruptedException {
         Result result = run(ADMIN, ADMIN, statements);
         assertThat(result.succeeded()).as(result.output()).isTrue();
         return result.output().lines().toList();
