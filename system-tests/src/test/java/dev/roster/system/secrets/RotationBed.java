@@ -64,8 +64,9 @@ final class RotationBed implements AutoCloseable {
     }
 
     void start(Path databaseDirectory) throws Exception {
-        vault = closeLater(new VaultServer(directory.resolve("vault")));
+        // Closed after Vault, since it waits for Vault's connection to end.
         database = closeLater(new Postgres(databaseDirectory));
+        vault = closeLater(new VaultServer(directory.resolve("vault")));
         repository = closeLater(new ServedRepository(directory.resolve("git")));
         String receiver = startReceiver();
         String masterKey = secrets.key("the master key", "roster-master-1.");
