@@ -61,7 +61,7 @@ public final class ApplyCommand implements Callable<String>, IExitCodeGenerator 
     @Option(names = "--set", paramLabel = "NAME", description = "The set that owns created objects; use one for each repository. Default: default.")
     private @Nullable String set;
 
-    @Option(names = "--secrets", paramLabel = "FOLDER", description = "A folder with a file for each secret that a Git source names.")
+    @Option(names = "--secrets", paramLabel = "FOLDER", description = "A folder with a file for each secret that the manifests name.")
     private @Nullable Path secrets;
 
     @Option(names = "--wait", paramLabel = "SECONDS", description = "How long to retry while the server is starting, upgrading or unavailable.")

@@ -1,5 +1,6 @@
 package dev.roster.server.config;
 
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigException.ItemNotFoundException;
 import dev.roster.server.config.ConfigException.VersionNotFoundException;
@@ -265,6 +266,18 @@ public final class ConfigView {
                 ? SecretReference.allIn(release.entry().format(), release.content()).stream()
                         .filter(one -> !resolved.contains(one)).findFirst()
                 : Optional.empty();
+    }
+
+    /** Rejects copying a reference into a namespace without a store, whose clients would get its text as their password. */
+    public void requireStoreForCopy(NamespaceName from, ItemKey to, Release copy) {
+        if (hasSecretStore(from) && !hasSecretStore(to.namespace())) {
+            String before = findRelease(to).map(Release::content).orElse("");
+            SecretReference.allIn(copy.entry().format(), copy.content()).stream()
+                    .filter(one -> !before.contains(one.toString())).findFirst().ifPresent(reference -> {
+                        throw new InvalidArgumentException("items", to.name(), "no reference such as " + reference
+                                + ", since " + to.namespace() + " has no secret store. Ask an admin to bind one");
+                    });
+        }
     }
 
     public boolean hasSecretStore(NamespaceName namespace) {

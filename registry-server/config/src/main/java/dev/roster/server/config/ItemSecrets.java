@@ -1,23 +1,25 @@
 package dev.roster.server.config;
 
 import dev.roster.server.config.ReleaseEntry.Action;
+import dev.roster.server.config.edit.Setting;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
 import dev.roster.server.config.secret.KeptReferences;
 import dev.roster.server.config.secret.KeptSecrets;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretException;
+import dev.roster.server.config.secret.SecretReference;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.RecordingView;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Applies {@link KeptSecrets} to an item as it is stored. */
@@ -26,7 +28,7 @@ final class ItemSecrets {
     /** Limit (Configuration): Recent versions of an item whose secrets stay secrets. */
     static final int RECENT_VERSIONS = 10;
 
-    /** A shorter value of a reference, such as a user name, may equal other values by chance. */
+    /** A shorter value of a reference may equal other values by chance. */
     private static final int DISTINCT_CHARACTERS = 8;
 
     private final KeptSecrets kept;
@@ -58,16 +60,21 @@ final class ItemSecrets {
         }
         ReferenceValues stored = current.map(Release::references).orElse(null);
         Map<String, String> values = stored != null && readsSecrets ? opened(stored, vault) : Map.of();
+        Map<String, SecretReference> distinct = new HashMap<>();
+        // A database is often named like its user.
+        values.forEach((text, value) -> SecretReference.parse(text)
+                .filter(reference -> value.length() >= DISTINCT_CHARACTERS && !content.contains(value)
+                        && !Setting.isLogin(Setting.identity(reference.field())))
+                .ifPresent(reference -> distinct.put(value, reference)));
         this.references = stored == null
                 ? null
                 : new KeptReferences(item.secretPlace(), new KeptSecrets.Stored(format, content, false), values,
+                        distinct,
                         new ItemHistory(items, item).releases().limit(RECENT_VERSIONS)
                                 .map(one -> new KeptSecrets.Stored(one.entry().format(), one.content(), false))
                                 .toList());
         this.kept = new KeptSecrets(vault, item.secretPlace(), readsSecrets, earlier,
-                values.values().stream()
-                        .filter(value -> value.length() >= DISTINCT_CHARACTERS && !content.contains(value))
-                        .collect(Collectors.toSet()));
+                distinct.keySet());
     }
 
     private static Map<String, String> opened(ReferenceValues stored, SecretVault vault) {

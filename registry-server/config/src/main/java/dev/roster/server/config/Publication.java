@@ -6,10 +6,12 @@ import dev.roster.server.config.check.DocumentChecks;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.ErrorKinds;
+import dev.roster.server.config.format.ReferenceMarker;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.spring.SpringStart;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +35,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
     /** Limit (Configuration): Characters of a version's comment. */
     public static final int MAX_COMMENT_CHARACTERS = 500;
 
+    private static final Pattern UNQUOTED_REFERENCE = Pattern.compile("[:-] +" + ReferenceMarker.PATTERN);
     private static final String BYTE_ORDER_MARK = "\uFEFF";
 
     /**
@@ -49,7 +52,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
         }
         content = withoutMark(content);
         String document = content;
-        format.check(document, uniqueKeys).ifPresent(flaw -> {
+        format.check(document, uniqueKeys).map(flaw -> withQuoteHint(format, document, flaw)).ifPresent(flaw -> {
             throw SecretText.concerns(document)
                     ? new InvalidDocumentException(format, ErrorKinds.withoutValues(format, document, flaw), "")
                     : refused(format, document, flaw);
@@ -100,6 +103,14 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
         SpringStart.firstFlaw(format, content).ifPresent(flaw -> {
             throw refused(format, content, flaw);
         });
+    }
+
+    private static DocumentError withQuoteHint(DocumentFormat format, String content, DocumentError flaw) {
+        return format == DocumentFormat.YAML
+                && content.lines().skip(flaw.line() - 1L).limit(1).anyMatch(UNQUOTED_REFERENCE.asPredicate())
+                        ? new DocumentError(flaw.line(), flaw.column(), flaw.problem(),
+                                "the reference in quotes, since { begins a mapping in YAML")
+                        : flaw;
     }
 
     private static InvalidDocumentException refused(DocumentFormat format, String content, DocumentError flaw) {

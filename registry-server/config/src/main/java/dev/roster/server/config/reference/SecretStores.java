@@ -240,6 +240,12 @@ public final class SecretStores {
             }
         }
         note(binding.name(), binding, null);
+        // References that were never resolved are ordinary text again, so their items must stay editable.
+        if (new ReferenceStatuses(view).all(binding.namespace()).stream()
+                .noneMatch(one -> one.store().equals(binding.name()))) {
+            batch.operations
+                    .add(new PutKey(ReferenceReader.removedKey(binding.namespace(), binding.name()), Value.EMPTY));
+        }
         Stream.of(binding.key(), binding.refreshKey(), StoreState.of(view, binding.namespace(), binding.name()).key())
                 .forEach(key -> batch.operations.add(new DeleteKeys(key)));
         return batch.txn();

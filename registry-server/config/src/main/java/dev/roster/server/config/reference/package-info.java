@@ -8,6 +8,7 @@
  * <li>{@code config/secret-store}: the settings, with the encrypted credential
  * <li>{@code config/secret-store-state}: what fails; written only when that changes
  * <li>{@code config/secret-store-refresh}: written to ask for a poll
+ * <li>{@code config/secret-store-removed}: the namespace has had this store
  * </ul>
  *
  * <h2>Design</h2>

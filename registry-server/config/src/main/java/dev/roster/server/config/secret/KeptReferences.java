@@ -21,9 +21,11 @@ import java.util.stream.Collectors;
  * end its rotation.
  *
  * @param values by the text of their references; empty for a caller who could find them out by guessing
+ * @param distinct the references that are also recognized at another property, by their values
  * @param recent the item's recent versions, whose plain values may come back
  */
-public record KeptReferences(SecretPlace place, Stored current, Map<String, String> values, List<Stored> recent) {
+public record KeptReferences(SecretPlace place, Stored current, Map<String, String> values,
+        Map<String, SecretReference> distinct, List<Stored> recent) {
 
     /**
      * Returns the next text with references where it has their values.
@@ -46,7 +48,8 @@ public record KeptReferences(SecretPlace place, Stored current, Map<String, Stri
         Map<Property, Slot> slots = KeptSecrets.slots(format, content);
         Map<List<String>, SecretReference> replaced = new HashMap<>();
         List<DocumentText> texts = DocumentTexts.select(format, content, (document, path, value) -> {
-            SecretReference reference = references.get(slots.get(new Property(document, path, value)));
+            SecretReference reference = distinct.get(value);
+            reference = references.getOrDefault(slots.get(new Property(document, path, value)), reference);
             if (reference == null || !SecretText.exposes(value)) {
                 return false;
             }

@@ -20,6 +20,11 @@ public interface ReferenceReader {
         return Key.of(STORES + namespace + '/' + store);
     }
 
+    /** Returns the key, without a value, that records that a namespace has had a store. */
+    static Key removedKey(NamespaceName namespace, String store) {
+        return Key.of("config/secret-store-removed/" + namespace + '/' + store);
+    }
+
     static KeyRange storeKeys(NamespaceName namespace) {
         return KeyRange.prefix(STORES + namespace + '/');
     }

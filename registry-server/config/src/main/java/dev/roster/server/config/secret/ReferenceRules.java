@@ -74,6 +74,7 @@ public final class ReferenceRules {
             return new Decision(List.of(), null);
         }
         if (!ReferenceReader.hasStore(view, place.namespace())) {
+            requireNoRemovedStore(place, format, content);
             return new Decision(SecretReference.mayBeIn(content)
                     ? List.of(new Compare(ReferenceReader.storeKeys(place.namespace()), Compare.Field.VERSION,
                             Compare.Relation.EQUAL, 0, null))
@@ -83,6 +84,18 @@ public final class ReferenceRules {
             reader = stores.open(view, vault);
         }
         return new Version(reader, place, content).decide(SecretReference.find(format, content), use, now);
+    }
+
+    /** Otherwise a rollback would give clients the text of a reference as their password. */
+    private void requireNoRemovedStore(SecretPlace place, DocumentFormat format, String content) {
+        for (DocumentText text : ReferenceValues.valid(format, content)) {
+            String store = SecretReference.at(text).orElseThrow().store();
+            if (view.find(ReferenceReader.removedKey(place.namespace(), store)).isPresent()) {
+                throw new MisplacedSecretException(place,
+                        DocumentError.at(content, text.start(), "the secret store " + store + " has been removed",
+                                "a value in place of the reference, or that an admin binds the store again"));
+            }
+        }
     }
 
     private final class Version {

@@ -182,12 +182,18 @@ public record ReferenceValues(SecretPlace place, long rotated, List<Entry> entri
         return Optional.of(new ReferenceValues(place, revision, next, values.content()));
     }
 
-    /** Returns a document with its secrets decrypted and its references replaced. One without a value is masked. */
+    /**
+     * Returns a document with its secrets decrypted and its references replaced. One that never had a value stays, and one whose
+     * value is no longer kept is masked.
+     */
     public String fill(SecretVault vault, DocumentFormat format, String content) {
         Map<String, String> values = open(vault);
+        Set<SecretReference> unresolved = entries.stream().filter(entry -> entry.changedAt == null)
+                .map(Entry::reference).collect(Collectors.toSet());
         // One pass, so that no value is taken for a reference or an encrypted secret.
         List<DocumentText> texts = Stream
-                .concat(valid(format, content).stream(),
+                .concat(valid(format, content).stream()
+                        .filter(text -> !unresolved.contains(SecretReference.at(text).orElseThrow())),
                         SecretText.hasToken(content)
                                 ? SecretVault.texts(format, content, false).stream()
                                 : Stream.empty())

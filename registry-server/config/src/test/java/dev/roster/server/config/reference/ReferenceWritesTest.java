@@ -6,15 +6,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreFailure.Cause;
 import dev.roster.server.config.ConfigChecks;
+import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.SecretForm;
 import dev.roster.server.config.check.ItemReaders;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.secret.ReferenceReader;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.fixture.MemorySecretStore;
 import dev.roster.server.fixture.Vaults;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.Txn;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -110,7 +115,7 @@ class ReferenceWritesTest extends ReferenceFixture {
         publish(LOGIN);
 
         assertThat(publish(WITH_SECRETS, ORDERS, DocumentFormat.PROPERTIES, login(1) + "copy=password-1").content())
-                .startsWith(LOGIN + "copy={cipher}rs1.");
+                .isEqualTo(LOGIN + "copy={vault}orders/db#password");
         assertThatThrownBy(() -> publish(login(1))).as("a right guess")
                 .hasMessageContaining("in place of the reference");
         rotate(2);
@@ -149,8 +154,9 @@ class ReferenceWritesTest extends ReferenceFixture {
 
     @Test
     void withoutAStoreAReferenceIsTextUntilOneIsBound() {
-        stores.remove(ADMIN, HERE, "vault");
+        Outcome.await(local.store.commit(Txn.when(List.of(), new DeleteKeys(ReferenceReader.storeKey(HERE, "vault")))));
         publish(LOGIN);
+        publish(ADMIN, item("orders-api"), DocumentFormat.PROPERTIES, LOGIN + "a={vault}billing/db#key");
         publish(ADMIN, item("billing"), DocumentFormat.PROPERTIES, LOGIN);
         poll();
         assertThat(shown(ORDERS, SecretForm.MASKED).content()).isEqualTo(delivered()).isEqualTo(LOGIN);
@@ -159,6 +165,8 @@ class ReferenceWritesTest extends ReferenceFixture {
         poll();
         assertThat(delivered()).isEqualTo(login(1));
         assertThat(shown(item("billing"), SecretForm.PLAIN).content()).isEqualTo(LOGIN);
+        assertThat(shown(item("orders-api"), SecretForm.PLAIN).content())
+                .isEqualTo(login(1) + "a={vault}billing/db#key");
         assertThat(causes()).containsOnly(Cause.NOT_ALLOWED);
     }
 
@@ -170,6 +178,11 @@ class ReferenceWritesTest extends ReferenceFixture {
         publish("a=1");
         stores.remove(ADMIN, HERE, "vault");
         assertThat(local.store.view().count(ReferenceValues.ALL)).isZero();
+        assertThatThrownBy(() -> releases.rollBack(ADMIN, ORDERS, 2L, 1, null))
+                .hasMessageContaining("has been removed");
+        bind();
+        releases.rollBack(ADMIN, ORDERS, 2L, 1, null);
+        assertThat(delivered()).isEqualTo(login(1));
     }
 
     @Test
@@ -181,5 +194,22 @@ class ReferenceWritesTest extends ReferenceFixture {
                             "vault", 0, MemorySecretStore.request(StoreConnection.Type.VAULT_KV, null, "*", "*")))
                     .hasMessageContaining("cluster finalize");
         }
+    }
+
+    @Test
+    void otherValuesMayContainTheUserNameButNotThePassword() {
+        remote.secrets.put("orders/db", Map.of("username", "orders_app", "password", "password-1"));
+        publish(LOGIN);
+
+        assertThat(publish(WITH_SECRETS, ORDERS, DocumentFormat.PROPERTIES, LOGIN + "db=orders_app\nurl=x?p=password-1")
+                .content())
+                .startsWith(LOGIN + "db=orders_app\nurl={cipher}rs1.");
+    }
+
+    @Test
+    void anUnquotedReferenceInYamlGetsAHint() {
+        assertThatThrownBy(() -> publish(ADMIN, ORDERS, DocumentFormat.YAML, "a: {vault}orders/db#password"))
+                .isInstanceOfSatisfying(InvalidDocumentException.class,
+                        e -> assertThat(e.flaw().expected()).contains("in quotes"));
     }
 }

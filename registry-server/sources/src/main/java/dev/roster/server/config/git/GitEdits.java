@@ -111,7 +111,8 @@ public final class GitEdits implements Upstream {
             }
             if (SecretText.hasToken(version.content())) {
                 throw new FollowsGitException(namespace, "the new version of item " + version.item().name()
-                        + " has a secret, and Roster writes none into a repository. Keep secrets in a namespace that"
+                        + " has a secret, and Roster writes none into a repository. Refer to a secret store, or"
+                        + " keep secrets in a namespace that"
                         + " follows none. To bring back an earlier version with its secrets, revert the commit in the"
                         + " repository. If that never had the version, ask an admin to stop syncing, and undo again");
             }

@@ -20,7 +20,6 @@ import dev.roster.server.config.promotion.Differences.Property;
 import dev.roster.server.config.promotion.ItemPromotion.Result;
 import dev.roster.server.config.promotion.Promoted.Change;
 import dev.roster.server.config.secret.DocumentSecrets;
-import dev.roster.server.config.secret.SecretReference;
 import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Operation;
@@ -182,7 +181,7 @@ final class PromotionPlan {
             }
             Release next = draft.get();
             count(next.content());
-            requireStore(next);
+            new ConfigView(space.view).requireStoreForCopy(route.from(), key, next);
             SecretText.tokens(next.content()).stream().filter(moved::containsKey).forEach(movedSecrets::add);
             String content = DocumentSecrets.mark(next.entry().format(), next.content(), moved);
             Publication publication = new Publication(next.entry().format(), content, comment);
@@ -191,20 +190,6 @@ final class PromotionPlan {
                     base == null ? new Expectation.Absent() : new Expectation.Version(base)));
         });
         return changes;
-    }
-
-    /** Without a store, the target's clients would get a reference as their password. */
-    private void requireStore(Release draft) {
-        ConfigView view = new ConfigView(space.view);
-        if (view.hasSecretStore(route.from()) && !view.hasSecretStore(route.to())) {
-            String before = space.stored(draft.item()).map(Release::content).orElse("");
-            SecretReference.allIn(draft.entry().format(), draft.content()).stream()
-                    .filter(one -> !before.contains(one.toString())).findFirst().ifPresent(reference -> {
-                        throw new InvalidArgumentException("items", draft.item().name(),
-                                "no reference such as " + reference + ", since "
-                                        + route.to() + " has no secret store. Bind one, or leave that property out");
-                    });
-        }
     }
 
     /** Shows as a secret what the rules for drafts have kept one. */
