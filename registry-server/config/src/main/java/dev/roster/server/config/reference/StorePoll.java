@@ -35,7 +35,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -122,12 +121,17 @@ final class StorePoll {
         return entry.reference().store().equals(binding.name());
     }
 
-    /** Returns the paths that an item refers to and may refer to. */
-    Set<String> paths() {
-        return items.stream()
-                .flatMap(item -> item.tracked.entries().stream().filter(this::isOwn).map(Entry::reference)
-                        .filter(reference -> binding.allows(item.stored.place().item(), reference)))
-                .map(SecretReference::path).collect(Collectors.toCollection(TreeSet::new));
+    /** Returns the paths that an item refers to and may refer to, each with its items and their fields. */
+    Map<String, Set<String>> uses() {
+        Map<String, Set<String>> uses = new TreeMap<>();
+        for (Item item : items) {
+            String name = item.stored.place().item();
+            item.tracked.entries().stream().filter(this::isOwn).map(Entry::reference)
+                    .filter(reference -> binding.allows(name, reference))
+                    .forEach(reference -> uses.computeIfAbsent(reference.path(), _ -> new HashSet<>())
+                            .add(name + '#' + reference.field()));
+        }
+        return uses;
     }
 
     /**

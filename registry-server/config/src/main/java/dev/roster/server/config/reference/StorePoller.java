@@ -1,8 +1,8 @@
 package dev.roster.server.config.reference;
 
-import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreFailure;
 import dev.roster.server.config.reference.OpenStores.Read;
+import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.AuditContext;
@@ -115,7 +115,8 @@ public final class StorePoller {
         private final Revision settings;
         private final Map<String, Instant> rotations = new HashMap<>();
         private final Map<String, Instant> failedAt = new HashMap<>();
-        private Set<String> known = Set.of();
+        private Map<String, Set<String>> known = Map.of();
+        private Revision seen = Revision.ZERO;
         private Revision polled = Revision.ZERO;
         private Instant lastRound = Instant.EPOCH;
         private Instant lastStart = Instant.EPOCH;
@@ -151,8 +152,11 @@ public final class StorePoller {
                     polled = view.revision();
                     pause = binding.pollInterval();
                 }
-                // The old password of a static role stops working at once, so a new reference cannot wait to learn its TTL.
-                if ((all || binding.connection().type() == StoreConnection.Type.VAULT_DATABASE)
+                // A new reference cannot wait: its write may have seen a rotation that other items lack, and its TTL is unknown.
+                boolean due = all || !rotations.isEmpty()
+                        || !view.isUnchanged(ReferenceValues.keys(binding.namespace()), seen);
+                seen = view.revision();
+                if (due
                         && !AuditContext.outside(() -> poll(view, all, now))) {
                     pause = Duration.ZERO;
                 }
@@ -172,11 +176,15 @@ public final class StorePoller {
 
         private boolean poll(ReadView view, boolean all, Instant now) {
             StorePoll poll = new StorePoll(store, vault, audit, view, binding, !adopted, now);
-            Set<String> paths = poll.paths();
+            Map<String, Set<String>> uses = poll.uses();
+            Set<String> paths = uses.keySet();
             // Those that have failed come last, so that they do not keep the others from being read.
-            List<String> due = paths.stream().filter(path -> all || !known.contains(path) || isRotating(path, now))
+            List<String> due = paths.stream()
+                    .filter(path -> all
+                            || !known.getOrDefault(path, Set.of()).containsAll(uses.getOrDefault(path, Set.of()))
+                            || isRotating(path, now))
                     .sorted(Comparator.comparing(path -> failedAt.getOrDefault(path, Instant.EPOCH))).toList();
-            known = paths;
+            known = uses;
             rotations.keySet().retainAll(paths);
             failedAt.keySet().retainAll(paths);
             if (!all && due.isEmpty()) {

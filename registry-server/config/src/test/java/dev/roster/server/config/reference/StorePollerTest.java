@@ -150,6 +150,18 @@ class StorePollerTest extends ReferenceFixture {
     }
 
     @Test
+    void otherItemsFollowAPublicationThatHasSeenARotation() {
+        publish(LOGIN);
+        poll();
+        rotate(2);
+        publish(ADMIN, item("orders-prod"), DocumentFormat.PROPERTIES, "password={vault}orders/db#password");
+        local.pass(Duration.ofSeconds(1));
+        poller.round();
+
+        assertThat(delivered()).isEqualTo(login(2));
+    }
+
+    @Test
     void aStaticRoleIsReadWhenItsTtlEnds() {
         stores.set(ADMIN, HERE, "vault", 1,
                 MemorySecretStore.request(StoreConnection.Type.VAULT_DATABASE, null, "*", "*"));
