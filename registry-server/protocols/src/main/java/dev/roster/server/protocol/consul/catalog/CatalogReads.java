@@ -24,6 +24,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -171,8 +172,13 @@ final class CatalogReads {
     /** Each instance has the checks of its node, which are listed once, the originals before their copies. */
     private static Found checks(Request request, RegistrySnapshot seen, Stream<ShownInstance> instances, String state) {
         Set<List<String>> listed = new HashSet<>();
-        Stream<Wire.Check> checks = instances.sorted(Comparator.comparing(ShownInstance::isService))
-                .flatMap(one -> one.checks().stream())
+        List<ShownInstance> all = instances.sorted(Comparator.comparing(ShownInstance::isService)).toList();
+        // Only services know that their agent is down.
+        Set<String> dead = all.stream().filter(ShownInstance::hasLostItsAgent).map(ShownInstance::nodeName)
+                .collect(Collectors.toSet());
+        Stream<Wire.Check> checks = all.stream()
+                .flatMap(one -> one.checks().stream().filter(check -> one.isService() || !dead.contains(check.node())
+                        || !check.checkId().equals(ShownInstance.NODE_ALIVE)))
                 .filter(check -> state.equals("any") || state.equals(check.status()))
                 .filter(check -> !check.serviceId().isEmpty() || listed.add(List.of(check.node(), check.checkId())))
                 .filter(Lookups.filter(request, Wire.Check.class));

@@ -119,10 +119,17 @@ final class ShownInstance {
         return check.id().equals(NODE_ALIVE) && check.isRunByAgent();
     }
 
-    private Wire.Check nodeAlive() {
-        boolean failed = details.containsKey(DeclaredService.AGENT_HOST) && instance.checks().stream()
+    String nodeName() {
+        return node;
+    }
+
+    boolean hasLostItsAgent() {
+        return details.containsKey(DeclaredService.AGENT_HOST) && instance.checks().stream()
                 .anyMatch(state -> state.check().id().equals(NODE_ALIVE_ID) && state.status() == CheckStatus.CRITICAL);
-        return show(new DeclaredCheck(NODE_ALIVE, NODE_ALIVE_NAME, "", "", failed
+    }
+
+    private Wire.Check nodeAlive() {
+        return show(new DeclaredCheck(NODE_ALIVE, NODE_ALIVE_NAME, "", "", hasLostItsAgent()
                 ? new DeclaredCheck.Fixed(CheckStatus.CRITICAL, "Agent not live or unreachable", true)
                 : new DeclaredCheck.Fixed(CheckStatus.PASSING, "Agent alive and reachable", true)));
     }
