@@ -89,6 +89,8 @@ final class AgentWrites {
                     .read(troubles.checked(caller, request, KnownKeys.SERVICE), agent.address(), agent.checks())
                     .from(caller));
             RegistrySnapshot seen = registrar.forChange(caller);
+            requireOnHost(caller, request, other -> ForeignRegistration.of(other).id().equals(service.id()),
+                    "the service that has this ID");
             InstanceKey key = registerBesideOthers(caller, agents.of(request), seen,
                     service.with(DeclaredService.NODE_MAINTENANCE, nodeMaintenance(caller, seen, service))
                             .withNodeResults(NodeCheckInstances.results(registrar,
@@ -101,6 +103,19 @@ final class AgentWrites {
             troubles.note(OperatorWarnings.Kind.REFUSED_REGISTRATION, caller,
                     "a registration has failed: " + e.getMessage());
             throw e;
+        }
+    }
+
+    /** Also covers the services of a {@link HostAgent} that the caller may not see, so the error names none. */
+    private void requireOnHost(Caller caller, Request request, Predicate<RegisteredInstance> affected, String which) {
+        String host = request.agentHost();
+        if (host != null && agents.of(request).atAddress(registrar.current(NodeCheckInstances.MEMBER), caller).stream()
+                .filter(other -> !caller.may(Role.APPLICATION, other.key().service().place()))
+                .filter(other -> !NodeCheckInstances.isNodeCheck(other)
+                        && host.equals(ConsulTraits.details(other).get(DeclaredService.AGENT_HOST)))
+                .anyMatch(affected)) {
+            throw new ConsulError(403,
+                    "Permission denied: this needs the role application on " + which + " on the host " + host);
         }
     }
 
@@ -150,6 +165,7 @@ final class AgentWrites {
     private void maintainNode(Caller caller, Request request) {
         String reason = maintenanceReason(request);
         List<RegisteredInstance> services = agents.of(request).atAddress(registrar.forChange(caller), caller);
+        requireOnHost(caller, request, _ -> true, "every service");
         if (services.isEmpty() && reason != null) {
             throw new ConsulError(404, "No service was registered from " + caller.address()
                     + ". Call from the host that is to be maintained");

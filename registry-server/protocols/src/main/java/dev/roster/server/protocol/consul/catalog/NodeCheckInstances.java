@@ -27,7 +27,7 @@ final class NodeCheckInstances {
 
     /** Bounds the size of a service; the worst results are copied. */
     private static final int MAX_COPIES = 16;
-    private static final Caller MEMBER = new Caller("(node checks)", Role.APPLICATION, Caller.Means.NONE, "local",
+    static final Caller MEMBER = new Caller("(node checks)", Role.APPLICATION, Caller.Means.NONE, "local",
             null);
 
     private final Registrar registrar;
