@@ -247,7 +247,8 @@ final class AgentProgram implements ApplicationRunner, DisposableBean {
         jobs.add(Job.every("agent-consul", Duration.ofSeconds(2), consul::flush));
         int port = listen("roster.agent.consul.port", properties.consul().port(),
                 address -> new Listener(address, relay, consul, executor));
-        log.info("The agent serves Consul's clients at {} on port {} for the servers {}", node, port, urls);
+        log.info("The agent serves Consul's clients on port {} for the servers {}, and registers them with the host {}",
+                port, urls, node);
     }
 
     private ServiceMirror serveDns(AgentEnvironment host) {

@@ -128,9 +128,7 @@ class AgentOutagesIT extends AgentWithProtocols {
     void registersAgainWhatARestoreHasUndone() throws Exception {
         Agent agent = agent("127.0.0.58").start();
         agent.put(REGISTER, service());
-        try (HttpClient http = HttpClient.newHttpClient()) {
-            byte[] backup = http.send(withToken(get("/api/v1/cluster/backup"), adminToken()).build(),
-                    HttpResponse.BodyHandlers.ofByteArray()).body();
+        undoByRestore(() -> {
             agent.put(REGISTER, service().replace("'Port':80", "'Port':81"));
             agent.put(REGISTER, "{'Name':'$','ID':'$-gone','Port':82}");
             agent.put("agent/service/deregister/$-gone", "");
@@ -139,16 +137,121 @@ class AgentOutagesIT extends AgentWithProtocols {
             agent.put("agent/check/register", "{'Name':'$-web','ServiceID':'$-late'," + httpCheck() + "}");
             agent.put("agent/service/maintenance/$-late?enable=true", "");
             tree(agent.start().ask("catalog/services"));
-
-            tree(send(withToken(get("/api/v1/cluster/restore?confirm=replace-everything"), adminToken())
-                    .header("Content-Type", "application/octet-stream").POST(BodyPublishers.ofByteArray(backup))));
-        }
+        });
 
         eventually(() -> assertThat(instances()).extracting(entry -> entry.at("/Service/Port").asInt())
                 .containsExactlyInAnyOrder(81, 83));
         eventually(() -> assertThat(checks()).containsOnly("127-0-0-58 serfHealth passing", "127-0-0-58 $-web passing",
                 "127-0-0-58 service:$ passing", "127-0-0-58 _service_maintenance:$-late critical"));
         eventually(() -> assertThat(agent.health()).contains("\"UP\""));
+    }
+
+    private void undoByRestore(Runnable changes) throws Exception {
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            byte[] backup = http.send(withToken(get("/api/v1/cluster/backup"), adminToken()).build(),
+                    HttpResponse.BodyHandlers.ofByteArray()).body();
+            changes.run();
+            tree(send(withToken(get("/api/v1/cluster/restore?confirm=replace-everything"), adminToken())
+                    .header("Content-Type", "application/octet-stream").POST(BodyPublishers.ofByteArray(backup))));
+        }
+    }
+
+    @Test
+    void keepsMaintenanceReportsAndDeregistrationsThroughARestore() throws Exception {
+        Agent agent = agent("127.0.0.68").start();
+        Agent emptied = agent("127.0.0.69").start();
+        emptied.put(REGISTER, service());
+        agent.put(REGISTER, "{'Name':'$','Checks':[{'TTL':'1h'},{" + httpCheck() + "}]}");
+        agent.put("agent/check/pass/service:$:1", "");
+        agent.put("agent/check/register", "{'Name':'$-node','TTL':'1h'}");
+        for (String id : List.of("$-gone", "$-ended", "$-again")) {
+            agent.put(REGISTER, "{'Name':'$','ID':'" + id + "'}");
+            agent.put("agent/service/maintenance/" + id + "?enable=true", "");
+        }
+
+        undoByRestore(() -> {
+            emptied.put("agent/service/deregister/$", "");
+            List.of("check/warn/service:$:1", "check/deregister/service:$:2", "check/deregister/$-node",
+                    "service/maintenance/$?enable=true", "service/maintenance/$-ended?enable=false",
+                    "service/deregister/$-gone", "service/deregister/$-again")
+                    .forEach(path -> agent.put("agent/" + path, ""));
+            agent.put(REGISTER, "{'Name':'$','ID':'$-again','Check':{" + httpCheck() + "}}");
+            agent.put(REGISTER, "{'Name':'$','ID':'$-again'}");
+        });
+
+        eventually(() -> assertThat(checks()).containsOnly("127-0-0-68 serfHealth passing",
+                "127-0-0-68 service:$-again passing", "127-0-0-68 service:$:1 warning",
+                "127-0-0-68 _service_maintenance:$ critical"));
+        assertThat(instances()).hasSize(3);
+        eventually(() -> assertThat(agent.health()).contains("\"UP\""));
+    }
+
+    @Test
+    void servesItsOwnServicesInAnOutageWithTheirCurrentHealth() throws IOException {
+        String byId = "agent/health/service/id/$";
+        String byName = "agent/health/service/name/$";
+        String brief = "agent/health/service/id/$-brief";
+        Agent agent = agent("127.0.0.70").start();
+        agent.put(REGISTER, "{'Name':'$','Checks':[{'TTL':'1h','Status':'passing'},{" + httpCheck() + "}]}");
+        eventually(() -> tree(agent.ask(byId)));
+        List<String> paths = List.of(byId, byName, byId + "?format=text", "agent/services", "agent/service/$",
+                "agent/checks");
+        paths.forEach(path -> assertThat(agent.ask(path).statusCode()).isEqualTo(200));
+        tree(agent.ask("health/service/$?passing"));
+        agent.put(REGISTER, "{'Name':'$-brief','Check':{'TTL':'3s'}}");
+        eventually(() -> {
+            agent.put("agent/check/pass/service:$-brief", "");
+            tree(agent.ask(brief));
+        });
+        consulLink.cut();
+
+        tree(agent.consul("unknown", "PUT", "agent/service/deregister/$", ""));
+        eventually(() -> paths.forEach(path -> assertThat(agent.ask(path).statusCode()).as(path).isEqualTo(200)));
+        assertThat(tree(agent.ask("health/service/$?passing=1"))).hasSize(1);
+        assertThat(agent.consul("unknown", "GET", byId, "").statusCode()).isEqualTo(500);
+        agent.put("agent/check/update/service:$:1", "{'Status':'warning'}");
+        eventually(() -> assertThat(agent.ask(byName).statusCode()).isEqualTo(429));
+        healthStatus = 500;
+        eventually(() -> assertThat(agent.ask(byId).statusCode()).isEqualTo(503));
+        assertThat(agent.ask("agent/checks").body()).contains("warning", "critical").doesNotContain("passing");
+        eventually(() -> assertThat(agent.ask(brief).statusCode()).isEqualTo(503));
+        agent.put("agent/maintenance?enable=true", "");
+        assertThat(agent.ask(byId + "?format=text").body()).isEqualTo("maintenance");
+        agent.put("agent/service/deregister/$", "");
+        assertThat(agent.ask(byId).statusCode()).isEqualTo(404);
+        assertThat(tree(agent.ask("agent/services")).has(name)).isFalse();
+        tree(atServer("PUT", "catalog/deregister", "{'Node':'127-0-0-70'}"));
+    }
+
+    @Test
+    void deniesANarrowTokenTheNodeAndTheIdOfAnotherService() {
+        String narrow = tree(send(json(withToken(get("/api/v1/tokens"), adminToken()), "POST",
+                expand("""
+                {'description':'$','role':'application',
+                 'grants':[{'namespace':'default','grants':[{'role':'application','kind':'services','name':'$'}]}]}"""))))
+                .required("secret").asString();
+        Agent agent = agent("127.0.0.71").start();
+        agent.put(REGISTER, "{'Name':'other-$'}");
+        tree(agent.consul(narrow, "PUT", REGISTER, "{'Name':'$'}"));
+
+        assertThat(agent.consul(narrow, "PUT", REGISTER, "{'Name':'$','ID':'other-$'}").statusCode()).isEqualTo(403);
+        assertThat(agent.consul(narrow, "PUT", "agent/maintenance?enable=true", "").statusCode()).isEqualTo(403);
+
+        agent.put("agent/service/deregister/other-$", "");
+        tree(agent.consul(narrow, "PUT", "agent/maintenance?enable=true", ""));
+    }
+
+    @Test
+    void showsADeadHostWithANodeCheckAsCritical() {
+        Agent agent = agent("127.0.0.72").start();
+        agent.put(REGISTER, service());
+        agent.put("agent/check/register", "{'Name':'$-node','TTL':'1h','Status':'passing'}");
+
+        agent.halt();
+
+        eventually(() -> assertThat(atServer("GET", "health/node/127-0-0-72", "").body())
+                .contains("Agent not live").doesNotContain("Agent alive"));
+        agent.start().put("agent/check/deregister/$-node", "");
     }
 
     @Test
@@ -175,10 +278,13 @@ class AgentOutagesIT extends AgentWithProtocols {
     void queuesNeitherMalformedWritesNorTooMany() throws IOException {
         Agent agent = agent("127.0.0.57").start();
         consulLink.cut();
-        for (String body : List.of("", "{", "[]", "{'Port':80}", "{'Name':{}}")) {
+        for (String body : List.of("", "{", "[]", "{'Port':80}", "{'Name':{}}",
+                "{'Name':'$','Check':{'Args':['true'],'Interval':'1s'}}",
+                "{'Name':'$','Checks':[{'TCP':'localhost:1'}]}")) {
             assertThat(agent.consul(adminToken(), "PUT", REGISTER, body).statusCode()).as(body).isEqualTo(400);
         }
         assertThat(agent.consul(adminToken(), "PUT", "kv/$", "").statusCode()).isEqualTo(500);
+        assertThat(agent.consul(adminToken(), "PUT", "agent/maintenance", "").statusCode()).isEqualTo(400);
         String large = "{'Name':'$-%d'" + " ".repeat(500_000) + "}";
         IntStream.of(0, 1, 2, 3, 0, 1).forEach(i -> agent.put(REGISTER, large.formatted(i)));
 

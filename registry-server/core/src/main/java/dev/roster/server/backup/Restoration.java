@@ -137,6 +137,11 @@ public final class Restoration {
      */
     record Holding(Optional<String> last, boolean isEmpty) {}
 
+    /** Returns the time of the last restore that this member has applied, or the epoch. */
+    public Instant restoredAt() {
+        return RestoreMark.read(store.view()).at();
+    }
+
     /** Returns the revision of the last restore that this member has applied, or 0. */
     public long lastRevision() {
         return RestoreMark.read(store.view()).revision();

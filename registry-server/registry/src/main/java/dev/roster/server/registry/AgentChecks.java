@@ -66,12 +66,13 @@ public final class AgentChecks {
      * @param gone whether the instance is missing on the agent's node, and no other client has taken it over
      * @param outdated whether the report was ignored because the servers have another stamp, as after a restore
      * @param removedAfter the shortest time after which a check that is critical now removes the instance
+     * @param restoredAtMillis when the servers last restored a backup, or 0
      */
     public record Receipt(boolean registered, List<String> checks, boolean gone, boolean outdated,
-            @Nullable Duration removedAfter) {
+            @Nullable Duration removedAfter, long restoredAtMillis) {
 
-        public static Receipt unregistered(boolean gone) {
-            return new Receipt(false, List.of(), gone, false, null);
+        public static Receipt unregistered(boolean gone, long restoredAtMillis) {
+            return new Receipt(false, List.of(), gone, false, null, restoredAtMillis);
         }
     }
 

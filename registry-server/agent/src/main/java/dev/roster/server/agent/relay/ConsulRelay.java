@@ -57,7 +57,7 @@ public final class ConsulRelay extends ProtocolRelay {
             noteCaller(relayed.authorization());
             UpstreamRequest request = relayed.withHeader(AgentChecks.HOST_HEADER, host);
             if (ConsulLookups.isOne(exchange) && Callers.holderOf(request).isPresent()) {
-                return lookups.serve(exchange, request);
+                return lookups.serve(exchange, request, () -> writes.localState(request.authorization()));
             }
             if (ConsulWrite.isOne(exchange)) {
                 return writes.serve(exchange, request, body);

@@ -26,7 +26,7 @@ record ConsulWrite(Kind kind, String service, String check, String target, Strin
     private static final Pattern PATH = Pattern.compile("/v1/agent/(?:(?:service|check)/register|maintenance"
             + "|(?:service/(?:deregister|maintenance)|check/(?:deregister|pass|warn|fail|update))/.+)");
 
-    private static final Set<String> ID_FIELDS = Set.of("id", "name", "checkid", "serviceid");
+    static final Set<String> ID_FIELDS = Set.of("id", "name", "checkid", "serviceid");
 
     private static final Pattern REPLACES = Pattern.compile("[?&]replace-existing-checks(?!=[0fF])");
 
@@ -59,12 +59,16 @@ record ConsulWrite(Kind kind, String service, String check, String target, Strin
     }
 
     /** Consul ignores case and underscores in names. */
+    static String fold(String name) {
+        return name.replace("_", "").toLowerCase(Locale.ROOT);
+    }
+
     private static Map<String, String> ids(byte[] body) {
         Map<String, String> ids = new HashMap<>();
         try (JsonParser json = Wire.JSON.createParser(body)) {
             json.nextToken();
             for (String name = json.nextName(); name != null; name = json.nextName()) {
-                String folded = name.replace("_", "").toLowerCase(Locale.ROOT);
+                String folded = fold(name);
                 if (json.nextToken() == JsonToken.VALUE_STRING && ID_FIELDS.contains(folded)
                         && !json.getString().isEmpty()) {
                     ids.put(folded, json.getString());
@@ -104,8 +108,16 @@ record ConsulWrite(Kind kind, String service, String check, String target, Strin
 
     /** Returns a registration that also removes other checks, which no agent would run. */
     ConsulWrite replacingChecks() {
-        return new ConsulWrite(kind, service, check, URI.create(target).getRawPath() + "?replace-existing-checks",
-                body);
+        return kind != Kind.REGISTRATION
+                ? this
+                : new ConsulWrite(kind, service, check, URI.create(target).getRawPath() + "?replace-existing-checks",
+                        body);
+    }
+
+    /** Returns the end of maintenance that this deregistration of a service implies. */
+    ConsulWrite endingMaintenance() {
+        return new ConsulWrite(Kind.MAINTENANCE, service, "",
+                URI.create(target).getRawPath().replaceFirst("/deregister/", "/maintenance/") + "?enable=false", "");
     }
 
     /** Returns whether this registration of a service may have a check with the ID. */

@@ -47,7 +47,12 @@ final class ConsulWriteQueue {
     private boolean fits = true;
 
     /** @param caller the {@linkplain TokenIdentity#idOf id} of its credentials */
-    record Saved(ConsulWrite write, String caller, boolean fromLoopback, long queuedAtMillis) {}
+    record Saved(ConsulWrite write, String caller, boolean fromLoopback, long queuedAtMillis) {
+
+        Saved with(ConsulWrite other) {
+            return new Saved(other, caller, fromLoopback, queuedAtMillis);
+        }
+    }
 
     record Entry(Saved saved, String authorization) {
 
@@ -105,7 +110,7 @@ final class ConsulWriteQueue {
     }
 
     /**
-     * Queues a registration and its later changes again. Returns false while there is no room, or a newer write waits.
+     * Queues a registration and its later changes, or a deregistration, again. Returns false while there is no room, or a newer write waits.
      *
      * @param credentials of those writes whose token is known
      */
@@ -117,9 +122,9 @@ final class ConsulWriteQueue {
             return false;
         }
         for (Saved saved : writes) {
-            // With one time for all, which keeps their order.
+            // With one time for all, which keeps their order. A report's own time decides whether it has expired.
             Saved again = new Saved(saved.equals(first) ? saved.write.replacingChecks() : saved.write, saved.caller,
-                    saved.fromLoopback, first.queuedAtMillis);
+                    saved.fromLoopback, (saved.write.kind() == ConsulWrite.Kind.REPORT ? saved : first).queuedAtMillis);
             String authorization = credentials.get(saved);
             if (authorization == null || !credentials.containsKey(first)) {
                 restored.add(again);
@@ -142,6 +147,10 @@ final class ConsulWriteQueue {
             entries.sort(Comparator.comparingLong(entry -> entry.saved.queuedAtMillis));
             notifyAll();
         }
+    }
+
+    synchronized List<Saved> waiting() {
+        return Stream.concat(restored.stream(), entries.stream().map(Entry::saved)).toList();
     }
 
     /** Returns whether nothing is ready to be sent. */
@@ -170,6 +179,9 @@ final class ConsulWriteQueue {
         ConsulWrite write = entry.write();
         changed |= restored.removeIf(mayChange
                 .and(saved -> saved.queuedAtMillis <= entry.saved.queuedAtMillis && write.overrides(saved.write)));
+        // A repeated report may be queued behind a newer one.
+        changed |= write.kind() == ConsulWrite.Kind.REPORT && entries.removeIf(
+                other -> other.saved.queuedAtMillis < entry.saved.queuedAtMillis && write.supersedes(other.write()));
         rejections.removeIf(rejection -> write.overrides(rejection.write));
     }
 
@@ -198,7 +210,7 @@ final class ConsulWriteQueue {
                 changed = true;
             }
             if (changed) {
-                fits = store.write(Stream.concat(restored.stream(), entries.stream().map(Entry::saved)).toList());
+                fits = store.write(waiting());
                 changed = false;
             }
         }

@@ -3,6 +3,7 @@ package dev.roster.server.agent.relay;
 import dev.roster.server.agent.FailureSource;
 import dev.roster.server.agent.Wire;
 import dev.roster.server.agent.cache.AnswerCache;
+import dev.roster.server.agent.cache.TokenIdentity;
 import dev.roster.server.agent.relay.ConsulWriteQueue.Entry;
 import dev.roster.server.agent.services.ConsulServices;
 import dev.roster.server.registry.AgentChecks;
@@ -51,6 +52,7 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
     private final ConsulWriteQueue queue;
     private final ConsulJournal journal;
     private final String host;
+    private final InstantSource clock;
     private final Thread sender;
 
     /** Closed while servers are taking the queue. New writes wait for it, or a busy host's queue would never empty. */
@@ -69,6 +71,7 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
         this.queue = new ConsulWriteQueue(store, clock);
         this.journal = new ConsulJournal(store);
         this.host = host;
+        this.clock = clock;
         this.sender = threads.newThread(this::sendQueued);
         sender.start();
     }
@@ -99,6 +102,7 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
         }
         ConsulWrite write = read.orElseThrow(() -> new RelayError(RelayError.Kind.MALFORMED,
                 "Request decode failed: expected a JSON object with a Name"));
+        ConsulBodies.validate(write);
         if (!queue.add(write, request.authorization(), exchange.isFromThisHost())) {
             throw new RelayError(RelayError.Kind.NO_SERVER,
                     "No server is available, and the agent's queue is full: try again later");
@@ -148,6 +152,7 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
         queue.noteApplied(entry, mayChange);
         AgentChecks.Assignment assignment = reply.status() == 200 ? assignment(reply) : null;
         if (entry.write().kind() == ConsulWrite.Kind.REPORT) {
+            journal.report(entry);
             return;
         }
         if (entry.write().kind() != ConsulWrite.Kind.REGISTRATION) {
@@ -260,6 +265,22 @@ public final class ConsulWrites implements FailureSource, AutoCloseable {
         journal.reconcile(services, queue);
         journal.flush();
         queue.flush();
+        try {
+            for (var removal : journal.removalsToVerify()) {
+                journal.noteVerified(removal, services.isRegistered(removal.history().key(), removal.authorization()),
+                        queue);
+            }
+        } catch (IOException e) {
+            log.debug("Could not ask for deregistered Consul services", e);
+        }
+    }
+
+    /** Returns the host's state as a caller is to see it in an outage. */
+    ConsulLocalState localState(String authorization) {
+        // First, since writes move from the queue to the journal.
+        List<ConsulWriteQueue.Saved> queued = queue.waiting();
+        return new ConsulLocalState(journal.snapshot(), queued, services, TokenIdentity.idOf(authorization),
+                clock.millis());
     }
 
     @Override

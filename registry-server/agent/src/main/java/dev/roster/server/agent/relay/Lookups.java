@@ -57,9 +57,10 @@ final class Lookups {
         void handle(UpstreamResponse reply) throws IOException, RelayError;
     }
 
-    /** Sets a protocol's headers for a cached response, and returns whether to send it. */
+    /** Sets a protocol's headers for a cached response, and returns what to send, or null. */
     interface CacheHeaders {
-        boolean set(Answer answer, Duration age) throws RelayError;
+        @Nullable
+        Answer set(Answer answer, Duration age) throws RelayError;
     }
 
     Lookups(Servers servers, AnswerCache cache, Callers callers, Semaphore room) {
@@ -85,7 +86,7 @@ final class Lookups {
         } finally {
             callers.remember(holder, request);
         }
-        if (!fromCache(exchange, slot, (answer, _) -> isModified(exchange, answer))) {
+        if (!fromCache(exchange, slot, (answer, _) -> isModified(exchange, answer) ? answer : null)) {
             awaitServer(wait);
             exchange.respond(304, "application/json", ByteBuffer.allocate(0));
         }
@@ -170,13 +171,12 @@ final class Lookups {
         try (Buffer held = new Buffer(room, cache.limits().maxAnswerBytes())) {
             held.reserve(cache.sizeOf(slot));
             Kept kept = cache.find(slot).orElseThrow(RelayError::lostAnswer);
-            Answer answer = Answer.read(kept);
-            boolean sends = headers.set(answer, kept.age());
+            Answer answer = headers.set(Answer.read(kept), kept.age());
             exchange.markStale(kept.age());
-            if (sends) {
+            if (answer != null) {
                 exchange.respond(answer.status, answer.type.isEmpty() ? "text/plain" : answer.type, answer.body);
             }
-            return sends;
+            return answer != null;
         }
     }
 

@@ -190,6 +190,10 @@ final class ConsulService {
         thread.interrupt();
     }
 
+    synchronized List<AgentChecks.Result> results() {
+        return checks.values().stream().map(Running::result).toList();
+    }
+
     synchronized boolean isStopped() {
         return stopped;
     }
@@ -226,8 +230,7 @@ final class ConsulService {
             }
             reported = version;
             callers = authorization;
-            report = new AgentChecks.Report(service, instance, checks.values().stream().map(Running::result).toList(),
-                    stamp);
+            report = new AgentChecks.Report(service, instance, results(), stamp);
         }
         try {
             Optional<AgentChecks.Receipt> receipt = send(report, callers);
@@ -269,7 +272,7 @@ final class ConsulService {
         if (denials++ == 0) {
             log.error("{}", denial);
         } else if (denials > MAX_DENIALS) {
-            context.receipts().accept(this, reported, AgentChecks.Receipt.unregistered(false));
+            context.receipts().accept(this, reported, AgentChecks.Receipt.unregistered(false, 0));
         }
     }
 

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -43,6 +44,8 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
     private final Probe withLoopback;
     private final Probe withoutLoopback;
     private final ConsulService.Context context;
+    private final AtomicLong restoredAtMillis = new AtomicLong(-1);
+    private final AtomicLong firstRestoredAtMillis = new AtomicLong(-1);
     private volatile boolean hasOlderServer;
     private volatile boolean awaitsCallers;
     private volatile boolean holdsReports;
@@ -75,7 +78,12 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
             if (holdsReports) {
                 throw new IOException("queued writes go first");
             }
-            return sender.send(report, authorization);
+            Optional<AgentChecks.Receipt> receipt = sender.send(report, authorization);
+            receipt.ifPresent(given -> {
+                firstRestoredAtMillis.compareAndSet(-1, given.restoredAtMillis());
+                restoredAtMillis.accumulateAndGet(given.restoredAtMillis(), Math::max);
+            });
+            return receipt;
         }, own, this::probe, threads, this::onReceipt);
         restore();
     }
@@ -133,6 +141,29 @@ public final class ConsulServices implements FailureSource, AutoCloseable {
         Instances instances = new Instances(Set.copyOf(services.keySet()), Set.copyOf(ended));
         ended.clear();
         return instances;
+    }
+
+    /** Returns the time of the last restore that a server has reported: 0 for none, and -1 before the first response. */
+    public long restoredAtMillis() {
+        return restoredAtMillis.get();
+    }
+
+    /** Returns whether there was a restore since this run's first report. */
+    public boolean hasSeenRestore() {
+        return restoredAtMillis.get() > firstRestoredAtMillis.get();
+    }
+
+    /** Asks whether the servers have an instance as this agent's; empty if the credentials are denied. */
+    public Optional<Boolean> isRegistered(List<String> key, String authorization) throws IOException {
+        // No definition has this stamp, so the report changes nothing.
+        return context.sender()
+                .send(new AgentChecks.Report(key.getFirst(), key.getLast(), List.of(), "none"), authorization)
+                .map(AgentChecks.Receipt::registered);
+    }
+
+    /** Returns the state of the checks that the agent runs for an instance; empty if it does not report on it. */
+    public synchronized Optional<List<AgentChecks.Result>> results(List<String> key) {
+        return Optional.ofNullable(services.get(key)).map(ConsulService::results);
     }
 
     /** Pauses or resumes reports. After a partition, one would bring back a service whose deregistration is queued. */

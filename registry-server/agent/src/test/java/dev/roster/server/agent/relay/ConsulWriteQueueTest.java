@@ -117,6 +117,25 @@ class ConsulWriteQueueTest {
     }
 
     @Test
+    void repeatsADeregistrationFromTheFirstFormatOnce() throws InterruptedException {
+        store.put(new TokenIdentity("consul").slot("restores-1"),
+                """
+                [{"atMillis":5,"due":[["a","a-1"]],"removals":[{"key":["a","a-1"],"writes":[
+                  {"caller":"%s","fromLoopback":false,"queuedAtMillis":2,"write":
+                  {"kind":"deregistration","service":"a","check":"","target":"/v1/agent/service/deregister/a","body":""}}]}]}]"""
+                        .formatted(TokenIdentity.idOf(TOKEN)).getBytes(StandardCharsets.UTF_8),
+                0);
+        ConsulJournal journal = new ConsulJournal(store);
+        assertThat(journal.removalsToVerify()).isEmpty();
+        journal.noteCaller(TOKEN);
+
+        journal.noteVerified(journal.removalsToVerify().getFirst(), Optional.of(true), queue);
+        assertThat(drain()).containsExactly(write("service/deregister/a", ""));
+        journal.noteVerified(journal.removalsToVerify().getFirst(), Optional.of(true), queue);
+        assertThat(drain()).isEmpty();
+    }
+
+    @Test
     void givesASavedWriteToNoPasswordAndReportsItsLossForADay() {
         queue.add(REGISTER, "Basic YTpi", true);
         queue.flush();

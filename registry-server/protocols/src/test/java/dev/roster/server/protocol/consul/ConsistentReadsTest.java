@@ -47,7 +47,7 @@ class ConsistentReadsTest {
         RegistryIndex index = new RegistryIndex(store, NamespaceName.DEFAULT, () -> true, Runnable::run, () -> 0);
         var settings = new ConsulCatalog.Settings(NamespaceName.DEFAULT, "dc1", false, Duration.ZERO, false);
         return new ConsulCatalog(settings, index, null, new SimpleMeterRegistry())
-                .endpoints(queries, null,
+                .endpoints(queries, null, null,
                         caller -> new ProtocolReads(InstantSource.fixed(Instant.EPOCH)).by("consul", caller))
                 .stream()
                 .filter(endpoint -> endpoint.path().equals("/v1/catalog/services")).findFirst().orElseThrow();

@@ -15,8 +15,10 @@ import dev.roster.server.security.Caller;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -46,13 +48,13 @@ public final class ConsulCatalog {
     }
 
     /** Returns the endpoints of agent, catalog and health. */
-    public List<Endpoint> endpoints(Queries queries, InstanceHealth health,
+    public List<Endpoint> endpoints(Queries queries, InstanceHealth health, Supplier<Instant> restoredAt,
             Function<Caller, ProtocolReads.Recorder> reads) {
         Agents agents = new Agents(settings.sharedAgent(), troubles);
         Lookups lookups = new Lookups(settings.namespace(), index, queries, reads);
         CheckReader checks = new CheckReader(settings.deregisterAfter(), settings.unverifiedTls());
         return Stream.of(new AgentWrites(registrar, health, agents, checks, troubles).endpoints(),
-                new HostAgentReports(registrar, health).endpoints(),
+                new HostAgentReports(registrar, health, restoredAt).endpoints(),
                 new AgentReads(lookups, agents, settings.datacenter()).endpoints(),
                 new CatalogWrites(registrar, settings.datacenter(), troubles).endpoints(),
                 new CatalogReads(lookups, settings.datacenter()).endpoints()).flatMap(List::stream).toList();

@@ -1,6 +1,7 @@
 package dev.roster.server.protocol.consul.catalog;
 
 import dev.roster.server.argument.StartRefusedException;
+import dev.roster.server.backup.Restoration;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.job.Job;
@@ -45,8 +46,9 @@ class ConsulCatalogConfiguration {
 
     @Bean
     Routes consulCatalogRoutes(Router router, ConsulCatalog catalog, Queries queries, InstanceHealth health,
-            CallPipelines gates) {
-        return router.routes(catalog.endpoints(queries, health, gates.of(Protocol.CONSUL)::reads));
+            CallPipelines gates, Restoration restoration) {
+        return router
+                .routes(catalog.endpoints(queries, health, restoration::restoredAt, gates.of(Protocol.CONSUL)::reads));
     }
 
     @Bean

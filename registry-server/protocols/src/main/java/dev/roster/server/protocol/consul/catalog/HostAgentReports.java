@@ -21,9 +21,11 @@ import dev.roster.server.registry.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,10 +34,12 @@ final class HostAgentReports {
 
     private final Registrar registrar;
     private final InstanceHealth health;
+    private final Supplier<Instant> restoredAt;
 
-    HostAgentReports(Registrar registrar, InstanceHealth health) {
+    HostAgentReports(Registrar registrar, InstanceHealth health, Supplier<Instant> restoredAt) {
         this.registrar = registrar;
         this.health = health;
+        this.restoredAt = restoredAt;
     }
 
     List<Endpoint> endpoints() {
@@ -59,12 +63,14 @@ final class HostAgentReports {
                 .filter(known -> isOf(known, host) && hasStamp(known, report) && checksOf(known).containsAll(running))
                 .or(() -> registrar.forChange(caller).findInstance(key));
         RegisteredInstance instance = found.filter(known -> isOf(known, host)).orElse(null);
+        long restored = restoredAt.get().toEpochMilli();
         if (instance == null) {
             // With the agent's stamp, it is on the node that the agent had before its host changed.
-            return HostAgent.json(AgentChecks.Receipt.unregistered(found.isEmpty() || hasStamp(found.get(), report)));
+            return HostAgent
+                    .json(AgentChecks.Receipt.unregistered(found.isEmpty() || hasStamp(found.get(), report), restored));
         }
         if (!hasStamp(instance, report)) {
-            return HostAgent.json(new AgentChecks.Receipt(true, running, false, true, null));
+            return HostAgent.json(new AgentChecks.Receipt(true, running, false, true, null, restored));
         }
         List<String> checks = checksOf(instance);
         results.stream().filter(result -> checks.contains(result.text("id")) && !result.text("status").isEmpty())
@@ -75,7 +81,7 @@ final class HostAgentReports {
         if (checks.contains(ShownInstance.NODE_ALIVE_ID.value())) {
             health.report(caller, key, ShownInstance.NODE_ALIVE_ID, CheckStatus.PASSING, "");
         }
-        return HostAgent.json(new AgentChecks.Receipt(true, checks, false, false, removedAfter(instance)));
+        return HostAgent.json(new AgentChecks.Receipt(true, checks, false, false, removedAfter(instance), restored));
     }
 
     private static boolean isOf(RegisteredInstance instance, String host) {
