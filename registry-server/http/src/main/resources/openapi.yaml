@@ -11657,7 +11657,6 @@ components:
         name: {type: string, description: Name of the item; required}
         fetchedVersion: {type: integer, format: int64, minimum: 0, default: 0, description: The version that it has fetched last}
         appliedVersion: {type: integer, format: int64, minimum: 0, default: 0, description: The version that it uses}
-        appliedRevision: {type: integer, format: int64, minimum: 0, description: 'The `revision` of the item as it was applied, which a rotation raises'}
         errors: {type: array, maxItems: 20, items: {$ref: '#/components/schemas/BindingError'}}
         properties:
           type: array
@@ -11666,6 +11665,7 @@ components:
           description: |
             The properties that have changed since the application started, and those that are overridden, each once. Of more than 100,
             send the most urgent. Absent if the application does not report on properties.
+        appliedRevision: {type: integer, format: int64, minimum: 0, description: 'The `revision` of the item as it was applied, which a rotation raises'}
     DeliveryReportRequest:
       type: object
       additionalProperties: false
@@ -11713,12 +11713,6 @@ components:
         application: {type: string}
         fetchedVersion: {type: integer, format: int64, description: 0 for none}
         appliedVersion: {type: integer, format: int64, description: 'The version that it uses, 0 for none'}
-        appliedRevision: {type: integer, format: int64, description: The `revision` of the item as it has applied it. Absent if not reported}
-        olderSecrets:
-          type: boolean
-          description: |
-            Whether it lacks the last rotation of a referenced secret; its `state` is then `unknown` at best. Absent if there was no
-            rotation, or if it reports no revision.
         errors: {type: array, items: {$ref: '#/components/schemas/BindingError'}}
         reportedAt: {type: string, format: date-time, description: Since when it says so}
         profiles:
@@ -11736,6 +11730,12 @@ components:
           items: {$ref: '#/components/schemas/PropertyReport'}
           description: The most urgent first, possibly cut. Absent if the client does not report on properties
         propertyCount: {type: integer, format: int32, description: How many properties it has reported}
+        appliedRevision: {type: integer, format: int64, description: The `revision` of the item as it has applied it. Absent if not reported}
+        olderSecrets:
+          type: boolean
+          description: |
+            Whether it lacks the last rotation of a referenced secret; its `state` is then `unknown` at best. Absent if there was no
+            rotation, or if it reports no revision.
     ItemProtocolClient:
       type: object
       required: [protocol, caller, address, member, reported, lastSeen]
