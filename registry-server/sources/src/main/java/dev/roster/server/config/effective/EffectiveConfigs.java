@@ -242,7 +242,9 @@ public final class EffectiveConfigs {
     }
 
     private Release shown(Release release, SecretForm form) {
-        return secrets == null ? release : secrets.show(release, form);
+        // The API masks what is still encrypted, but cannot recognize a reference.
+        boolean asStored = form == SecretForm.MASKED && release.references() == null;
+        return secrets == null || asStored ? release : secrets.show(release, form);
     }
 
     private EffectiveConfig resolve(ReadView store, Target target, String prefix, SecretForm form) {
