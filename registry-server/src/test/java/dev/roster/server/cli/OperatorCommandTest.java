@@ -78,7 +78,8 @@ class OperatorCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"backup x --url|backup needs a value for --url",
             "backup x --overwrite=maybe|has an invalid value for option '--overwrite': 'maybe' is neither true nor false",
-            "members add|members add wants one name", "secrets|wants one of [keys, rotate, rotate-master]",
+            "members add|members add wants one name",
+            "secrets|wants one of [references, refresh, keys, rotate, rotate-master]",
             "backup|backup wants one file", "restore --roster.data-dir=x|restore wants one file",
             "join-token --loud|does not know '--loud'", "render|render wants one folder",
             "members d|wants nothing, or one of [add, lead, promote, rebuild, remove]",
