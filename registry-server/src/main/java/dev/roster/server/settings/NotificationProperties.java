@@ -48,7 +48,7 @@ public record NotificationProperties(@DefaultValue Map<String, ReceiverPropertie
      * @param url Where messages are posted.
      * @param urlFile File that holds the URL.
      * @param format How messages are written.
-     * @param events What it is told; by default everything but {@code rollout.progressed}.
+     * @param events What it is told; by default everything but {@code rollout.progressed} and {@code secret.rotated}.
      * @param namespaces Of which namespaces; by default all.
      * @param secret What messages are signed with.
      * @param secretFile File that holds the secret, or several, one a line.

@@ -74,8 +74,8 @@ class NotificationPropertiesTest {
         Files.writeString(url, "https://example.org/new\n");
 
         assertThat(receiver.url().get()).hasPath("/new");
-        assertThat(receiver.events()).hasSize(EventType.values().length - 1)
-                .doesNotContain(EventType.ROLLOUT_PROGRESSED);
+        assertThat(receiver.events()).hasSize(EventType.values().length - 2)
+                .doesNotContain(EventType.ROLLOUT_PROGRESSED, EventType.SECRET_ROTATED);
     }
 
     @ParameterizedTest
