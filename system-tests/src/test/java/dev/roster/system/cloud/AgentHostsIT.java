@@ -208,7 +208,9 @@ class AgentHostsIT {
         for (TestHost host : List.of(first, second)) {
             classPaths.put(host, new Application(Application.Clients.CONSUL, host == first ? "4.1" : "3.5")
                     .compile(host.directory()));
-            started.add(startApplication(host, "branch", "--spring.config.import=consul:"));
+            // The client waits for its four prefixes in turn, by default 55 s each, and notices a change only in that turn.
+            started.add(startApplication(host, "branch", "--spring.config.import=consul:",
+                    "--spring.cloud.consul.config.watch.wait-time=10"));
         }
         started.forEach(application -> application.awaitOutput(" running for "));
         for (TestHost host : List.of(first, second)) {
