@@ -116,7 +116,10 @@ final class ConsulWriteQueue {
      */
     synchronized boolean repeat(List<Saved> writes, Map<Saved, String> credentials) {
         Saved first = writes.getFirst();
-        if (entries.stream().anyMatch(entry -> entry.write().affects(first.write))
+        // Every service repeats the maintenance of its node, which is no news to the others.
+        List<ConsulWrite> shared = writes.stream().map(Saved::write)
+                .filter(write -> write.kind() == ConsulWrite.Kind.MAINTENANCE && write.service().isEmpty()).toList();
+        if (entries.stream().map(Entry::write).anyMatch(write -> write.affects(first.write) && !shared.contains(write))
                 || restored.stream().anyMatch(saved -> saved.write.overrides(first.write))
                 || !hasRoom(writes.stream().map(Saved::write).toList(), _ -> false)) {
             return false;

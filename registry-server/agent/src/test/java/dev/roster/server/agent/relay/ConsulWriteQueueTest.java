@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -133,6 +134,22 @@ class ConsulWriteQueueTest {
         assertThat(drain()).containsExactly(write("service/deregister/a", ""));
         journal.noteVerified(journal.removalsToVerify().getFirst(), Optional.of(true), queue);
         assertThat(drain()).isEmpty();
+    }
+
+    @Test
+    void repeatsServicesTogetherUnlessANewerNodeMaintenanceWaits() {
+        ConsulWrite ended = write("maintenance?enable=false", "");
+
+        assertThat(repeat(REGISTER, ended)).isTrue();
+        assertThat(repeat(write("service/register", "{'Name':'b'}"), ended)).isTrue();
+
+        add(write("maintenance?enable=true", ""));
+        assertThat(repeat(write("service/register", "{'Name':'c'}"), ended)).isFalse();
+    }
+
+    private boolean repeat(ConsulWrite... writes) {
+        var saved = Stream.of(writes).map(write -> queue.entry(write, TOKEN, true).saved()).toList();
+        return queue.repeat(saved, saved.stream().collect(Collectors.toMap(one -> one, _ -> TOKEN)));
     }
 
     @Test

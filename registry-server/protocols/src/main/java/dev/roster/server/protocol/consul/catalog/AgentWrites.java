@@ -171,7 +171,11 @@ final class AgentWrites {
                     + ". Call from the host that is to be maintained");
         }
         Registrar.requireAll(caller, services);
-        services.forEach(instance -> maintain(caller, instance, DeclaredService.NODE_MAINTENANCE, reason));
+        // After a restore, an agent repeats this call with each of its services.
+        services.stream().filter(
+                instance -> !Objects.equals(reason,
+                        ConsulTraits.details(instance).get(DeclaredService.NODE_MAINTENANCE)))
+                .forEach(instance -> maintain(caller, instance, DeclaredService.NODE_MAINTENANCE, reason));
     }
 
     private void maintain(Caller caller, RegisteredInstance instance, String detail, @Nullable String reason) {
