@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -272,6 +273,43 @@ class AgentOutagesIT extends AgentWithProtocols {
 
         Awaitility.await().atMost(Duration.ofMinutes(2)).during(Duration.ofSeconds(10))
                 .pollInterval(Duration.ofSeconds(1)).until(() -> instances().isEmpty());
+    }
+
+    @Test
+    void showsADeadHostWithoutServicesAsCriticalUntilItReturns() {
+        Agent agent = agent("127.0.0.73").start();
+        agent.put("agent/check/register", "{'Name':'$-node','TTL':'1h','Status':'passing'}");
+        assertThat(serfHealth("127-0-0-73")).containsExactly("passing");
+
+        agent.halt();
+        eventually(() -> assertThat(serfHealth("127-0-0-73")).containsExactly("critical"));
+
+        assertThat(tree(agent.start().ask("agent/checks")).propertyNames()).contains(name + "-node")
+                .doesNotContain("serfHealth");
+        eventually(() -> assertThat(serfHealth("127-0-0-73")).containsExactly("passing"));
+        agent.put("agent/check/deregister/$-node", "");
+        assertThat(serfHealth("127-0-0-73")).isEmpty();
+    }
+
+    @Test
+    void showsADeadHostAsCriticalBesideAServiceWithoutTheAgent() {
+        tree(atServer("PUT", REGISTER, "{'Name':'$','ID':'$-direct','Address':'127.0.0.74'}"));
+        Agent agent = agent("127.0.0.74").start();
+        agent.put(REGISTER, "{'Name':'$'}");
+
+        agent.halt();
+
+        eventually(() -> assertThat(checks()).contains("127-0-0-74 serfHealth critical"));
+        assertThat(serfHealth("127-0-0-74")).containsExactly("critical");
+    }
+
+    /** Returns the states under which a node's serfHealth is listed. */
+    private List<String> serfHealth(String node) {
+        return Stream.of("passing", "critical")
+                .filter(state -> tree(atServer("GET", "health/state/" + state + "?consistent", "")).valueStream()
+                        .anyMatch(check -> check.path("Node").asString().equals(node)
+                                && check.path("CheckID").asString().equals("serfHealth")))
+                .toList();
     }
 
     @Test

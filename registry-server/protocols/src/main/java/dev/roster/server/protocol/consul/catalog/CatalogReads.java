@@ -173,12 +173,13 @@ final class CatalogReads {
     private static Found checks(Request request, RegistrySnapshot seen, Stream<ShownInstance> instances, String state) {
         Set<List<String>> listed = new HashSet<>();
         List<ShownInstance> all = instances.sorted(Comparator.comparing(ShownInstance::isService)).toList();
-        // Only services know that their agent is down.
+        // A node has one serfHealth, though an instance that no agent reports on always shows it as passing.
         Set<String> dead = all.stream().filter(ShownInstance::hasLostItsAgent).map(ShownInstance::nodeName)
                 .collect(Collectors.toSet());
         Stream<Wire.Check> checks = all.stream()
-                .flatMap(one -> one.checks().stream().filter(check -> one.isService() || !dead.contains(check.node())
-                        || !check.checkId().equals(ShownInstance.NODE_ALIVE)))
+                .flatMap(one -> one.checks().stream()
+                        .filter(check -> one.hasLostItsAgent() || !dead.contains(check.node())
+                                || !check.checkId().equals(ShownInstance.NODE_ALIVE)))
                 .filter(check -> state.equals("any") || state.equals(check.status()))
                 .filter(check -> !check.serviceId().isEmpty() || listed.add(List.of(check.node(), check.checkId())))
                 .filter(Lookups.filter(request, Wire.Check.class));

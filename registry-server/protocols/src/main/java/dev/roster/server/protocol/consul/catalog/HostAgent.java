@@ -69,14 +69,13 @@ final class HostAgent {
         stamp = stampOf(service);
         DeclaredService watched = service.with(DeclaredService.AGENT_HOST, host).with(DeclaredService.AGENT_STAMP,
                 stamp);
-        Duration after = checks.deregisterAfter();
+        // A node check is never removed for failing, since that could bring the host's services back.
+        Duration after = service.isNodeCheck() ? Duration.ZERO : checks.deregisterAfter();
         Check alive = new Check(ForeignNames.check(ShownInstance.NODE_ALIVE),
                 new CheckMethod.Report(AgentChecks.ALIVE_FOR), CheckStatus.PASSING,
                 after.isZero() ? null : CheckReader.removalTime(after));
-        return service.isNodeCheck()
-                ? watched
-                : watched.withChecks(List.of(new DeclaredCheck(ShownInstance.NODE_ALIVE, ShownInstance.NODE_ALIVE_NAME,
-                        "", "", new DeclaredCheck.Judged(alive))));
+        return watched.withChecks(List.of(new DeclaredCheck(ShownInstance.NODE_ALIVE, ShownInstance.NODE_ALIVE_NAME,
+                "", "", new DeclaredCheck.Judged(alive))));
     }
 
     /** Equal for equal definitions, so that a repeated registration writes nothing. */
