@@ -224,13 +224,37 @@ class AgentOutagesIT extends AgentWithProtocols {
         tree(atServer("PUT", "catalog/deregister", "{'Node':'127-0-0-70'}"));
     }
 
-    @Test
-    void deniesANarrowTokenTheNodeAndTheIdOfAnotherService() {
-        String narrow = tree(send(json(withToken(get("/api/v1/tokens"), adminToken()), "POST",
+    private String narrowToken() {
+        return tree(send(json(withToken(get("/api/v1/tokens"), adminToken()), "POST",
                 expand("""
                 {'description':'$','role':'application',
                  'grants':[{'namespace':'default','grants':[{'role':'application','kind':'services','name':'$'}]}]}"""))))
                 .required("secret").asString();
+    }
+
+    @Test
+    void deniesANarrowTokenTheCheckIdsOfOthers() {
+        String narrow = narrowToken();
+        String service = "{'Name':'$','Check':{'CheckID':'%s','TTL':'1h'}}";
+        String check = "{'Name':'%s','ServiceID':'$','TTL':'1h'}";
+        Agent agent = agent("127.0.0.75").start();
+        agent.put(REGISTER,
+                "{'Name':'other-$','Checks':[{'CheckID':'$-ttl','TTL':'1h'},{'CheckID':'$-web'," + httpCheck() + "}]}");
+        agent.put("agent/check/register", "{'Name':'$-node','TTL':'1h'}");
+        List<String> ids = List.of("$-own", "$-ttl", "$-node", "$-web");
+
+        assertThat(ids).map(id -> agent.consul(narrow, "PUT", REGISTER, service.formatted(id)).statusCode())
+                .containsExactly(200, 403, 403, 200);
+        assertThat(ids).map(id -> agent.consul(narrow, "PUT", "agent/check/register", check.formatted(id)).statusCode())
+                .containsExactly(200, 403, 403, 403);
+
+        agent.put("agent/check/deregister/$-node", "");
+        agent.put("agent/service/deregister/other-$", "");
+    }
+
+    @Test
+    void deniesANarrowTokenTheNodeAndTheIdOfAnotherService() {
+        String narrow = narrowToken();
         Agent agent = agent("127.0.0.71").start();
         agent.put(REGISTER, "{'Name':'other-$'}");
         tree(agent.consul(narrow, "PUT", REGISTER, "{'Name':'$'}"));
@@ -253,26 +277,6 @@ class AgentOutagesIT extends AgentWithProtocols {
         eventually(() -> assertThat(atServer("GET", "health/node/127-0-0-72", "").body())
                 .contains("Agent not live").doesNotContain("Agent alive"));
         agent.start().put("agent/check/deregister/$-node", "");
-    }
-
-    @Test
-    void movesItsServicesWhenItsHostChanges() {
-        Agent agent = agent("127.0.0.66").start();
-        agent.put(REGISTER, service());
-
-        tree(agent.with("host", "127.0.0.67").start().ask("catalog/services"));
-
-        eventually(() -> assertThat(checks()).contains("127-0-0-67 service:$ passing"));
-    }
-
-    @Test
-    void doesNotBringBackAServiceThatWasRemovedForFailing() {
-        healthStatus = 500;
-        agent("127.0.0.59").start().put(REGISTER,
-                "{'Name':'$','Check':{'DeregisterCriticalServiceAfter':'1m'," + httpCheck() + "}}");
-
-        Awaitility.await().atMost(Duration.ofMinutes(2)).during(Duration.ofSeconds(10))
-                .pollInterval(Duration.ofSeconds(1)).until(() -> instances().isEmpty());
     }
 
     @Test
@@ -310,6 +314,26 @@ class AgentOutagesIT extends AgentWithProtocols {
                         .anyMatch(check -> check.path("Node").asString().equals(node)
                                 && check.path("CheckID").asString().equals("serfHealth")))
                 .toList();
+    }
+
+    @Test
+    void movesItsServicesWhenItsHostChanges() {
+        Agent agent = agent("127.0.0.66").start();
+        agent.put(REGISTER, service());
+
+        tree(agent.with("host", "127.0.0.67").start().ask("catalog/services"));
+
+        eventually(() -> assertThat(checks()).contains("127-0-0-67 service:$ passing"));
+    }
+
+    @Test
+    void doesNotBringBackAServiceThatWasRemovedForFailing() {
+        healthStatus = 500;
+        agent("127.0.0.59").start().put(REGISTER,
+                "{'Name':'$','Check':{'DeregisterCriticalServiceAfter':'1m'," + httpCheck() + "}}");
+
+        Awaitility.await().atMost(Duration.ofMinutes(2)).during(Duration.ofSeconds(10))
+                .pollInterval(Duration.ofSeconds(1)).until(() -> instances().isEmpty());
     }
 
     @Test

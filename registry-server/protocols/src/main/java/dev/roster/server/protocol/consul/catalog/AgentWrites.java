@@ -89,8 +89,10 @@ final class AgentWrites {
                     .read(troubles.checked(caller, request, KnownKeys.SERVICE), agent.address(), agent.checks())
                     .from(caller));
             RegistrySnapshot seen = registrar.forChange(caller);
-            requireOnHost(caller, request, other -> ForeignRegistration.of(other).id().equals(service.id()),
-                    "the service that has this ID");
+            requireOnHost(caller, request, other -> !NodeCheckInstances.isNodeCheck(other)
+                    && ForeignRegistration.of(other).id().equals(service.id()), "the service that has this ID");
+            // Consul accepts any check ID here, but the owner of a TTL check would lose its reports.
+            requireCheckIds(caller, request, service.checks(), taken -> taken.type().equals("ttl"));
             InstanceKey key = registerBesideOthers(caller, agents.of(request), seen,
                     service.with(DeclaredService.NODE_MAINTENANCE, nodeMaintenance(caller, seen, service))
                             .withNodeResults(NodeCheckInstances.results(registrar,
@@ -106,13 +108,22 @@ final class AgentWrites {
         }
     }
 
+    private void requireCheckIds(Caller caller, Request request, List<DeclaredCheck> added,
+            Predicate<DeclaredCheck> isProtected) {
+        for (DeclaredCheck check : added) {
+            requireOnHost(caller, request,
+                    other -> DeclaredCheck.of(other).stream().filter(isProtected)
+                            .anyMatch(taken -> taken.id().equals(check.id())),
+                    "the service or node that has the check ID \"" + check.id() + "\"");
+        }
+    }
+
     /** Also covers the services of a {@link HostAgent} that the caller may not see, so the error names none. */
     private void requireOnHost(Caller caller, Request request, Predicate<RegisteredInstance> affected, String which) {
         String host = request.agentHost();
         if (host != null && agents.of(request).atAddress(registrar.current(NodeCheckInstances.MEMBER), caller).stream()
                 .filter(other -> !caller.may(Role.APPLICATION, other.key().service().place()))
-                .filter(other -> !NodeCheckInstances.isNodeCheck(other)
-                        && host.equals(ConsulTraits.details(other).get(DeclaredService.AGENT_HOST)))
+                .filter(other -> host.equals(ConsulTraits.details(other).get(DeclaredService.AGENT_HOST)))
                 .anyMatch(affected)) {
             throw new ConsulError(403,
                     "Permission denied: this needs the role application on " + which + " on the host " + host);
@@ -165,7 +176,7 @@ final class AgentWrites {
     private void maintainNode(Caller caller, Request request) {
         String reason = maintenanceReason(request);
         List<RegisteredInstance> services = agents.of(request).atAddress(registrar.forChange(caller), caller);
-        requireOnHost(caller, request, _ -> true, "every service");
+        requireOnHost(caller, request, other -> !NodeCheckInstances.isNodeCheck(other), "every service");
         if (services.isEmpty() && reason != null) {
             throw new ConsulError(404, "No service was registered from " + caller.address()
                     + ". Call from the host that is to be maintained");
@@ -208,6 +219,7 @@ final class AgentWrites {
         RegisteredInstance instance = service(caller, request, serviceId);
         List<DeclaredCheck> check = List
                 .of(agent.checks().read(fields, fields.text("Name"), ForeignRegistration.of(instance)));
+        requireCheckIds(caller, request, check, _ -> true);
         registrar.amend(caller, instance.key(), service -> agent.watch(service.withChecks(check)));
         troubles.noteUnsupported(caller, check);
         return agent.reply(instance.key());
