@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record SignedToken(JWSHeader header, JWTClaimsSet claims, @Nullable String pairedAccessToken) {
 
-    /** The type of access tokens by RFC 9068. */
+    /** The two forms of the type of access tokens by RFC 9068. */
     static final JOSEObjectType ACCESS_TOKEN = new JOSEObjectType("at+jwt");
+    static final JOSEObjectType ACCESS_TOKEN_IN_FULL = new JOSEObjectType("application/at+jwt");
 
     Instant end() {
         return claims.getExpirationTime().toInstant();
@@ -35,7 +36,8 @@ public record SignedToken(JWSHeader header, JWTClaimsSet claims, @Nullable Strin
         if ("ID".equals(type) || has("at_hash", "c_hash")) {
             return false;
         }
-        if (ACCESS_TOKEN.equals(header.getType()) || "Bearer".equals(type) || has("scope", "scp")) {
+        if (ACCESS_TOKEN.equals(header.getType()) || ACCESS_TOKEN_IN_FULL.equals(header.getType())
+                || "Bearer".equals(type) || has("scope", "scp")) {
             return true;
         }
         // Tokens of programs may have no scope. Entra ID's say how the client has authenticated.

@@ -46,7 +46,8 @@ public final class TokenProvider implements Provider {
 
     /** Accepts access and ID tokens, but no other types, such as logout tokens. */
     private static final DefaultJOSEObjectTypeVerifier<SecurityContext> TYPES = new DefaultJOSEObjectTypeVerifier<>(
-            JOSEObjectType.JWT, SignedToken.ACCESS_TOKEN, null);
+            JOSEObjectType.JWT, new JOSEObjectType("application/jwt"), SignedToken.ACCESS_TOKEN,
+            SignedToken.ACCESS_TOKEN_IN_FULL, null);
 
     /** Maximum number of tokens that are remembered: some megabytes. */
     private static final int MAX_KNOWN = 10_000;
