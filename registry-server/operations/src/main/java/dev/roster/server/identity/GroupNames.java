@@ -1,11 +1,9 @@
 package dev.roster.server.identity;
 
-import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.UserName;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -15,7 +13,7 @@ import java.util.stream.Collectors;
  *
  * @param names keyed by the provider's name; empty to use names unchanged
  */
-public record GroupNames(Map<String, UserName> names) {
+public record GroupNames(Map<String, List<UserName>> names) {
 
     public GroupNames {
         names = Map.copyOf(names);
@@ -24,7 +22,8 @@ public record GroupNames(Map<String, UserName> names) {
     /** Creates the mapping from rules; without any, names are used unchanged. */
     public static GroupNames of(List<GroupRule> rules) {
         return new GroupNames(rules.stream()
-                .collect(Collectors.toMap(GroupRule::theirs, GroupRule::ours, (first, second) -> first)));
+                .collect(Collectors.groupingBy(GroupRule::theirs,
+                        Collectors.mapping(GroupRule::ours, Collectors.toUnmodifiableList()))));
     }
 
     /** Returns the Roster groups, omitting unmapped and invalid names. */
@@ -33,14 +32,10 @@ public record GroupNames(Map<String, UserName> names) {
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private Optional<UserName> translate(String theirs) {
+    private List<UserName> translate(String theirs) {
         if (!names.isEmpty()) {
-            return Optional.ofNullable(names.get(theirs));
+            return names.getOrDefault(theirs, List.of());
         }
-        try {
-            return Optional.of(new UserName(theirs));
-        } catch (InvalidArgumentException e) {
-            return Optional.empty();
-        }
+        return UserName.isValid(theirs) ? List.of(new UserName(theirs)) : List.of();
     }
 }
