@@ -6007,6 +6007,289 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/accounts:
+    get:
+      operationId: listAccounts
+      tags: [access]
+      summary: List the accounts of identity providers
+      description: |
+        Role admin. An account is stored at its first sign-in.
+      parameters:
+        - {name: search, in: query, description: 'Part of a name, a former name or an email address', schema: {type: string}, example: eve}
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: A page of the list
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AccountPage'}
+              example: {revision: 42, items: [{name: eve@sso, issuer: 'https://sso.example.org', subject: '1234', formerNames: [], emails: [], samePerson: []}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RevisionCompacted'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/accounts/{account}:
+    get:
+      operationId: getAccount
+      tags: [access]
+      summary: Get an account, and the person's other accounts
+      description: |
+        Role admin. An external name that has not signed in has no `subject`.
+      parameters:
+        - $ref: '#/components/parameters/account'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The current state
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Account'}
+              example: {name: eve@sso, issuer: 'https://sso.example.org', subject: '1234', formerNames: [], emails: [], samePerson: []}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/UserNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: deleteAccount
+      tags: [access]
+      summary: Delete an external account with its sessions and tokens
+      description: |
+        Role admin. The person can sign in again. Whoever uses one of its names next counts as the author of what was done under
+        that name. A blocked account cannot be deleted.
+      parameters:
+        - $ref: '#/components/parameters/account'
+      responses:
+        '204':
+          description: Done
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/accounts/{account}/console-sessions:
+    delete:
+      operationId: endConsoleSessions
+      tags: [access]
+      summary: End all console sessions of an account
+      description: |
+        Role admin.
+      parameters:
+        - $ref: '#/components/parameters/account'
+      responses:
+        '204':
+          description: Done
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/UserNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/blocks:
+    get:
+      operationId: listBlocks
+      tags: [access]
+      summary: List blocked people
+      description: |
+        Role admin.
+      parameters:
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: A page of the list
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/BlockPage'}
+              example: {revision: 42, items: [{name: eve@sso, by: admin, at: '2026-01-31T12:00:00Z'}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RevisionCompacted'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/blocks/{account}:
+    put:
+      operationId: putBlock
+      tags: [access]
+      summary: Block a person
+      description: |
+        Role admin. All accounts of the person get 401, their console sessions and streams end, and their pending approvals are
+        held. Local admins are never blocked, and callers cannot block themselves. Needs a finalized upgrade.
+      parameters:
+        - $ref: '#/components/parameters/account'
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/BlockRequest'}
+            example: {reason: Left the company}
+      responses:
+        '200':
+          description: The current state
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Account'}
+              example: {name: eve@sso, formerNames: [], emails: [], block: {name: eve@sso, by: admin, at: '2026-01-31T12:00:00Z'}, samePerson: [eve@ldap]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/UserNotFound'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    delete:
+      operationId: deleteBlock
+      tags: [access]
+      summary: Unblock a person
+      description: |
+        Role admin. Tokens and approvals count again. Succeeds if the account is not blocked.
+      parameters:
+        - $ref: '#/components/parameters/account'
+      responses:
+        '204':
+          description: Done
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/same-person-rule:
+    get:
+      operationId: getSamePersonRule
+      tags: [access]
+      summary: Get the rule for which accounts are one person
+      description: |
+        Role admin.
+      parameters:
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: The current state
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SamePersonRule'}
+              example: {byName: true, byEmail: true, people: [[eve@sso, esmith@ldap]]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+    put:
+      operationId: putSamePersonRule
+      tags: [access]
+      summary: Replace the rule for which accounts are one person
+      description: |
+        Role admin. It applies to existing blocks and pending approvals too.
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/SamePersonRule'}
+            example: {byName: true, byEmail: true, people: [[eve@sso, esmith@ldap]]}
+      responses:
+        '200':
+          description: The current state
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SamePersonRule'}
+              example: {byName: true, byEmail: true, people: [[eve@sso, esmith@ldap]]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/Conflict'}
+        '413': {$ref: '#/components/responses/BodyTooLarge'}
+        '415': {$ref: '#/components/responses/UnsupportedMediaType'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/console-sessions:
+    get:
+      operationId: listConsoleSessions
+      tags: [access]
+      summary: List console sessions
+      description: |
+        Role admin.
+      parameters:
+        - {name: user, in: query, description: Only those of this account, schema: {type: string}, example: eve@sso}
+        - $ref: '#/components/parameters/limit'
+        - $ref: '#/components/parameters/cursor'
+        - $ref: '#/components/parameters/consistency'
+        - $ref: '#/components/parameters/minRevision'
+      responses:
+        '200':
+          description: A page of the list
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/ConsoleSessionInfoPage'}
+              example: {revision: 42, items: [{id: 9f86d081884c7d65, user: eve@sso, openedAt: '2026-01-31T12:00:00Z', usedAt: '2026-01-31T12:00:00Z'}]}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/RevisionCompacted'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /api/v1/console-sessions/{consoleSession}:
+    delete:
+      operationId: endConsoleSession
+      tags: [access]
+      summary: End a console session
+      description: |
+        Role admin.
+      parameters:
+        - {name: consoleSession, in: path, required: true, schema: {type: string}, example: 9f86d081884c7d65}
+      responses:
+        '204':
+          description: Done
+          headers: {Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}}
+        '400': {$ref: '#/components/responses/InvalidRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/SessionNotFound'}
+        '429': {$ref: '#/components/responses/TooManyRequests'}
+        '500': {$ref: '#/components/responses/InternalError'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /api/v1/tokens:
     post:
       operationId: issueToken
@@ -8865,6 +9148,13 @@ components:
       required: true
       schema: {$ref: '#/components/schemas/UserName'}
       example: ann
+    account:
+      name: account
+      in: path
+      required: true
+      description: The name of a local user, or `name@provider`
+      schema: {type: string}
+      example: eve@sso
     group:
       name: group
       in: path
@@ -11411,6 +11701,7 @@ components:
         approved: {type: boolean}
         comment: {type: string}
         at: {type: string, format: date-time}
+        held: {type: string, description: 'Why a pending approval does not count: `deleted`, `blocked` or `same_person`'}
     PublishedDraft:
       type: object
       required: [name, version]
@@ -12829,6 +13120,71 @@ components:
         pending: {type: integer, format: int64, description: Entries that are stored and not in the chain yet}
         badEntry: {type: integer, format: int64, description: The first that does not fit}
         problem: {type: string, description: What is wrong with it}
+    Account:
+      type: object
+      required: [name, formerNames, emails, samePerson]
+      properties:
+        name: {type: string}
+        issuer: {type: string}
+        subject: {type: string, description: The provider's stable id}
+        formerNames: {type: array, items: {type: string}}
+        emails: {type: array, items: {type: string}, description: Verified addresses}
+        createdAt: {type: string, format: date-time}
+        leftAt: {type: string, format: date-time, description: When the directory was found to have removed or disabled it}
+        block: {$ref: '#/components/schemas/Block', description: It may name another account of the person}
+        samePerson: {type: array, items: {type: string}, description: The person's other accounts; empty in lists}
+    Block:
+      type: object
+      required: [name, by, at]
+      properties:
+        name: {type: string}
+        by: {type: string}
+        at: {type: string, format: date-time}
+        reason: {type: string}
+    BlockRequest:
+      type: object
+      additionalProperties: false
+      properties:
+        reason: {type: string, maxLength: 200}
+    SamePersonRule:
+      type: object
+      additionalProperties: false
+      properties:
+        byName: {type: boolean, default: true, description: An equal name at different providers makes one person}
+        byEmail: {type: boolean, default: true, description: An equal verified email address makes one person}
+        people:
+          type: array
+          items: {type: array, items: {type: string}}
+          description: Each list names the accounts of one person. Accounts in different lists are different people.
+    ConsoleSessionInfo:
+      type: object
+      required: [id, user, openedAt, usedAt]
+      properties:
+        id: {type: string}
+        user: {type: string}
+        openedAt: {type: string, format: date-time}
+        usedAt: {type: string, format: date-time}
+    AccountPage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/Account'}}
+        nextCursor: {type: string}
+    BlockPage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/Block'}}
+        nextCursor: {type: string}
+    ConsoleSessionInfoPage:
+      type: object
+      required: [revision, items]
+      properties:
+        revision: {type: integer, format: int64}
+        items: {type: array, items: {$ref: '#/components/schemas/ConsoleSessionInfo'}}
+        nextCursor: {type: string}
     UserPage:
       type: object
       required: [revision, items]

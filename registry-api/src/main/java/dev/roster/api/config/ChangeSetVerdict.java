@@ -10,5 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param approved whether they agree
  * @param comment why, null if not said
  * @param at when
+ * @param held why the approval of a pending change set does not count: the reviewer is {@code deleted} or
+ *     {@code blocked}, or the {@code same_person} as an author or an earlier approver; otherwise null
  */
-public record ChangeSetVerdict(String reviewer, boolean approved, @Nullable String comment, Instant at) {}
+public record ChangeSetVerdict(String reviewer, boolean approved, @Nullable String comment, Instant at,
+        @Nullable String held) {
+
+    /** Creates a verdict that is not held. */
+    public ChangeSetVerdict(String reviewer, boolean approved, @Nullable String comment, Instant at) {
+        this(reviewer, approved, comment, at, null);
+    }
+}

@@ -237,12 +237,16 @@ import dev.roster.api.secrets.StoreAccess;
 import dev.roster.api.secrets.StoreConnection;
 import dev.roster.api.secrets.StoreFailure;
 import dev.roster.api.security.AccessReport;
+import dev.roster.api.security.Account;
 import dev.roster.api.security.Application;
 import dev.roster.api.security.ApplicationRequest;
 import dev.roster.api.security.ApplicationTokenRequest;
 import dev.roster.api.security.AuditRecord;
 import dev.roster.api.security.AuditRecordChange;
 import dev.roster.api.security.AuditVerification;
+import dev.roster.api.security.Block;
+import dev.roster.api.security.BlockRequest;
+import dev.roster.api.security.ConsoleSessionInfo;
 import dev.roster.api.security.ConsoleSessionRequest;
 import dev.roster.api.security.ConsoleSessionState;
 import dev.roster.api.security.Grant;
@@ -254,6 +258,7 @@ import dev.roster.api.security.Identity;
 import dev.roster.api.security.IssuedToken;
 import dev.roster.api.security.NamespaceGrants;
 import dev.roster.api.security.Quota;
+import dev.roster.api.security.SamePersonRule;
 import dev.roster.api.security.Token;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.api.security.TokenUse;
@@ -335,6 +340,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             GitRollout.class, RolloutSettings.class, RolloutSettingsRequest.class,
             CallReportRequest.class, ServiceCalls.class, CanaryStatus.class, CanaryActionRequest.class,
             StatusRequest.class, UnhealthyRequest.class, Subscriber.class, TcpProbe.class, WeightedInstance.class,
+            Account.class, Block.class, BlockRequest.class, ConsoleSessionInfo.class, SamePersonRule.class,
             ConsoleSessionRequest.class, ConsoleSessionState.class, Identity.class, IssuedToken.class, Token.class,
             TokenRequest.class, User.class, UserRequest.class,
             AccessReport.class, AccessReport.Holder.class, Application.class, ApplicationRequest.class,

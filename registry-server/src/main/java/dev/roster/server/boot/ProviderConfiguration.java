@@ -11,11 +11,15 @@ import dev.roster.server.identity.TokenProvider;
 import dev.roster.server.identity.UserTokens;
 import dev.roster.server.identity.WorkloadTokens;
 import dev.roster.server.job.Job;
+import dev.roster.server.security.Accounts;
+import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Directory;
+import dev.roster.server.security.DirectorySync;
 import dev.roster.server.settings.CertificateProperties;
 import dev.roster.server.settings.KubernetesProperties;
 import dev.roster.server.settings.LdapProperties;
 import dev.roster.server.settings.OidcProperties;
+import dev.roster.server.store.Store;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -131,6 +135,14 @@ class ProviderConfiguration {
             SSLContext tls = trust("roster.security.ldap.ssl-bundle", properties.sslBundle(), bundles);
             return new LdapDirectory(properties.toSettings(), tls == null ? null : tls.getSocketFactory(), clock,
                     meters);
+        }
+
+        @Bean
+        Job directorySyncJob(Directory directory, LdapProperties properties, Store store, Accounts accounts,
+                AuditLog audit, InstantSource clock) {
+            var sync = new DirectorySync(directory, properties.recheckAfter(), store, accounts, audit, clock);
+            return Job.every("ldap-sync", sync.interval(), sync::round).leaderOnly()
+                    .onlyIf(properties.toSettings()::canSearchWithoutUser);
         }
     }
 

@@ -7,9 +7,12 @@ import dev.roster.server.job.Job;
 import dev.roster.server.lifecycle.FirstAdminTask;
 import dev.roster.server.lifecycle.InitialDataVersion;
 import dev.roster.server.lifecycle.StartReport;
+import dev.roster.server.security.AccountAuthenticator;
+import dev.roster.server.security.Accounts;
 import dev.roster.server.security.Applications;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Authenticator;
+import dev.roster.server.security.Blocks;
 import dev.roster.server.security.CallerResolver;
 import dev.roster.server.security.ConsoleSessions;
 import dev.roster.server.security.Directory;
@@ -56,7 +59,7 @@ import org.springframework.security.web.firewall.StrictHttpFirewall;
 /** Connects the security feature with the store and with Spring Security. */
 @Configuration(proxyBeanMethods = false)
 @Import({Users.class, UsedTokens.class, TokenUses.class, Tokens.class, CallerResolver.class, Groups.class, Quotas.class,
-        Grants.class, Applications.class, ConsoleSessions.class, TokenExpiries.class})
+        Grants.class, Applications.class, ConsoleSessions.class, TokenExpiries.class, Accounts.class, Blocks.class})
 class SecurityConfiguration {
     private static final String PASSWORD_FILE = "admin-password";
 
@@ -125,9 +128,10 @@ class SecurityConfiguration {
                     .<Authenticator>map(known -> new DirectoryAuthenticator(users, known, store, callers, audit, random,
                             clock, Thread::sleep, firstAdmin::isSettled))
                     .orElse(users);
-            return providers.isEmpty()
+            Authenticator all = providers.isEmpty()
                     ? own
                     : new ProviderAuthenticator(own, providers, store, callers, firstAdmin::isSettled);
+            return new AccountAuthenticator(all, store, callers, clock);
         }
 
         @Bean

@@ -21,7 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *     name or {@code DOMAIN\name}.
  * @param base Base DN, such as {@code dc=example,dc=org}. By default the DN in the URLs, or that of the domain.
  * @param readerDn Account that searches for users and groups. Without it, searches are anonymous, or with a domain made
- *     as the user who signs in.
+ *     as the user who signs in; sessions and tokens then do not follow the directory.
  * @param readerPassword Password of the search account.
  * @param peopleBase Subtree with the users who may sign in, relative to the base or as a full DN.
  * @param peopleFilter Filter that finds a user. {0} and {1} are the name as typed; with a domain, {0} is the user
@@ -36,7 +36,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param groupsFilter Filter that finds a user's groups. {0} is the user's DN, and {1} the account name ({@code uid},
  *     or {@code sAMAccountName} with a domain).
  * @param nestedGroups Whether a member of a group also has the groups that this group is a member of.
- * @param recheckAfter How long a directory result is cached, and so how long a removed user can still sign in.
+ * @param recheckAfter Time within which logins, sessions and tokens follow a change in the directory.
  * @param sslBundle SSL bundle with the truststore for the directory; by default the JDK's truststore.
  */
 @ConfigurationProperties("roster.security.ldap")

@@ -17,10 +17,11 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param issuer Issuer URL of the provider, also used to discover signing keys. Setting it enables OpenID Connect.
  * @param audience Accepted values of the {@code aud} claim; one must match.
  * @param name What the provider is called in Roster: {@code eve} of the provider {@code sso} is {@code eve@sso}.
- * @param nameClaim Claim with the name of the person. It must be one that people cannot choose.
+ * @param nameClaim Claim with the name of the person. It should be one that people cannot choose.
  * @param groups Maps the provider's groups to Roster groups, each as {@code THEIRS=OURS}; other groups are then
  *     ignored. If unset, groups map by name.
- * @param groupsClaim Claim with the groups that the person is in, or several separated by commas.
+ * @param groupsClaim Claim with the groups that the person is in, or several separated by commas. A path such as
+ *     {@code realm_access.roles} names a nested claim.
  * @param keysUri JWKS URL, if the provider publishes none or another one.
  * @param sslBundle SSL bundle with the truststore for these addresses; by default the JDK's truststore.
  * @param accessTokenClaim A claim that the provider's access tokens have and its identity tokens never have. Only needed if its access tokens

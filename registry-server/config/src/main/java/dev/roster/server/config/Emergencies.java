@@ -6,9 +6,11 @@ import dev.roster.server.config.ConfigException.ItemContendedException;
 import dev.roster.server.config.ConfigException.NothingToReviewException;
 import dev.roster.server.config.ConfigException.OwnReviewException;
 import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.security.Accounts;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.security.SamePersonRule;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;
@@ -120,7 +122,8 @@ public final class Emergencies {
             KeyValue stored = view.find(ConfigKeys.unreviewed(item, version))
                     .orElseThrow(() -> new NothingToReviewException(item, version));
             Unreviewed before = read(stored);
-            if (before.emergency().by().equals(caller.name())) {
+            Accounts.requireStored(view, caller);
+            if (SamePersonRule.read(view).matches(view, before.emergency().by(), caller.name())) {
                 throw new OwnReviewException(item, version);
             }
             Unreviewed after = new Unreviewed(item, version, before.emergency(), before.at(),

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 final class IncidentSteps {
     private static final Set<String> ACCESS = Set.of("console-session.open", "token.issue", "token.renew",
             "token.narrow",
-            "token.revoke", "user.put", "user.delete", "grant.put", "grant.delete");
+            "token.revoke", "user.put", "user.delete", "grant.put", "grant.delete", "console-session.revoke",
+            "account.store", "account.block", "account.unblock", "account.left", "account.groups-changed");
     private static final Set<String> MAKING_ROOM = Set.of("namespace.quota", "config.set-history-policy",
             "config.purge-history", "config.delete");
     private static final Set<String> OTHERS = Set.of(

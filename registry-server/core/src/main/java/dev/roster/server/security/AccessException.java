@@ -124,7 +124,15 @@ public abstract sealed class AccessException extends RuntimeException {
         private static final long serialVersionUID = 1L;
 
         ConsoleSessionNotFoundException() {
-            super("no console session has this handle; sign in again");
+            this("no console session has this handle; sign in again");
+        }
+
+        private ConsoleSessionNotFoundException(String message) {
+            super(message);
+        }
+
+        static ConsoleSessionNotFoundException ofId() {
+            return new ConsoleSessionNotFoundException("no console session has this id; it may have ended already");
         }
     }
 
@@ -214,6 +222,12 @@ public abstract sealed class AccessException extends RuntimeException {
         static UndecidedException busy(Duration retryAfter) {
             return new UndecidedException("Too many passwords wait to be checked; a token needs no such check", true,
                     retryAfter);
+        }
+
+        /** For an external user who takes part in a review before their account is stored. */
+        static UndecidedException withoutAccount(String name, Duration retryAfter) {
+            return new UndecidedException("The account of " + name + " could not be stored yet, which review needs;"
+                    + " the member's log has the cause. Try again", false, retryAfter);
         }
 
         /** Returns whether the member is overloaded; otherwise it lacks a leader or data. */

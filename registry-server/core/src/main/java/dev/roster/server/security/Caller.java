@@ -61,6 +61,16 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         return new Caller(name, rights, means, address, token, SecretsRight.NONE, userRevision, voucher);
     }
 
+    /** Returns this caller as an external user with another name. */
+    Caller as(ExternalIdentity.Person person) {
+        return new Caller(person.callerName(), rights, means, address, token, secrets, userRevision, person);
+    }
+
+    /** Returns what a provider has identified the user by in this request, otherwise null. */
+    ExternalIdentity.@Nullable Origin origin() {
+        return voucher instanceof ExternalIdentity.Person person ? person.origin() : null;
+    }
+
     /** Returns whether the caller may do everything that another may. */
     boolean mayDoAllOf(Caller other) {
         return rights.include(other.rights) && secrets.includes(other.secrets);
@@ -177,7 +187,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
      */
     public void requireKnownLater() {
         if (ExternalIdentity.isOfPerson(name)) {
-            throw ForbiddenException.ofLater(name.substring(name.lastIndexOf('@') + 1));
+            throw ForbiddenException.ofLater(PersonNames.provider(name));
         }
     }
 
@@ -204,7 +214,7 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         }
     }
 
-    private boolean isApplication() {
+    boolean isApplication() {
         return name.indexOf(':') >= 0;
     }
 }

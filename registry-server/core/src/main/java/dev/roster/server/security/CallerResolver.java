@@ -1,11 +1,14 @@
 package dev.roster.server.security;
 
+import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Resolves a token, user or external identity to a caller and its rights. Thread-safe and non-blocking. */
 public final class CallerResolver {
@@ -15,6 +18,10 @@ public final class CallerResolver {
     private final DecodedRecords<StoredToken> tokens = new DecodedRecords<>(StoredToken::of);
     private final DecodedRecords<StoredUser> users = new DecodedRecords<>(StoredUser::of);
     private final DecodedRecords<StoredApplication> applications = new DecodedRecords<>(StoredApplication::of);
+    private volatile @Nullable KnownBlocks blocks;
+
+    /** The blocks as of a change of rights. */
+    private record KnownBlocks(Revision changed, BlockIndex index) {}
 
     /**
      * Creates the resolver.
@@ -92,6 +99,28 @@ public final class CallerResolver {
                                 .map(found -> resolver.of(view, found.application()));
         return new Caller(name, rights.orElse(Rights.of(Role.NONE)), Caller.Means.NONE, address, null,
                 SecretsRight.NONE, 0);
+    }
+
+    /** Returns whether an admin has blocked the person behind a caller. */
+    boolean isBlocked(ReadView view, Caller caller) {
+        Revision changed = caller.isApplication() ? null : StoredGrants.changed(view).orElse(null);
+        if (changed == null) {
+            return false;
+        }
+        KnownBlocks known = blocks;
+        if (known == null || !known.changed.equals(changed)) {
+            known = new KnownBlocks(changed, BlockIndex.read(view));
+            blocks = known;
+        }
+        return known.index.covers(view, caller);
+    }
+
+    /** Returns the caller, or throws {@link UnauthenticatedException} if it is blocked. */
+    Caller requireUnblocked(ReadView view, Caller caller) {
+        if (isBlocked(view, caller)) {
+            throw new UnauthenticatedException("The account " + caller.name() + " is blocked; ask an admin of Roster");
+        }
+        return caller;
     }
 
     private static Caller caller(Token token, User user, Rights rights, String address) {

@@ -23,8 +23,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +92,7 @@ public final class ConsoleSessions {
         Instant now = clock.instant();
         var session = new StoredConsoleSession(key, new Revision(0), caller.name(), consoleToken(caller), now, now,
                 checkTimeout(timeout), Instant.EPOCH, 1, checkData(data));
-        List<StoredConsoleSession> all = all();
+        List<StoredConsoleSession> all = all(store.view());
         requireRoom(all, bytes(session), MAX_TOTAL_BYTES);
         if (!commit(Compare.absent(key), session.put())) {
             throw new AccessConflictException("a console session with this handle exists; use a new random handle");
@@ -118,11 +120,11 @@ public final class ConsoleSessions {
         String checked = checkData(data);
         Duration idleTimeout = checkTimeout(timeout);
         StoredConsoleSession replaced = change(key, version, session -> {
-            if (!session.user().equals(caller.name())) {
+            if (!Account.of(store.view(), caller).hasName(session.user())) {
                 throw new ConsoleSessionNotFoundException();
             }
             if (checked.length() > session.data().length()) {
-                List<StoredConsoleSession> all = all();
+                List<StoredConsoleSession> all = all(store.view());
                 requireRoom(all, checked.length() - session.data().length(), MAX_GROWN_BYTES);
                 evict(all, session.with(checked, idleTimeout));
             }
@@ -148,6 +150,44 @@ public final class ConsoleSessions {
         find(Outcome.await(store.linearizableView()), key).ifPresent(session -> end(session, "sign-out", address));
     }
 
+    /** A session as admins see it. */
+    public record Listed(String id, String user, Instant opened, Instant used) {}
+
+    /**
+     * Lists sessions by user, for an admin.
+     *
+     * @param user a name of the account whose sessions are wanted, null for all
+     */
+    public Slice<Listed> list(Caller caller, @Nullable String user, int limit, Slice.@Nullable Position from) {
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
+        ReadView view = Slice.view(store, from);
+        Account account = user == null ? null : Account.named(view, Account.checkName("user", user));
+        Stream<Listed> found = all(view).stream().filter(session -> account == null || account.hasName(session.user()))
+                .map(session -> new Listed(session.id(), session.user(), session.opened(), lastUse(session)));
+        return Slice.of(view, found, session -> session.user() + ' ' + session.id(), limit, from);
+    }
+
+    /** Ends the session with an id, for an admin. */
+    public void revoke(Caller caller, String id) {
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
+        StoredConsoleSession session = all(Outcome.await(store.linearizableView())).stream()
+                .filter(one -> one.id().equals(id))
+                .findFirst().orElseThrow(ConsoleSessionNotFoundException::ofId);
+        AuditContext.addToTarget("account", session.user());
+        end(session, "ended-by-admin", "");
+    }
+
+    /** Ends all sessions of an account, for an admin. */
+    public void revokeAll(Caller caller, String user) {
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
+        endAll(Accounts.require(Outcome.await(store.linearizableView()), user)::hasName, "ended-by-admin");
+    }
+
+    void endAll(Predicate<String> user, String reason) {
+        all(Outcome.await(store.linearizableView())).stream().filter(session -> user.test(session.user()))
+                .forEach(session -> end(session, reason, ""));
+    }
+
     /** Stores the uses on this member that are due. Every member runs it. */
     public void storeUses() {
         Instant now = clock.instant();
@@ -165,7 +205,8 @@ public final class ConsoleSessions {
     /** Deletes idle sessions and revokes their tokens. The leader runs it. */
     public void expire() {
         Instant before = clock.instant().minus(GRACE);
-        all().stream().filter(session -> isOver(session, before)).forEach(session -> end(session, "expired", ""));
+        all(store.view()).stream().filter(session -> isOver(session, before))
+                .forEach(session -> end(session, "expired", ""));
     }
 
     /** Ends the least recently used sessions that a user has no room for beside {@code kept}. */
@@ -232,9 +273,9 @@ public final class ConsoleSessions {
         return view.find(key).map(StoredConsoleSession::of);
     }
 
-    private List<StoredConsoleSession> all() {
+    private static List<StoredConsoleSession> all(ReadView view) {
         List<StoredConsoleSession> all = new ArrayList<>();
-        store.view().scan(StoredConsoleSession.ALL, entry -> all.add(StoredConsoleSession.of(entry)));
+        view.scan(StoredConsoleSession.ALL, entry -> all.add(StoredConsoleSession.of(entry)));
         return all;
     }
 

@@ -9,9 +9,7 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import java.security.SecureRandom;
-import java.text.Normalizer;
 import java.time.InstantSource;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
@@ -29,6 +27,11 @@ public final class DirectoryAuthenticator implements Authenticator {
 
     /** The first part of Active Directory's {@code DOMAIN\name}. */
     private static final Pattern DOMAIN = Pattern.compile("^[a-z0-9][a-z0-9._-]{0,62}\\\\");
+
+    private static final Pattern SPACES = Pattern.compile(" +");
+
+    /** Directories ignore some of these characters in a name (RFC 4518). */
+    private static final Pattern IGNORED = Pattern.compile("[ \\p{M}]");
 
     private final Authenticator own;
     private final Directory directory;
@@ -86,7 +89,8 @@ public final class DirectoryAuthenticator implements Authenticator {
         if (there(credentials) == null) {
             return own.authenticate(credentials, address);
         }
-        Attempt attempt = new Attempt(withoutDomain(there.user()), LoginThrottle.network(address));
+        Attempt attempt = new Attempt(IGNORED.matcher(withoutDomain(there.user())).replaceAll(""),
+                LoginThrottle.network(address));
         boolean hadTurn = turns.await(pace, attempt);
         return turns.take(pace, attempt, hadTurn, () -> knownThere(there, address),
                 () -> ask(there, attempt, address, decides));
@@ -118,7 +122,13 @@ public final class DirectoryAuthenticator implements Authenticator {
     }
 
     private Optional<Caller> knownThere(Credentials.Password there, String address) {
-        return verified.find(there).flatMap(person -> caller(person, address));
+        return verified.find(there).filter(person -> !hasLeft(person)).flatMap(person -> caller(person, address));
+    }
+
+    private boolean hasLeft(Person person) {
+        return Optional.ofNullable(person.origin())
+                .flatMap(origin -> StoredAccounts.find(store.view(), Account.id(origin)))
+                .map(Account::leftAt).isPresent();
     }
 
     private Optional<Caller> caller(Person person, String address) {
@@ -135,8 +145,8 @@ public final class DirectoryAuthenticator implements Authenticator {
             return null;
         }
         // Directories accept several forms of a name; normalize, so that variants cannot evade rate limiting.
-        String name = Normalizer.normalize(password.user(), Normalizer.Form.NFKC).toLowerCase(Locale.ROOT);
-        if (!Person.isName(withoutDomain(name))) {
+        String name = SPACES.matcher(Account.fold(password.user())).replaceAll(" ").strip();
+        if (!PersonNames.isValid(withoutDomain(name))) {
             return null;
         }
         String suffix = '@' + directory.name();

@@ -1,10 +1,12 @@
 package dev.roster.server.security;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.platform.Sha256;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedSet;
-import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A caller's identity as asserted by an external provider, such as a company's identity provider. */
 public sealed interface ExternalIdentity {
@@ -26,24 +28,26 @@ public sealed interface ExternalIdentity {
      * @param name the user's name at the provider
      * @param groups the user's groups, by their Roster names
      * @param end when the assertion expires
+     * @param origin what identifies the user; null in Roster's tokens and tickets, whose name already does
      */
-    record Person(String provider, String name, SortedSet<UserName> groups, Instant end) implements ExternalIdentity {
+    record Person(String provider, String name, SortedSet<UserName> groups, Instant end,
+            @Nullable Origin origin) implements ExternalIdentity {
 
-        /** Excludes the colon, which marks applications, and the slash, which separates key segments. */
-        private static final Pattern FORM = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{N}._+'@-]{0,127}");
-
-        /** Returns whether a name is valid. */
-        static boolean isName(String text) {
-            return FORM.matcher(text).matches();
-        }
-
-        /** Rejects invalid or ambiguous names with {@link InvalidArgumentException}, field {@code name}. */
+        /** Rejects a name that {@link PersonNames#of} would change with {@link InvalidArgumentException}. */
         public Person {
-            if (!isName(name)) {
-                throw new InvalidArgumentException("name", name,
-                        "1 to 128 letters, digits, dots, hyphens, underscores, apostrophes, + and @");
+            if (!PersonNames.isValid(name)) {
+                throw new InvalidArgumentException("name", name, "1 to 128 characters, without colons and slashes");
             }
             groups = Collections.unmodifiableSortedSet(groups);
+        }
+
+        /** Creates a user whose name identifies the account. */
+        public Person(String provider, String name, SortedSet<UserName> groups, Instant end) {
+            this(provider, name, groups, end, null);
+        }
+
+        Person named(String other) {
+            return new Person(provider, other, groups, end, origin);
         }
 
         /** Returns the caller name, which cannot collide with a user or an application. */
@@ -63,4 +67,27 @@ public sealed interface ExternalIdentity {
     record Workload(String provider, ApplicationName application, SecretsRight secrets, Instant end)
             implements
                 ExternalIdentity {}
+
+    /**
+     * What a provider knows a user by.
+     *
+     * @param issuer where the subject is unique
+     * @param subject the stable id
+     * @param emails verified addresses; only the first few are kept
+     * @param login what the user typed to sign in to a directory, null for other providers
+     */
+    record Origin(String issuer, String subject, List<String> emails, @Nullable String login) {
+
+        private static final int MAX_EMAILS = 20;
+
+        /** The most that OpenID Connect allows for a subject, and about what SMTP does for an address. */
+        private static final int MAX_CHARACTERS = 255;
+
+        public Origin {
+            subject = subject.length() > MAX_CHARACTERS ? Sha256.hex(subject) : subject;
+            emails = emails.stream().map(Account::fold)
+                    .filter(email -> email.indexOf('@') > 0 && email.length() <= MAX_CHARACTERS)
+                    .distinct().limit(MAX_EMAILS).toList();
+        }
+    }
 }

@@ -31,6 +31,7 @@ record StoredConsoleSession(Key key, Revision modified, String user, @Nullable T
     static final KeyRange ALL = KeyRange.prefix(PREFIX);
 
     private static final int FORMAT = 1;
+    private static final int ID_DIGITS = 16;
 
     static Key key(String handle) {
         return Key.of(PREFIX + Sha256.hex(handle));
@@ -46,6 +47,11 @@ record StoredConsoleSession(Key key, Revision modified, String user, @Nullable T
                 reader.text("data"));
         reader.end();
         return session;
+    }
+
+    /** Returns the public id, which is the beginning of the handle's hash. */
+    String id() {
+        return key.utf8().substring(PREFIX.length(), PREFIX.length() + ID_DIGITS);
     }
 
     PutKey put() {

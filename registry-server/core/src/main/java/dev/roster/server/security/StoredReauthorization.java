@@ -75,8 +75,9 @@ public final class StoredReauthorization implements Reauthorization {
                     .map(user -> callers.callerOf(view, user, caller.address()));
             case TOKEN -> token == null ? Optional.empty() : callers.findCaller(view, token, caller.address());
         };
-        return present.orElseThrow(() -> new UnauthenticatedException(
-                "The credentials are no longer valid: the token was revoked or has expired, or the user was changed"));
+        return present.map(found -> callers.requireUnblocked(view, found))
+                .orElseThrow(() -> new UnauthenticatedException(
+                        "The credentials are no longer valid: the token was revoked or has expired, or the user was changed"));
     }
 
     private Optional<Caller> present(ReadView view, Caller caller, ExternalIdentity voucher) {

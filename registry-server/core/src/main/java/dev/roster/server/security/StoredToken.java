@@ -43,7 +43,7 @@ record StoredToken(Token token, Key key, Revision created) {
         Instant createdAt = reader.instant("createdAt");
         Instant expiresAt = reader.instant("expiresAt");
         Token token = new Token(id, user, role, description, createdAt, expiresAt, SecretsRecord.read(reader),
-                reader.version() < SecretsRecord.VERSION ? TokenScope.USER : readScope(reader, expiresAt));
+                reader.version() < SecretsRecord.VERSION ? TokenScope.USER : readScope(reader, user, expiresAt));
         reader.end();
         return new StoredToken(token, entry.key(), entry.created());
     }
@@ -86,20 +86,23 @@ record StoredToken(Token token, Key key, Revision created) {
         Person person = scope.person();
         writer.optionalText(person == null ? null : person.provider()).texts(person == null
                 ? List.of()
-                : Stream.concat(Stream.of(person.name()), person.groups().stream().map(UserName::value)).toList());
+                : Stream.concat(Stream.of(PersonNames.forEarlierReleases(person.name())),
+                        person.groups().stream().map(UserName::value)).toList());
     }
 
-    /** Reads the provider, and then the name and the groups. */
-    private static @Nullable Person readPerson(ValueReader reader, Instant end) {
+    /** Reads the provider, a name that only earlier releases use, and the groups. */
+    private static @Nullable Person readPerson(ValueReader reader, String user, Instant end) {
         String provider = reader.optionalText("provider");
         List<String> texts = reader.texts("person");
         return provider == null
                 ? null
-                : new Person(provider, texts.getFirst(), texts.stream().skip(1).map(UserName::new)
-                        .collect(Collectors.toCollection(TreeSet::new)), end);
+                : new Person(provider, user.substring(0, user.length() - provider.length() - 1),
+                        texts.stream().skip(1).map(UserName::new)
+                                .collect(Collectors.toCollection(TreeSet::new)),
+                        end);
     }
 
-    private static TokenScope readScope(ValueReader reader, Instant end) {
+    private static TokenScope readScope(ValueReader reader, String user, Instant end) {
         String application = reader.optionalText("application");
         SortedMap<NamespaceName, List<Grant>> grants = new TreeMap<>();
         for (String text : reader.texts("grants")) {
@@ -110,7 +113,7 @@ record StoredToken(Token token, Key key, Revision created) {
         Instant renewableUntil = reader.optionalInstant("renewableUntil");
         String first = reader.optionalText("first");
         return new TokenScope(application == null ? null : ApplicationName.parse(application), grants, renewableUntil,
-                first == null ? null : new TokenId(first), readPerson(reader, end));
+                first == null ? null : new TokenId(first), readPerson(reader, user, end));
     }
 
     /** Returns the range of keys that begin with an id; it holds one at most. */

@@ -210,7 +210,8 @@ public final class Tickets {
             }
             boolean renewal = credentials instanceof Credentials.Renewal;
             return verify(text, renewal, keys::known)
-                    .flatMap(claims -> findCaller(store.view(), claims, renewal, address));
+                    .flatMap(claims -> findCaller(store.view(), claims, renewal, address))
+                    .filter(caller -> !callers.isBlocked(store.view(), caller));
         }
 
         @Override
@@ -223,6 +224,7 @@ public final class Tickets {
             return verify(text, renewal, keys::fetch)
                     .flatMap(claims -> findCaller(store.view(), claims, renewal, address)
                             .or(() -> findCaller(present(), claims, renewal, address)))
+                    .map(caller -> callers.requireUnblocked(store.view(), caller))
                     .orElseThrow(
                             () -> new UnauthenticatedException("The ticket is unknown or has expired: sign in again"));
         }

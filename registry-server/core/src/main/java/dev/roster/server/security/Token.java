@@ -46,6 +46,12 @@ public record Token(TokenId id, String user, Role role, String description, Inst
                 TokenScope.of(grants, scope.person()));
     }
 
+    /** Returns a copy for a directory user whose groups have changed. */
+    Token of(ExternalIdentity.Person person) {
+        return new Token(id, user, role, description, createdAt, expiresAt, secrets,
+                TokenScope.of(scope.grants(), person));
+    }
+
     /** Returns the name of the caller that it stands for. */
     String callerName() {
         ApplicationName application = scope.application();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param grants the upper bound on its rights; empty for all of its user's
  * @param renewableUntil the latest expiry of any successor, null if it is not renewable
  * @param first the original token that it renews, null if it is the original
- * @param person the directory user at the time of issue, null for users and applications
+ * @param person the directory user as of the last lookup, null for users and applications
  */
 public record TokenScope(@Nullable ApplicationName application, SortedMap<NamespaceName, List<Grant>> grants,
         @Nullable Instant renewableUntil, @Nullable TokenId first, @Nullable Person person) {

@@ -85,6 +85,21 @@ final class TokenTable {
         return deletions;
     }
 
+    /** Deletes the tokens of an external account, and returns how many there were. */
+    static int deleteAll(Store store, Account account) {
+        int deleted = 0;
+        while (true) {
+            List<Operation> deletions = deletionsOf(Outcome.await(store.linearizableView()), READ_AT_ONCE,
+                    token -> token.scope().person() != null && account.hasName(token.user()));
+            if (deletions.isEmpty()) {
+                return deleted;
+            }
+            deleted += deletions.size();
+            account.names().forEach(name -> deletions.add(new TokenLineage(name).forgetAll()));
+            Outcome.await(store.commit(new Txn(List.of(), deletions, List.of())));
+        }
+    }
+
     static Optional<StoredToken> findById(ReadView view, TokenId id) {
         return view.read(StoredToken.withId(id), 1).keys().stream().map(StoredToken::of).findFirst();
     }

@@ -15,7 +15,6 @@ import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import java.security.SecureRandom;
@@ -133,7 +132,7 @@ public final class Tokens {
         if (person != null && end.isAfter(now.plus(DEFAULT_TTL))) {
             throw new InvalidArgumentException("ttl", ttl, "at most " + DEFAULT_TTL + " for users of "
                     + person.provider()
-                    + ", since Roster is not notified when they leave; use application tokens for programs");
+                    + "; use application tokens for programs");
         }
         TokenSecret secret = TokenSecret.random(random);
         Token token = new Token(secret.id(), user, granted, checked, now, end, secrets, scope);
@@ -202,7 +201,7 @@ public final class Tokens {
      * @param from the position, null for the first page
      */
     public Slice<Token> list(Caller caller, int limit, @Nullable Position from) {
-        ReadView view = from == null ? store.view() : store.viewAt(new Revision(from.revision()));
+        ReadView view = Slice.view(store, from);
         KeyRange range = from == null ? StoredToken.ALL : StoredToken.after(new TokenId(from.after()));
         Instant now = clock.instant();
         List<Token> found = new ArrayList<>();
@@ -306,20 +305,25 @@ public final class Tokens {
         }
     }
 
-    private static boolean isFor(Caller caller, Token token) {
+    private boolean isFor(Caller caller, Token token) {
         ApplicationName application = token.scope().application();
         return caller.may(Role.ADMIN,
                 application == null ? AccessScope.EVERYWHERE : AccessScope.of(application.namespace()))
-                || caller.name().equals(token.callerName());
+                || caller.name().equals(token.callerName())
+                || (token.scope().person() != null && Account.named(store.view(), caller.name()).hasName(token.user()));
     }
 
     static String checkDescription(@Nullable String description) {
-        if (description == null || description.isBlank() || description.length() > MAX_DESCRIPTION_CHARACTERS
-                || description.chars().anyMatch(Character::isISOControl)) {
-            throw new InvalidArgumentException("description", description,
+        return checkLine("description", description);
+    }
+
+    static String checkLine(String field, @Nullable String text) {
+        if (text == null || text.isBlank() || text.length() > MAX_DESCRIPTION_CHARACTERS
+                || text.chars().anyMatch(Character::isISOControl)) {
+            throw new InvalidArgumentException(field, text,
                     "1 to " + MAX_DESCRIPTION_CHARACTERS + " characters, none of them control characters");
         }
-        return description;
+        return text;
     }
 
     static Duration checkTtl(@Nullable Duration ttl) {

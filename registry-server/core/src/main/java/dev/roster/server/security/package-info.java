@@ -15,8 +15,16 @@
  *   <li>{@code security/group/<name>}, {@code security/member/<user>/<group>}: groups, and the groups of a user
  *   <li>{@code security/application/<namespace>:<name>}: an application identity
  *   <li>{@code security/grant/<holder>/<namespace>}: a grantee's grants in a namespace
+ *   <li>{@code security/account/<id>}, {@code security/account-name/<name>}: external accounts, and their names
+ *   <li>{@code security/block/<id>}, {@code security/same-person}: blocks, and the rule that links accounts
  *   <li>{@code security/granted}: written with every change of rights
  * </ul> Access is decided in one place, {@link dev.roster.server.security.Caller#require}.
+ *
+ * <h2>Accounts</h2>
+ *
+ * <p>Change sets, tokens, locks and the audit log store caller names. Instead of adding a provider's id to each of
+ * these formats, a name is bound to the first {@link dev.roster.server.security.Account} that uses it, and a later
+ * holder gets a suffix. So earlier releases read all records, and the audit log never has one name for two people.
  *
  * <h2>Grants</h2>
  *

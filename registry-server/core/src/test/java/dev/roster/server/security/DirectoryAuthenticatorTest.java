@@ -17,7 +17,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +32,11 @@ class DirectoryAuthenticatorTest {
     private final List<String> asked = new ArrayList<>();
     private boolean away;
     private final Directory directory = new Directory() {
+        @Override
+        public Optional<SortedSet<UserName>> groupsOf(String name, ExternalIdentity.@Nullable Origin origin) {
+            throw new AssertionError("signing in needs the password");
+        }
+
         @Override
         public String name() {
             return "corp";

@@ -1,27 +1,41 @@
 package dev.roster.server.identity;
 
 import dev.roster.server.identity.DirectoryLayout.Query;
+import java.text.MessageFormat;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import javax.naming.CompositeName;
-import javax.naming.InvalidNameException;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import javax.naming.NamingEnumeration;
+import javax.naming.NamingException;
+import javax.naming.PartialResultException;
+import javax.naming.SizeLimitExceededException;
+import javax.naming.directory.Attribute;
 import javax.naming.directory.DirContext;
 import javax.naming.directory.SearchControls;
+import javax.naming.directory.SearchResult;
 import javax.naming.ldap.LdapName;
 import org.springframework.ldap.NameNotFoundException;
-import org.springframework.ldap.core.support.SingleContextSource;
+import org.springframework.ldap.support.LdapEncoder;
 import org.springframework.ldap.support.LdapUtils;
-import org.springframework.security.ldap.SpringSecurityLdapTemplate;
 
 /** An open connection to a directory. Failures are Spring LDAP's {@code NamingException}s. Used by one thread. */
 final class DirectoryConnection implements AutoCloseable {
     private final DirContext context;
 
-    /** A search result, with the attributes that were requested. */
+    /** A search result, with the attributes that were requested. Binary values are in hexadecimal. */
     record Entry(LdapName dn, Map<String, List<String>> attributes) {
         List<String> values(String attribute) {
             return attributes.getOrDefault(attribute, List.of());
+        }
+
+        /** Active Directory returns only the first 1,500 values of an attribute, under another name. */
+        boolean isTruncated(String attribute) {
+            return attributes.keySet().stream().anyMatch(name -> name.startsWith(attribute + ";range="));
         }
 
         Optional<String> first(String attribute) {
@@ -33,37 +47,59 @@ final class DirectoryConnection implements AutoCloseable {
         this.context = context;
     }
 
+    /** What a search returned; not complete if it reached the directory's size limit. */
+    record Found(List<Entry> entries, boolean complete) {}
+
     /** Returns all matching entries. The arguments are escaped. */
     List<Entry> findAll(Query query, Object[] arguments, String... attributes) {
-        return search(query, arguments, attributes, false);
+        Found found = findUpToLimit(query, arguments, attributes);
+        if (!found.complete()) {
+            throw LdapUtils
+                    .convertLdapException(new SizeLimitExceededException("too many entries match " + query.filter()));
+        }
+        return found.entries();
     }
 
     /** Returns the matching entries, up to the directory's size limit. The arguments are escaped. */
-    List<Entry> findUpToLimit(Query query, Object[] arguments, String... attributes) {
-        return search(query, arguments, attributes, true);
-    }
-
-    private List<Entry> search(Query query, Object[] arguments, String[] attributes, boolean upToLimit) {
+    @SuppressWarnings("BanJNDI") // The search returns attributes and no objects, so nothing is deserialized.
+    Found findUpToLimit(Query query, Object[] arguments, String... attributes) {
         SearchControls controls = new SearchControls();
         controls.setSearchScope(SearchControls.SUBTREE_SCOPE);
-        SpringSecurityLdapTemplate template = new SpringSecurityLdapTemplate(new SingleContextSource(context));
-        template.setSearchControls(controls);
-        // Active Directory ends searches from the domain's root with referrals to its other partitions.
-        template.setIgnorePartialResultException(true);
-        template.setIgnoreSizeLimitExceededException(upToLimit);
+        controls.setReturningAttributes(attributes);
+        controls.setReturningObjFlag(false);
+        String filter = MessageFormat.format(query.filter(),
+                Stream.of(arguments).map(argument -> LdapEncoder.filterEncode(argument.toString())).toArray());
+        List<Entry> entries = new ArrayList<>();
         try {
-            // JNDI reads a string as a composite name, in which slashes and backslashes are special.
-            String base = query.base().isEmpty() ? "" : new CompositeName().add(query.base().toString()).toString();
-            return template.searchForMultipleAttributeValues(base, query.filter(), arguments, attributes).stream()
-                    .map(found -> new Entry(LdapUtils.newLdapName(
-                            found.getOrDefault(SpringSecurityLdapTemplate.DN_KEY, List.of()).getFirst()), found))
-                    .toList();
-        } catch (NameNotFoundException e) {
+            NamingEnumeration<SearchResult> results = context.search(query.base(), filter, controls);
+            try {
+                while (results.hasMore()) {
+                    entries.add(entry(results.next()));
+                }
+            } finally {
+                results.close();
+            }
+        } catch (SizeLimitExceededException e) {
+            return new Found(entries, false);
+        } catch (PartialResultException e) {
+            // Active Directory ends searches from the domain's root with referrals to its other partitions.
+        } catch (javax.naming.NameNotFoundException e) {
             throw new NameNotFoundException("the entry " + query.base() + " does not exist or may not be read. Set "
                     + query.setting() + " relative to the base, or to a full DN");
-        } catch (InvalidNameException e) {
+        } catch (NamingException e) {
             throw LdapUtils.convertLdapException(e);
         }
+        return new Found(entries, true);
+    }
+
+    private static Entry entry(SearchResult result) throws NamingException {
+        Map<String, List<String>> attributes = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        for (Attribute attribute : Collections.list(result.getAttributes().getAll())) {
+            attributes.put(attribute.getID(), Collections.list(attribute.getAll()).stream()
+                    .map(value -> value instanceof byte[] bytes ? HexFormat.of().formatHex(bytes) : value.toString())
+                    .toList());
+        }
+        return new Entry(new LdapName(result.getNameInNamespace()), attributes);
     }
 
     @Override

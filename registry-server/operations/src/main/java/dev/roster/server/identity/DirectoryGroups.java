@@ -3,6 +3,7 @@ package dev.roster.server.identity;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.roster.server.identity.DirectoryConnection.Entry;
+import dev.roster.server.identity.DirectoryConnection.Found;
 import dev.roster.server.identity.DirectoryLayout.Query;
 import dev.roster.server.security.UserName;
 import java.time.Duration;
@@ -10,6 +11,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,6 +20,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
@@ -41,6 +44,11 @@ final class DirectoryGroups {
 
     /** Bounds the alternatives in one filter. */
     private static final int MAX_ALTERNATIVES = 1000;
+
+    /** Limit (Security): LDAP groups of a user, beyond which no further search is made. */
+    private static final int MAX_GROUPS = 4000;
+
+    private static final int MAX_REPETITIONS = 100;
 
     private final DirectorySettings settings;
     private final DirectoryLayout layout;
@@ -86,7 +94,7 @@ final class DirectoryGroups {
 
     /** Returns the Roster groups of a user, whose account name is the filter's second argument. */
     SortedSet<UserName> of(Entry user, String account, DirectoryConnection connection) {
-        List<Entry> groups = layout.byMemberOf()
+        List<Entry> groups = layout.byMemberOf() && !user.isTruncated(MEMBER_OF)
                 ? user.values(MEMBER_OF).stream().map(LdapUtils::newLdapName)
                         .map(dn -> new Entry(dn, Map.of(CN, List.of(dn.getRdn(dn.size() - 1).getValue().toString()))))
                         .toList()
@@ -110,15 +118,48 @@ final class DirectoryGroups {
         Set<LdapName> seen = new HashSet<>();
         List<LdapName> members = List.of(user);
         for (int level = 0; level < levels && !members.isEmpty(); level++) {
-            // {1} stays the user's name: with a group's name, the group would get the groups of a user of that name.
-            Object[] arguments = Stream.concat(Stream.of("", account), members.stream()).toArray();
-            Query query = layout.groups().with(anyOf(layout.groups().filter(), 2, arguments.length));
-            List<Entry> found = connection.findUpToLimit(query, arguments, CN).stream()
-                    .filter(group -> seen.add(group.dn())).toList();
-            groups.addAll(found);
-            members = found.stream().map(Entry::dn).limit(MAX_ALTERNATIVES).toList();
+            int known = groups.size();
+            for (List<LdapName> some : members.stream().gather(Gatherers.windowFixed(MAX_ALTERNATIVES)).toList()) {
+                // {1} stays the user's name: with a group's name, the group would get the groups of a user of that name.
+                Object[] arguments = Stream.concat(Stream.of("", account), some.stream()).toArray();
+                Found found = findBeyondLimit(anyOf(layout.groups().filter(), 2, arguments.length), arguments,
+                        MAX_GROUPS - groups.size(), connection);
+                found.entries().stream().filter(group -> seen.add(group.dn())).forEach(groups::add);
+                if (!found.complete()) {
+                    log.warn("Only {} groups of {} were read from the directory {}, so grants may be missing. Narrow"
+                            + " roster.security.ldap.groups-base or groups-filter, or raise the directory's size limit.",
+                            groups.size(), user, settings.name());
+                    return groups;
+                }
+            }
+            members = groups.stream().skip(known).map(Entry::dn).toList();
         }
         return groups;
+    }
+
+    /**
+     * Repeats a truncated search without the groups that it has found. Paged results (RFC 2696) would not help, because
+     * OpenLDAP applies its size limit to all pages together.
+     */
+    private Found findBeyondLimit(String filter, Object[] arguments, int room, DirectoryConnection connection) {
+        String[] attributes = Stream.concat(Stream.of(CN), EntryId.ATTRIBUTES.stream()).toArray(String[]::new);
+        List<Entry> groups = new ArrayList<>();
+        Set<String> excluded = new LinkedHashSet<>();
+        for (int search = 0; search < MAX_REPETITIONS && groups.size() < room; search++) {
+            String rest = excluded.isEmpty() ? filter : "(&" + filter + "(!(|" + String.join("", excluded) + ")))";
+            Found found = connection.findUpToLimit(layout.groups().with(rest), arguments, attributes);
+            groups.addAll(found.entries());
+            if (found.complete()) {
+                return new Found(groups, true);
+            }
+            if (!excluded.addAll(found.entries().stream()
+                    .flatMap(group -> EntryId.of(group).or(() -> group.first(CN).map(name -> new EntryId(CN, name)))
+                            .stream())
+                    .map(EntryId::filter).toList())) {
+                break;
+            }
+        }
+        return new Found(groups, false);
     }
 
     /** Returns a filter that matches if the given one does with any argument of a range in the place of the first. */
@@ -137,7 +178,7 @@ final class DirectoryGroups {
         }
         Query query = layout.groups().with("(&" + IS_GROUP + anyOf("(cn={0})", 0, unchecked.length) + ")");
         try {
-            connection.findUpToLimit(query, unchecked, CN).stream().filter(group -> !names(group).isEmpty())
+            connection.findUpToLimit(query, unchecked, CN).entries().stream().filter(group -> !names(group).isEmpty())
                     .collect(Collectors.groupingBy(group -> names(group).getLast())).forEach(this::warnIfSeveral);
         } catch (NamingException e) {
             log.info("Cannot check whether group names of the directory {} are unique: {}", settings.name(),

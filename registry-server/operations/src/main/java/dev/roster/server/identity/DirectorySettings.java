@@ -33,6 +33,11 @@ public record DirectorySettings(String name, List<String> urls, @Nullable String
         var _ = DirectoryLayout.of(this);
     }
 
+    /** Returns whether users can be looked up later. Active Directory allows no anonymous searches. */
+    public boolean canSearchWithoutUser() {
+        return reader != null || !isActiveDirectory();
+    }
+
     boolean isActiveDirectory() {
         return domain != null;
     }

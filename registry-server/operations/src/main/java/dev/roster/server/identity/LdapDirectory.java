@@ -5,7 +5,10 @@ import dev.roster.server.identity.DirectoryConnection.Entry;
 import dev.roster.server.identity.DirectoryLayout.Query;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.Directory;
+import dev.roster.server.security.ExternalIdentity.Origin;
 import dev.roster.server.security.ExternalIdentity.Person;
+import dev.roster.server.security.PersonNames;
+import dev.roster.server.security.UserName;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -16,6 +19,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,6 +42,9 @@ public final class LdapDirectory implements Directory {
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration RETRY = Duration.ofSeconds(5);
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\*?\\{\\d}\\*?");
+    private static final String MAIL = "mail";
+    private static final String UPN = "userPrincipalName";
 
     private final DirectorySettings settings;
     private final DirectoryLayout layout;
@@ -75,17 +86,24 @@ public final class LdapDirectory implements Directory {
             source.setPassword(reader.password());
         }
         source.afterPropertiesSet();
+        if (!settings.canSearchWithoutUser()) {
+            log.warn(
+                    "Users who leave the directory {} keep their sessions and tokens for up to 12 hours, because it cannot"
+                            + " be searched without their password. Set roster.security.ldap.reader-dn and reader-password.",
+                    settings.name());
+        }
     }
 
     private Timer timer(MeterRegistry meters, String outcome) {
         return Timer.builder("roster.provider.directory").tag("provider", settings.name()).tag("outcome", outcome)
-                .description("Duration of LDAP password checks: answered or away").register(meters);
+                .description("Duration of LDAP password checks and lookups: answered or away").register(meters);
     }
 
     private static Map<String, Object> environment(@Nullable SSLSocketFactory tls, Duration connect, Duration read) {
         Map<String, Object> environment = new HashMap<>();
         environment.put("com.sun.jndi.ldap.connect.timeout", String.valueOf(connect.toMillis()));
         environment.put("com.sun.jndi.ldap.read.timeout", String.valueOf(read.toMillis()));
+        environment.put("java.naming.ldap.attributes.binary", EntryId.OBJECT_GUID);
         if (tls != null) {
             DirectorySockets.trust(tls);
             environment.put("java.naming.ldap.factory.socket", DirectorySockets.class.getName());
@@ -104,19 +122,56 @@ public final class LdapDirectory implements Directory {
         if (password.isEmpty() || password.indexOf('\0') >= 0) {
             return Optional.empty();
         }
+        LoginName login = LoginName.of(name, settings.domain());
+        return call(() -> {
+            try (DirectoryConnection connection = connect(login, password)) {
+                return connection == null ? Optional.empty() : signIn(name, login, password, connection);
+            } catch (InvalidArgumentException e) {
+                return deny(name, "its " + nameAttribute + " is missing or invalid: " + e.getMessage());
+            }
+        });
+    }
+
+    @Override
+    public Optional<SortedSet<UserName>> groupsOf(String name, @Nullable Origin origin) {
+        LoginName login = LoginName.of(origin == null ? name : Objects.requireNonNullElse(origin.login(), name),
+                settings.domain());
+        return call(() -> {
+            try (DirectoryConnection connection = new DirectoryConnection(source.getReadOnlyContext())) {
+                return findAgain(name, login, origin == null ? null : EntryId.of(origin).orElse(null), connection)
+                        .filter(user -> !DisabledAccounts.includes(user, clock.instant()))
+                        .map(user -> groups.of(user, account(user, login, name), connection));
+            }
+        });
+    }
+
+    /**
+     * Repeats the search of the sign-in, which is known to be allowed even where attributes cannot be read. After a
+     * rename only the id finds the user, who must still meet the other conditions of the filter.
+     */
+    private Optional<Entry> findAgain(String name, LoginName login, @Nullable EntryId id,
+            DirectoryConnection connection) {
+        Predicate<Entry> isSame = user -> id == null
+                ? user.first(nameAttribute).map(found -> found.isBlank() || nameOf(found).equals(name)).orElse(true)
+                : EntryId.of(user).map(id::equals).orElse(true);
+        Query anyName = layout.people().with("(&" + (id == null ? "(" + nameAttribute + "={0})" : id.filter())
+                + PLACEHOLDER.matcher(layout.people().filter()).replaceAll("*") + ")");
+        return connection.findAll(layout.people(), login.filterArguments(), attributes()).stream().filter(isSame)
+                .findFirst()
+                .or(() -> connection.findAll(anyName, new Object[]{name}, attributes()).stream().findFirst());
+    }
+
+    private <T> T call(Supplier<T> request) {
         long begin = System.nanoTime();
         Timer outcome = answered;
-        LoginName login = LoginName.of(name, settings.domain());
-        try (DirectoryConnection connection = connect(login, password)) {
-            return connection == null ? Optional.empty() : signIn(login, password, connection);
+        try {
+            return request.get();
         } catch (NamingException e) {
             outcome = failed;
             // JNDI's exception has the reason for a failed connection, such as an untrusted certificate.
             log.warn("The directory {} is unavailable: {}", settings.name(),
                     Objects.requireNonNullElse(e.getCause(), e).toString());
             throw new ProviderAwayException(settings.name(), RETRY);
-        } catch (InvalidArgumentException e) {
-            return deny(name, "its " + nameAttribute + " is missing or invalid: " + e.getMessage());
         } finally {
             outcome.record(Duration.ofNanos(System.nanoTime() - begin));
         }
@@ -143,7 +198,7 @@ public final class LdapDirectory implements Directory {
         }
     }
 
-    private Optional<Person> signIn(LoginName login, String password, DirectoryConnection connection) {
+    private Optional<Person> signIn(String typed, LoginName login, String password, DirectoryConnection connection) {
         List<Entry> found = connection.findAll(layout.people(), login.filterArguments(), attributes());
         if (found.isEmpty()) {
             log.debug("The directory {} has no user {} in {}", settings.name(), login.typed(), layout.people().base());
@@ -164,16 +219,28 @@ public final class LdapDirectory implements Directory {
         if (hasNameOfAnother(user, name, connection)) {
             return deny(login.typed(), "it is in another domain, and its " + nameAttribute + " is not unique");
         }
-        String account = user.values(accountAttribute).stream().filter(login.account()::equalsIgnoreCase).findFirst()
+        List<String> emails = Stream.of(MAIL, UPN).flatMap(attribute -> user.values(attribute).stream()).toList();
+        Origin origin = EntryId.of(user).map(id -> new Origin(id.issuer(), id.value(), emails, typed))
+                .orElseGet(() -> new Origin("ldap#name", nameOf(name), emails, typed));
+        return Optional
+                .of(new Person(settings.name(), nameOf(name), groups.of(user, account(user, login, name), connection),
+                        clock.instant().plus(settings.lifetime()), origin));
+    }
+
+    private static String nameOf(String attribute) {
+        return PersonNames.of(attribute.toLowerCase(Locale.ROOT));
+    }
+
+    private String account(Entry user, LoginName login, String name) {
+        return user.values(accountAttribute).stream().filter(login.account()::equalsIgnoreCase).findFirst()
                 .or(() -> user.first(accountAttribute)).orElse(name);
-        return Optional.of(new Person(settings.name(), name.toLowerCase(Locale.ROOT),
-                groups.of(user, account, connection), clock.instant().plus(settings.lifetime())));
     }
 
     private String[] attributes() {
-        return settings.isActiveDirectory()
-                ? new String[]{nameAttribute, accountAttribute, "userPrincipalName", DirectoryGroups.MEMBER_OF}
-                : new String[]{nameAttribute, accountAttribute};
+        return Stream
+                .of(List.of(nameAttribute, accountAttribute, MAIL), EntryId.ATTRIBUTES, DisabledAccounts.ATTRIBUTES,
+                        settings.isActiveDirectory() ? List.of(UPN, DirectoryGroups.MEMBER_OF) : List.<String>of())
+                .flatMap(List::stream).distinct().toArray(String[]::new);
     }
 
     /** Returns null for a wrong password. An entry that the search could find but not read is read as the user. */

@@ -66,7 +66,7 @@ public final class TokenPairs {
     }
 
     /** Google verifies the address of a private account once, and the mailbox may have changed hands since. */
-    private static boolean hasVerifiedEmail(Map<String, Object> claims, SignedToken identity) {
+    static boolean hasVerifiedEmail(Map<String, Object> claims, SignedToken identity) {
         return String.valueOf(claims.get("email_verified")).equals("true") && (!identity.isFromGoogle()
                 || claims.get("hd") != null || String.valueOf(claims.get("email")).endsWith("@gmail.com"));
     }

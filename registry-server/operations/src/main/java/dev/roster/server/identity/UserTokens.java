@@ -1,9 +1,11 @@
 package dev.roster.server.identity;
 
 import dev.roster.server.security.ExternalIdentity;
+import dev.roster.server.security.ExternalIdentity.Origin;
 import dev.roster.server.security.ExternalIdentity.Person;
-import java.time.Instant;
+import dev.roster.server.security.PersonNames;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +34,13 @@ public record UserTokens(String nameClaim, List<String> groupsClaims, GroupNames
                         "it is an identity token, or cannot be distinguished from one; send an"
                                 + " access token with a scope (docs/operating/single-sign-on.md)");
             }
-            return person(provider, token.claims().getClaims(), token.end());
+            return person(provider, token.claims().getClaims(), token);
         }
         if (pairs == null) {
             throw new IllegalArgumentException("it is a pair of identity token and access token, and"
                     + " roster.security.oidc.opaque-access-tokens is false");
         }
-        Person person = person(provider, pairs.claims(token, opaque), token.end());
+        Person person = person(provider, pairs.claims(token, opaque), token);
         // A public provider issues such tokens to every account in the world.
         if (person.groups().isEmpty()) {
             throw new IllegalArgumentException(person.name() + " has no group in the claims " + groupsClaims
@@ -47,13 +49,44 @@ public record UserTokens(String nameClaim, List<String> groupsClaims, GroupNames
         return person;
     }
 
-    private Person person(String provider, Map<String, Object> claims, Instant end) {
-        if (!(claims.get(nameClaim) instanceof String name)) {
+    private Person person(String provider, Map<String, Object> claims, SignedToken token) {
+        if (!(find(claims, nameClaim) instanceof String name)) {
             throw new IllegalArgumentException("it has no claim " + nameClaim + " with a name"
                     + (nameClaim.equals("email") ? ", or the address is not verified" : ""));
         }
-        List<String> theirs = groupsClaims.stream().flatMap(claim -> texts(claims.get(claim)).stream()).toList();
-        return new Person(provider, name, groups.translate(theirs), end);
+        List<String> theirs = groupsClaims.stream().flatMap(claim -> texts(find(claims, claim)).stream()).toList();
+        return new Person(provider, PersonNames.of(name), groups.translate(theirs), token.end(),
+                origin(name, claims, token));
+    }
+
+    private static Origin origin(String name, Map<String, Object> claims, SignedToken token) {
+        String issuer = token.claims().getIssuer();
+        List<String> emails = TokenPairs.hasVerifiedEmail(claims, token) ? texts(claims.get("email")) : List.of();
+        Map<String, Object> signed = token.claims().getClaims();
+        String claim = idClaim(signed);
+        // Ids from different claims cannot be compared, so each claim counts as an issuer of its own.
+        return signed.get(claim) instanceof String id && !id.isBlank()
+                ? new Origin(claim.equals("sub") ? issuer : issuer + '#' + claim, id, emails, null)
+                : new Origin(issuer + "#name", name.toLowerCase(Locale.ROOT), emails, null);
+    }
+
+    /** Entra ID's {@code sub} differs for each application, and in Okta's access tokens it is the login, which can change. */
+    private static String idClaim(Map<String, Object> claims) {
+        if (claims.containsKey("tid") && claims.containsKey("oid")) {
+            return "oid";
+        }
+        return claims.containsKey("cid") && claims.containsKey("uid") ? "uid" : "sub";
+    }
+
+    /** Returns a claim by its name or by a path such as {@code realm_access.roles}. Names can have dots themselves. */
+    private static @Nullable Object find(Map<?, ?> claims, String path) {
+        Object found = claims.get(path);
+        for (int dot = path.indexOf('.'); found == null && dot >= 0; dot = path.indexOf('.', dot + 1)) {
+            if (claims.get(path.substring(0, dot)) instanceof Map<?, ?> inner) {
+                found = find(inner, path.substring(dot + 1));
+            }
+        }
+        return found;
     }
 
     /** Some providers send a string if there is only one group. */

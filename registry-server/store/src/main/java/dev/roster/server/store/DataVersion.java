@@ -33,7 +33,7 @@ public record DataVersion(int number) implements Comparable<DataVersion> {
      */
     public static final DataVersion SCALE = new DataVersion(6);
 
-    /** Introduced references to secret stores, and default plans. Like {@link #SCALE}, no write raises it. */
+    /** Introduced references to secret stores, default plans and blocks. Like {@link #SCALE}, no write raises it. */
     public static final DataVersion REFERENCES = new DataVersion(7);
 
     /** The newest version that this program supports. */

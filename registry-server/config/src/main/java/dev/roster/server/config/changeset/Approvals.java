@@ -1,14 +1,21 @@
 package dev.roster.server.config.changeset;
 
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.NamespaceRules.ReviewRules;
+import dev.roster.server.config.changeset.ChangeSet.Hold;
+import dev.roster.server.config.changeset.ChangeSet.Verdict;
+import dev.roster.server.security.BlockIndex;
+import dev.roster.server.security.SamePersonRule;
 import dev.roster.server.security.Users;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -22,7 +29,7 @@ final class Approvals {
 
     private Approvals() {}
 
-    static Set<String> authors(ReadView view, ChangeSet set) {
+    private static Set<String> authors(ReadView view, ChangeSet set) {
         Set<String> authors = new TreeSet<>(earlierAuthors(view, set.key()));
         authors.add(set.author());
         set.drafts().forEach(draft -> authors.add(draft.savedBy()));
@@ -42,13 +49,47 @@ final class Approvals {
                 : List.of(new Operation.PutKey(ChangeSetKeys.authors(set.key()), new ValueWriter(FORMAT).texts(earlier).toValue()));
     }
 
-    /** Counts approvals, without those of deleted users, and of authors unless the rules allow them. */
+    /** Returns the author who is the same person as a reviewer. */
+    static Optional<String> findAuthor(ReadView view, ChangeSet set, String reviewer) {
+        SamePersonRule rule = SamePersonRule.read(view);
+        return authors(view, set).stream().filter(author -> rule.matches(view, author, reviewer)).findFirst();
+    }
+
+    /** Counts the approvals that are not held. */
     static long count(ReadView view, ChangeSet set, ReviewRules rules) {
-        Set<String> authors = rules.ownApproval() ? Set.of() : authors(view, set);
+        return judge(view, set, rules).stream().filter(Verdict::counts).count();
+    }
+
+    /** Returns a change set for display: while it is pending, its verdicts say whether they are held. */
+    static ChangeSet withHolds(ReadView view, ChangeSet set) {
+        return set.status().isFinal() || set.verdicts().isEmpty() ? set
+                : set.withVerdicts(judge(view, set, NamespaceRules.read(view, set.key().namespace())));
+    }
+
+    private static List<Verdict> judge(ReadView view, ChangeSet set, ReviewRules rules) {
+        SamePersonRule rule = SamePersonRule.read(view);
+        BlockIndex blocks = BlockIndex.read(view);
+        Set<String> counted = rules.ownApproval() ? new TreeSet<>() : authors(view, set);
         // The approval that is being added may be by a user who is newer than the stored change set.
-        List<?> stored = view.find(ChangeSetKeys.set(set.key())).map(ChangeSetRecord::read).orElse(set).verdicts();
-        return set.verdicts().stream().filter(verdict -> verdict.approved() && !authors.contains(verdict.reviewer())
-                && !(stored.contains(verdict) && isDeleted(view, set, verdict.reviewer(), verdict.at()))).count();
+        List<Verdict> stored = view.find(ChangeSetKeys.set(set.key())).map(ChangeSetRecord::read).orElse(set).verdicts();
+        List<Verdict> judged = new ArrayList<>();
+        for (Verdict verdict : set.verdicts()) {
+            String reviewer = verdict.reviewer();
+            Hold hold = null;
+            if (!verdict.approved() || verdict.held() != null) {
+                hold = verdict.held();
+            } else if (stored.contains(verdict) && isDeleted(view, set, reviewer, verdict.at())) {
+                hold = Hold.DELETED;
+            } else if (blocks.covers(view, reviewer)) {
+                hold = Hold.BLOCKED;
+            } else if (counted.stream().anyMatch(other -> rule.matches(view, other, reviewer))) {
+                hold = Hold.SAME_PERSON;
+            } else {
+                counted.add(reviewer);
+            }
+            judged.add(new Verdict(reviewer, verdict.approved(), verdict.comment(), verdict.at(), hold));
+        }
+        return judged;
     }
 
     /** Returns whether a set has the approvals that it needs to be published. */

@@ -67,8 +67,27 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
      * @param approved whether they agree
      * @param comment null if none
      * @param at when
+     * @param held why an approval does not count at present, otherwise null; not stored
      */
-    public record Verdict(String reviewer, boolean approved, @Nullable String comment, Instant at) {}
+    public record Verdict(String reviewer, boolean approved, @Nullable String comment, Instant at, @Nullable Hold held) {
+
+        /** Creates a verdict as it is stored. */
+        public Verdict(String reviewer, boolean approved, @Nullable String comment, Instant at) {
+            this(reviewer, approved, comment, at, null);
+        }
+
+        /** Returns whether it is an approval that is not held. */
+        public boolean counts() {
+            return approved && held == null;
+        }
+    }
+
+    /** Why an approval does not count. */
+    public enum Hold {
+        DELETED, BLOCKED,
+        /** The reviewer is the same person as an author or an earlier approver. */
+        SAME_PERSON
+    }
 
     /**
      * A scheduled publication.

@@ -109,8 +109,16 @@ public abstract sealed class ChangeSetException extends RuntimeException {
     public static final class OwnApprovalException extends ChangeSetException {
         private static final long serialVersionUID = 1L;
 
-        OwnApprovalException(ChangeSetKey key) {
+        private final String explanation;
+
+        OwnApprovalException(ChangeSetKey key, String reviewer, String author) {
             super(key, "change set " + key + " must be approved by users other than its authors");
+            this.explanation = reviewer.equals(author) ? "" : ", and " + reviewer + " counts as the same person as " + author;
+        }
+
+        /** Returns a clause to append if the reviewer's name is not the author's, otherwise nothing. */
+        public String explanation() {
+            return explanation;
         }
     }
 

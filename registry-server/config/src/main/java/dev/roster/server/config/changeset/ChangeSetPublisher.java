@@ -25,6 +25,7 @@ import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.security.AccessException;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.AuditContext;
+import dev.roster.server.security.BlockIndex;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyValue;
@@ -240,6 +241,9 @@ public final class ChangeSetPublisher {
         RestoreMark restore = RestoreMark.read(view);
         if (!schedule.at().isAfter(restore.at()) && view.find(ChangeSetKeys.set(set.key())).filter(restore::brought).isPresent()) {
             return Optional.of("It was already due when a backup was restored");
+        }
+        if (BlockIndex.read(view).covers(view, schedule.by())) {
+            return Optional.of("It was scheduled by " + schedule.by() + ", who is blocked");
         }
         return Approvals.isDeleted(view, set, schedule.by(), set.updatedAt())
                 ? Optional.of("It was scheduled by " + schedule.by() + ", who has been deleted")

@@ -71,12 +71,14 @@ public final class ChangeSetReviews {
         Publication.checkComment(comment);
         return ChangeSetUpdate.commit(store, caller, key, expectedNumber, (view, set) -> {
             ReviewRules rules = NamespaceRules.read(view, key.namespace());
-            // An approval stops counting when its user is deleted.
+            // An approval stops counting when its user is deleted or blocked.
             if (set.status() != Status.APPROVED || Approvals.suffice(view, set, rules)) {
                 requireStatus(set, Set.of(Status.IN_REVIEW), "in review");
             }
-            if (!rules.ownApproval() && Approvals.authors(view, set).contains(caller.name())) {
-                throw new OwnApprovalException(key);
+            if (!rules.ownApproval()) {
+                Approvals.findAuthor(view, set, caller.name()).ifPresent(author -> {
+                    throw new OwnApprovalException(key, caller.name(), author);
+                });
             }
             Instant now = clock.instant();
             List<Verdict> verdicts = verdicts(set, new Verdict(caller.name(), true, comment, now));

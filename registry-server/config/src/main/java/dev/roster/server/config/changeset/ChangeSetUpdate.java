@@ -6,6 +6,7 @@ import dev.roster.server.config.changeset.ChangeSetException.ChangeSetMismatchEx
 import dev.roster.server.config.changeset.ChangeSetException.ChangeSetNotFoundException;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.security.Accounts;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -65,7 +66,7 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
             AuditContext.note("change set " + key, describe(set), describe(update.next));
             // The next attempt sees the cause of a failure: a new number, or changed namespace rules.
             if (Outcome.await(store.commit(update.transaction(view))).succeeded()) {
-                return Optional.of(update.next);
+                return Optional.of(Approvals.withHolds(view, update.next));
             }
             return Optional.empty();
         }).orElseThrow(() -> new ChangeSetMismatchException(key, expectedNumber));
@@ -80,6 +81,7 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
         caller.requireSomewhere(Role.EDITOR, key.namespace(), Kind.ITEMS);
         return commit(store, key, expectedNumber, (view, set) -> {
             requireAll(caller, Role.EDITOR, set);
+            Accounts.requireStored(view, caller);
             return decision.decide(view, set);
         });
     }

@@ -17,6 +17,7 @@ import dev.roster.server.config.changeset.ChangeSetException.DraftNotFoundExcept
 import dev.roster.server.config.changeset.ChangeSetException.TooManyChangeSetsException;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.AccessScope.Kind;
+import dev.roster.server.security.Accounts;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
@@ -150,6 +151,7 @@ public final class ChangeSets {
         if (view.count(ChangeSetKeys.allOpen(namespace)) >= MAX_OPEN) {
             throw new TooManyChangeSetsException(key);
         }
+        Accounts.requireStored(view, caller);
         Instant now = clock.instant();
         return new ChangeSet(key, 1, about, status, caller.name(), now, caller.name(), now, List.of(), List.of(), null,
                 null, List.of());
@@ -158,9 +160,10 @@ public final class ChangeSets {
     /** Returns a change set. */
     public ChangeSet get(Caller caller, ChangeSetKey key) {
         caller.requireSomewhere(Role.READER, key.namespace(), Kind.ITEMS);
-        ChangeSet set = ChangeSetUpdate.read(store.view(), key);
+        ReadView view = store.view();
+        ChangeSet set = ChangeSetUpdate.read(view, key);
         ChangeSetUpdate.requireAll(caller, Role.READER, set);
-        return set;
+        return Approvals.withHolds(view, set);
     }
 
     /**
@@ -191,12 +194,13 @@ public final class ChangeSets {
                     .ifPresent(sets::add);
             id--;
         }
-        return new ChangeSetPage(view.revision().value(), sets.stream().limit(limit).toList(), sets.size() > limit);
+        return new ChangeSetPage(view.revision().value(), sets.stream().limit(limit).map(set -> Approvals.withHolds(view, set)).toList(), sets.size() > limit);
     }
 
     /** Returns the unfinished change sets that the caller may read, newest first. Does not scan finished ones. */
     public List<ChangeSet> pending(Caller caller, NamespaceName namespace) {
-        return pending(store.view(), caller, namespace).toList();
+        ReadView view = store.view();
+        return pending(view, caller, namespace).map(set -> Approvals.withHolds(view, set)).toList();
     }
 
     private static Stream<ChangeSet> pending(ReadView view, Caller caller, NamespaceName namespace) {

@@ -38,7 +38,7 @@ final class ChangeSetProblems implements ProblemMapping<ChangeSetException> {
             case ChangeSetStateException e -> ProblemReport.of(ProblemKind.CONFLICT, set + " is "
                     + e.status().name().toLowerCase(Locale.ROOT).replace('_', ' ') + "; it must be " + e.needed());
             case OwnApprovalException e -> ProblemReport.of(ProblemKind.REVIEW_REQUIRED,
-                    set + " must be approved by users other than its authors");
+                    set + " must be approved by users other than its authors" + e.explanation());
             case NotApprovedException e -> ProblemReport.of(ProblemKind.REVIEW_REQUIRED,
                     set + " has " + e.approvals() + " of " + e.needed()
                             + " approvals by users other than its authors");

@@ -12,6 +12,7 @@ import dev.roster.server.config.changeset.ChangeSet.DraftEntry;
 import dev.roster.server.config.changeset.ChangeSet.Schedule;
 import dev.roster.server.config.changeset.ChangeSetKey;
 import dev.roster.server.config.format.DocumentFormat;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** Change sets, as records of the API. */
@@ -27,7 +28,8 @@ public final class ChangeSetRecords {
                 set.drafts().stream().map(entry -> draft(entry, null)).toList(),
                 set.verdicts().stream()
                         .map(verdict -> new ChangeSetVerdict(verdict.reviewer(), verdict.approved(), verdict.comment(),
-                                verdict.at()))
+                                verdict.at(),
+                                verdict.held() == null ? null : verdict.held().name().toLowerCase(Locale.ROOT)))
                         .toList(),
                 schedule == null ? null : schedule.at(), schedule == null ? null : schedule.by(), set.failure(),
                 set.published().stream().map(one -> new PublishedDraft(one.item().value(), one.version())).toList());
@@ -40,7 +42,7 @@ public final class ChangeSetRecords {
         return new ChangeSetSummary(key.namespace().value(), key.id(), set.number(), set.about().title(), status(set),
                 set.author(), set.updatedAt(), set.drafts().size(), schedule == null ? null : schedule.at(),
                 set.items().stream().map(ItemName::value).toList(),
-                (int) set.verdicts().stream().filter(verdict -> verdict.approved()).count(), set.failure());
+                (int) set.verdicts().stream().filter(verdict -> verdict.counts()).count(), set.failure());
     }
 
     /** Returns a draft, with its document if one is given. */

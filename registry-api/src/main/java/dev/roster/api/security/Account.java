@@ -1,0 +1,30 @@
+package dev.roster.api.security;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A person's account at an identity provider, or a local user.
+ *
+ * @param name the current name, such as {@code eve@sso}
+ * @param issuer who vouches for the subject; null for a local user, and for a name that has not signed in
+ * @param subject the provider's stable id; null if the issuer is
+ * @param formerNames earlier names, which still denote this account
+ * @param emails the verified addresses that the provider has sent
+ * @param createdAt the first sign-in that was recorded; null if the issuer is
+ * @param leftAt when the directory was found to have removed or disabled it, otherwise null
+ * @param block the block that keeps it out, which may name another account of the person; otherwise null
+ * @param samePerson the other accounts that count as the same person; empty in lists
+ */
+public record Account(String name, @Nullable String issuer, @Nullable String subject, List<String> formerNames,
+        List<String> emails, @Nullable Instant createdAt, @Nullable Instant leftAt, @Nullable Block block,
+        List<String> samePerson) {
+
+    /** Copies the lists, and takes a missing one as empty. */
+    public Account {
+        formerNames = formerNames == null ? List.of() : List.copyOf(formerNames);
+        emails = emails == null ? List.of() : List.copyOf(emails);
+        samePerson = samePerson == null ? List.of() : List.copyOf(samePerson);
+    }
+}
