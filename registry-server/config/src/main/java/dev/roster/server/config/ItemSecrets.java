@@ -60,12 +60,7 @@ final class ItemSecrets {
         }
         ReferenceValues stored = current.map(Release::references).orElse(null);
         Map<String, String> values = stored != null && readsSecrets ? opened(stored, vault) : Map.of();
-        Map<String, SecretReference> distinct = new HashMap<>();
-        // A database is often named like its user.
-        values.forEach((text, value) -> SecretReference.parse(text)
-                .filter(reference -> value.length() >= DISTINCT_CHARACTERS && !content.contains(value)
-                        && !Setting.isLogin(Setting.identity(reference.field())))
-                .ifPresent(reference -> distinct.put(value, reference)));
+        Map<String, SecretReference> distinct = distinct(values, content);
         this.references = stored == null
                 ? null
                 : new KeptReferences(item.secretPlace(), new KeptSecrets.Stored(format, content, false), values,
@@ -75,6 +70,19 @@ final class ItemSecrets {
                                 .toList());
         this.kept = new KeptSecrets(vault, item.secretPlace(), readsSecrets, earlier,
                 distinct.keySet());
+    }
+
+    /** Returns the references by their current and previous values, if those are unlikely to occur by chance. */
+    private static Map<String, SecretReference> distinct(Map<String, String> values, String content) {
+        Map<String, SecretReference> distinct = new HashMap<>();
+        // A database is often named like its user.
+        values.forEach((text, value) -> SecretReference.parse(text)
+                .filter(reference -> !Setting.isLogin(Setting.identity(reference.field()))).ifPresent(reference -> {
+                    distinct.put(value, reference);
+                    distinct.putIfAbsent(values.getOrDefault(ReferenceValues.previous(reference), value), reference);
+                }));
+        distinct.keySet().removeIf(value -> value.length() < DISTINCT_CHARACTERS || content.contains(value));
+        return distinct;
     }
 
     private static Map<String, String> opened(ReferenceValues stored, SecretVault vault) {

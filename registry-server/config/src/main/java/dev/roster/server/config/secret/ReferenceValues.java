@@ -45,6 +45,9 @@ public record ReferenceValues(SecretPlace place, long rotated, List<Entry> entri
     private static final String PREFIX = "config/references/";
     private static final int FORMAT = 1;
 
+    /** Among the encrypted values, this and a reference name its value before the last rotation. */
+    private static final String PREVIOUS = "previous ";
+
     public static final KeyRange ALL = KeyRange.prefix(PREFIX);
 
     /** Which version has a reference. The names are persisted: add, never rename. */
@@ -136,6 +139,11 @@ public record ReferenceValues(SecretPlace place, long rotated, List<Entry> entri
         return new ReferenceValues(place, rotated, next, sealed);
     }
 
+    /** Returns the name under which {@link #open} may have a reference's value before its last rotation. */
+    public static String previous(SecretReference reference) {
+        return PREVIOUS + reference;
+    }
+
     /** Returns the values by the text of their references. The result must never be exposed. */
     public Map<String, String> open(SecretVault vault) {
         return sealed.isEmpty()
@@ -175,11 +183,27 @@ public record ReferenceValues(SecretPlace place, long rotated, List<Entry> entri
                     ? Optional.empty()
                     : with(used).updated(vault, view, read, delivered, now, compares);
         }
+        keepPrevious(before, after, MAX_BYTES - bytes);
         SecretVault.Sealed values = after.equals(before)
                 ? new SecretVault.Sealed(sealed, List.of())
                 : vault.sealBytes(view, sealedAt(), new ValueWriter(FORMAT).textMap(after).toBytes());
         compares.addAll(values.compares());
         return Optional.of(new ReferenceValues(place, revision, next, values.content()));
+    }
+
+    /** With two alternating accounts the previous password still works, so a text that has it must be recognized. */
+    private void keepPrevious(Map<String, String> before, Map<String, String> after, long room) {
+        long left = room;
+        for (Entry entry : entries) {
+            String old = before.get(entry.reference.toString());
+            String name = previous(entry.reference);
+            String value = Objects.equals(old, after.get(entry.reference.toString())) ? before.get(name) : old;
+            int bytes = (name + value).getBytes(StandardCharsets.UTF_8).length;
+            if (value != null && bytes <= left) {
+                after.put(name, value);
+                left -= bytes;
+            }
+        }
     }
 
     /**

@@ -126,6 +126,19 @@ class ReferenceWritesTest extends ReferenceFixture {
     }
 
     @Test
+    void thePasswordBeforeARotationIsRecognizedAtOtherProperties() {
+        publish(LOGIN);
+        rotate(2);
+        poll();
+        poll();
+
+        assertThatThrownBy(() -> publish(WITH_SECRETS, ORDERS, DocumentFormat.PROPERTIES, "renamed=password-1"))
+                .hasMessageContaining("in place of the reference {vault}orders/db#password");
+        assertThat(publish(WITH_SECRETS, ORDERS, DocumentFormat.PROPERTIES, LOGIN + "url=x?p=password-1").content())
+                .startsWith(LOGIN + "url={cipher}rs1.");
+    }
+
+    @Test
     void plainTextThatComesBackKeepsItsReferences() {
         String text = "login {vault}orders/db#username{/vault}:{vault}orders/db#password{/vault};\n";
         publish(ADMIN, ORDERS, DocumentFormat.TEXT, text);
