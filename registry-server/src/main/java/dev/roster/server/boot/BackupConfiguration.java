@@ -4,6 +4,8 @@ import dev.roster.server.backup.Backups;
 import dev.roster.server.backup.Restoration;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.config.reference.NewerValues;
+import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.store.Store;
@@ -23,8 +25,10 @@ class BackupConfiguration {
     }
 
     @Bean
-    Restoration restoration(Store store, DataDirectory data, AtomixReplicator replicator, InstantSource clock) {
-        return new Restoration(store, data.scratch("received"), replicator::largestState, clock);
+    Restoration restoration(Store store, DataDirectory data, AtomixReplicator replicator, InstantSource clock,
+            SecretVault vault) {
+        return new Restoration(store, data.scratch("received"), replicator::largestState, clock,
+                new NewerValues(vault));
     }
 
     @Bean

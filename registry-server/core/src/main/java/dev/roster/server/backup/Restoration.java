@@ -1,33 +1,46 @@
 package dev.roster.server.backup;
 
 import dev.roster.server.backup.BackupFile.UnusableBackupException;
+import dev.roster.server.store.BackupAmendment;
 import dev.roster.server.store.BackupReader;
+import dev.roster.server.store.BackupWriter;
 import dev.roster.server.store.Command.Restore;
 import dev.roster.server.store.CommandResult.Restored;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.RestoreMark;
+import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;
 import dev.roster.server.store.StoreException.DataVersionUnknownException;
 import dev.roster.server.store.StoreException.StateFullException;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Restores backups. The file is staged in the store in parts, by ordinary writes; then one command replaces the state
@@ -51,6 +64,7 @@ public final class Restoration {
     private final Path directory;
     private final InstantSource clock;
     private final LongSupplier maxBytes;
+    private final @Nullable BackupAmendment amendment;
     private final Semaphore turn = new Semaphore(1);
 
     /**
@@ -60,6 +74,13 @@ public final class Restoration {
      * @param maxBytes how much memory keys, values and leases may take
      */
     public Restoration(Store store, Path directory, LongSupplier maxBytes, InstantSource clock) {
+        this(store, directory, maxBytes, clock, null);
+    }
+
+    /** Restores into a store, and amends the backups that it {@linkplain #receive receives}. */
+    public Restoration(Store store, Path directory, LongSupplier maxBytes, InstantSource clock,
+            @Nullable BackupAmendment amendment) {
+        this.amendment = amendment;
         this.clock = clock;
         this.store = store;
         this.directory = directory;
@@ -73,7 +94,47 @@ public final class Restoration {
      * @throws UnusableBackupException if it can't be restored
      */
     public Optional<RestoreOutcome> receive(InputStream backup) throws IOException {
-        return withFile(backup, file -> RestoreOutcome.of(restore(BackupFile.check(file, "The body"), false)));
+        return withFile(backup, file -> {
+            BackupFile received = BackupFile.check(file, "The body");
+            requireRoom(received);
+            BackupReader.BackupHeader header = received.contents().header();
+            Restored restored = restore(amendment == null ? received : amend(received, amendment), false);
+            return new RestoreOutcome(header.origin(), header.revision().value(), header.time(),
+                    restored.revision().value());
+        });
+    }
+
+    /** Changes the file, because clients would get the backup's values before any write that follows the restore. */
+    private BackupFile amend(BackupFile file, BackupAmendment by) throws IOException {
+        NavigableMap<Key, KeyValue> keys = new TreeMap<>();
+        try (DataInputStream input = open(file)) {
+            BackupReader.read(input, key -> {
+                if (by.reads(key.key())) {
+                    keys.put(key.key(), key);
+                }
+            });
+        }
+        ReadView present = Outcome.await(store.linearizableView());
+        Revision taken = file.contents().header().revision();
+        Revision amended = new Revision(Math.max(taken.value(), present.revision().value()) + 1);
+        Map<Key, Value> values = by.amend(keys, taken, present, amended);
+        if (values.isEmpty()) {
+            return file;
+        }
+        Path copy = directory.resolve("amended.backup");
+        try {
+            try (DataInputStream input = open(file);
+                    var output = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(copy)))) {
+                BackupWriter.copy(input, file.contents(), values, amended, output);
+            }
+            return BackupFile.check(Files.move(copy, file.path(), StandardCopyOption.REPLACE_EXISTING));
+        } finally {
+            Files.deleteIfExists(copy);
+        }
+    }
+
+    private static DataInputStream open(BackupFile file) throws IOException {
+        return new DataInputStream(new BufferedInputStream(Files.newInputStream(file.path())));
     }
 
     /**
@@ -256,11 +317,5 @@ public final class Restoration {
      * @param backupTime when it was made
      * @param revision the revision of the store now
      */
-    public record RestoreOutcome(String origin, long backupRevision, Instant backupTime, long revision) {
-
-        static RestoreOutcome of(Restored restored) {
-            return new RestoreOutcome(restored.backup().origin(), restored.backup().revision().value(),
-                    restored.backup().time(), restored.revision().value());
-        }
-    }
+    public record RestoreOutcome(String origin, long backupRevision, Instant backupTime, long revision) {}
 }

@@ -3,12 +3,16 @@ package dev.roster.server.store;
 import dev.roster.server.store.BackupReader.BackupHeader;
 import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
+import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -45,20 +49,13 @@ public final class BackupWriter {
      */
     public static long write(DataOutput output, BackupHeader header, DataVersion dataVersion, ReadView view,
             Collection<Lease> leases, Key except) throws IOException {
-        boolean newer = dataVersion.isAfter(DataVersion.FIRST);
-        ChunkWriter chunks = new ChunkWriter(output, MAGIC, newer ? FORMAT : 1);
-        chunks.record(out -> {
-            out.octet(BEGIN).text(header.origin()).number(header.revision().value()).instant(header.time());
-            if (newer) {
-                out.number(dataVersion.number());
-            }
-        });
+        ChunkWriter chunks = begin(output, header, dataVersion);
         List<Lease> ordered = leases.stream().sorted(Comparator.comparingLong(lease -> lease.id().value())).toList();
         Set<LeaseId> known = new HashSet<>();
         known.add(LeaseId.NONE);
         for (Lease lease : ordered) {
             known.add(lease.id());
-            chunks.record(out -> out.octet(LEASE).fixed(lease.id().value()).duration(lease.ttl()));
+            writeLease(chunks, lease.id(), lease.ttl());
         }
         long keys = 0;
         KeyRange rest = KeyRange.ALL;
@@ -74,11 +71,68 @@ public final class BackupWriter {
             more = read.more();
             rest = more ? KeyRange.ALL.after(read.keys().getLast().key()) : rest;
         }
-        long written = keys;
-        chunks.record(out -> out.octet(END).number(ordered.size()).number(written));
+        end(output, chunks, ordered.size(), keys);
+        return keys;
+    }
+
+    /** Copies a backup with known contents as if some of its keys had got other values at a later revision. */
+    public static void copy(DataInput input, BackupReader.Contents contents, Map<Key, Value> values, Revision revision,
+            DataOutput output) throws IOException {
+        ChunkWriter chunks = begin(output,
+                new BackupHeader(contents.header().origin(), revision, contents.header().time()),
+                contents.dataVersion());
+        try {
+            BackupReader.read(input::readFully, new Copier(chunks, values, revision));
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+        end(output, chunks, contents.leases(), contents.keys());
+    }
+
+    private record Copier(ChunkWriter chunks, Map<Key, Value> values, Revision revision) implements BackupReader.Sink {
+        @Override
+        public void lease(LeaseId id, Duration ttl) {
+            try {
+                writeLease(chunks, id, ttl);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+
+        @Override
+        public void key(KeyValue key) {
+            Value value = values.get(key.key());
+            try {
+                writeKey(chunks, value == null
+                        ? key
+                        : new KeyValue(key.key(), value, key.created(), revision, key.version() + 1, key.lease()));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private static ChunkWriter begin(DataOutput output, BackupHeader header, DataVersion dataVersion)
+            throws IOException {
+        boolean newer = dataVersion.isAfter(DataVersion.FIRST);
+        ChunkWriter chunks = new ChunkWriter(output, MAGIC, newer ? FORMAT : 1);
+        chunks.record(out -> {
+            out.octet(BEGIN).text(header.origin()).number(header.revision().value()).instant(header.time());
+            if (newer) {
+                out.number(dataVersion.number());
+            }
+        });
+        return chunks;
+    }
+
+    private static void end(DataOutput output, ChunkWriter chunks, long leases, long keys) throws IOException {
+        chunks.record(out -> out.octet(END).number(leases).number(keys));
         chunks.end();
         output.writeInt(chunks.checksum());
-        return keys;
+    }
+
+    private static void writeLease(ChunkWriter chunks, LeaseId id, Duration ttl) throws IOException {
+        chunks.record(out -> out.octet(LEASE).fixed(id.value()).duration(ttl));
     }
 
     private static void writeKey(ChunkWriter chunks, KeyValue key) throws IOException {

@@ -21,6 +21,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored settings of a secret store.
@@ -52,6 +55,14 @@ record StoreBinding(NamespaceName namespace, String name, long number, Instant c
 
     boolean allows(String item, SecretReference reference) {
         return pathsOf(item).stream().anyMatch(pattern -> matches(pattern, reference.path()));
+    }
+
+    /** Returns whether a reference names the same secret with both settings. */
+    boolean readsAlike(StoreBinding other) {
+        return Stream.<Function<StoreConnection, @Nullable Object>>of(StoreConnection::type, StoreConnection::address,
+                StoreConnection::vaultNamespace, StoreConnection::mount, StoreConnection::region,
+                StoreConnection::prefix)
+                .allMatch(part -> Objects.equals(part.apply(connection), part.apply(other.connection)));
     }
 
     List<String> pathsOf(String item) {

@@ -29,8 +29,10 @@ import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * The data keys of namespaces. Unwrapped keys are cached, so a member keeps working while its master key is
@@ -131,6 +133,21 @@ final class DataKeys {
      * @throws MasterKeyUnavailableException if it is not there, or cannot be unwrapped here
      */
     byte[] bytes(NamespaceName namespace, String id) {
+        return bytes(namespace, id, () -> find(store.view(), namespace, id)
+                .or(() -> find(Outcome.await(store.linearizableView()), namespace, id)));
+    }
+
+    /** Returns the current key in a backup. All its keys of the namespace are cached, since the store may lack them. */
+    Current ofBackup(NamespaceName namespace, NavigableMap<Key, KeyValue> backup) {
+        KeyRange range = KeyRange.prefix(KEY + namespace + '/');
+        backup.tailMap(range.from()).values().stream().takeWhile(stored -> range.contains(stored.key()))
+                .map(DataKey::read).forEach(key -> bytes(namespace, key.id(), () -> Optional.of(key)));
+        String id = currentId(Optional.ofNullable(backup.get(pointer(namespace)))
+                .orElseThrow(() -> new DataKeyConflictException(namespace, "are not in the backup")));
+        return new Current(id, Value.of(bytes(namespace, id)), Compare.exists(pointer(namespace)));
+    }
+
+    private byte[] bytes(NamespaceName namespace, String id, Supplier<Optional<DataKey>> stored) {
         String name = namespace + "/" + id;
         synchronized (unwrapped) {
             byte[] known = unwrapped.get(name);
@@ -138,8 +155,7 @@ final class DataKeys {
                 return known;
             }
         }
-        DataKey key = find(store.view(), namespace, id)
-                .or(() -> find(Outcome.await(store.linearizableView()), namespace, id))
+        DataKey key = stored.get()
                 .orElseThrow(() -> new MasterKeyUnavailableException(
                         "namespace " + namespace + " has no data key " + id + " (any more)", null));
         byte[] bytes = wrapping.unwrap(key.wrapped(), key.context());

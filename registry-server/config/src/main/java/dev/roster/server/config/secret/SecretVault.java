@@ -10,6 +10,9 @@ import dev.roster.server.config.format.TextQuotes;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretException.SecretUnreadableException;
 import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Value;
@@ -23,8 +26,10 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +46,10 @@ public final class SecretVault {
      */
     public static final int MAX_SECRETS = 1000;
 
+    /** Where the data keys are stored. */
+    public static final List<KeyRange> DATA_KEYS = List.of(KeyRange.prefix(DataKeys.KEY),
+            KeyRange.prefix(DataKeys.CURRENT));
+
     /** Largest document with its secrets encrypted, in UTF-8, as {@code Publication.MAX_CONTENT_BYTES}. */
     private static final int MAX_BYTES = 1024 * 1024;
 
@@ -50,7 +59,7 @@ public final class SecretVault {
     private final Counter encrypted;
     private final Counter decrypted;
     private final Counter failed;
-    private final boolean createsKeys;
+    private final BiFunction<ReadView, NamespaceName, DataKeys.Current> currentKey;
     private final ReferenceReader.@Nullable Factory stores;
 
     /**
@@ -67,29 +76,36 @@ public final class SecretVault {
         this.encrypted = counter(meters, "encrypted");
         this.decrypted = counter(meters, "decrypted");
         this.failed = counter(meters, "failed");
-        this.createsKeys = true;
+        this.currentKey = keys::current;
         this.stores = null;
     }
 
-    private SecretVault(SecretVault vault, boolean createsKeys, ReferenceReader.@Nullable Factory stores) {
+    private SecretVault(SecretVault vault, BiFunction<ReadView, NamespaceName, DataKeys.Current> currentKey,
+            ReferenceReader.@Nullable Factory stores) {
         this.keys = vault.keys;
         this.wrapping = vault.wrapping;
         this.random = vault.random;
         this.encrypted = vault.encrypted;
         this.decrypted = vault.decrypted;
         this.failed = vault.failed;
-        this.createsKeys = createsKeys;
+        this.currentKey = currentKey;
         this.stores = stores;
     }
 
     /** Returns a vault for previews, which never writes: it encrypts a namespace's first secret with a key that is thrown away. */
     public SecretVault previewing() {
-        return new SecretVault(this, false, stores);
+        return new SecretVault(this, this::previewKey, stores);
+    }
+
+    /** Returns a vault that encrypts for one namespace of a backup, given its {@link #DATA_KEYS}. */
+    public SecretVault ofBackup(NamespaceName namespace, NavigableMap<Key, KeyValue> backup) {
+        DataKeys.Current key = keys.ofBackup(namespace, backup);
+        return new SecretVault(this, (_, _) -> key, stores);
     }
 
     /** Returns a vault that also resolves references to secret stores. */
     public SecretVault with(ReferenceReader.Factory secretStores) {
-        return new SecretVault(this, createsKeys, secretStores);
+        return new SecretVault(this, currentKey, secretStores);
     }
 
     /** Returns the rules for the references of documents that are written in a view. */
@@ -108,8 +124,8 @@ public final class SecretVault {
         return Base64.getDecoder().decode(open(place, DocumentFormat.TEXT, sealed));
     }
 
-    private DataKeys.Current currentKey(ReadView view, NamespaceName namespace) {
-        if (createsKeys || keys.currentId(view, namespace).isPresent()) {
+    private DataKeys.Current previewKey(ReadView view, NamespaceName namespace) {
+        if (keys.currentId(view, namespace).isPresent()) {
             return keys.current(view, namespace);
         }
         requireMasterKey();
@@ -198,7 +214,7 @@ public final class SecretVault {
         if (texts.isEmpty()) {
             return new Sealed(content, List.of());
         }
-        DataKeys.Current current = currentKey(view, place.namespace());
+        DataKeys.Current current = currentKey.apply(view, place.namespace());
         String sealed = replace(content, texts, text -> {
             if (!text.hasPlace()) {
                 throw flaw(place, content, content.indexOf(SecretText.MARK),
@@ -341,7 +357,7 @@ public final class SecretVault {
         if (!isOutdated(view, place.namespace(), format, content)) {
             return new Sealed(content, List.of());
         }
-        DataKeys.Current current = currentKey(view, place.namespace());
+        DataKeys.Current current = currentKey.apply(view, place.namespace());
         String sealed = replace(content, texts(format, content, false), text -> {
             SecretToken token = SecretToken.parse(inner(text))
                     .orElseThrow(() -> new SecretUnreadableException(place, text.path(), "it is damaged"));

@@ -1,0 +1,135 @@
+package dev.roster.server.config.reference;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.secret.ReferenceReader;
+import dev.roster.server.config.secret.ReferenceValues;
+import dev.roster.server.config.secret.ReferenceValues.Entry;
+import dev.roster.server.config.secret.SecretException;
+import dev.roster.server.config.secret.SecretPlace;
+import dev.roster.server.config.secret.SecretReference;
+import dev.roster.server.config.secret.SecretVault;
+import dev.roster.server.store.BackupAmendment;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Revision;
+import dev.roster.server.store.Value;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Puts the values that were rotated since a backup into it. A restore does not change the secret store, so the backup's
+ * passwords no longer work.
+ */
+public final class NewerValues implements BackupAmendment {
+
+    private static final Logger log = LoggerFactory.getLogger(NewerValues.class);
+
+    private final SecretVault vault;
+
+    /** An item's value of a reference. */
+    private record Copy(ReferenceValues holder, Instant readAt) {}
+
+    public NewerValues(SecretVault vault) {
+        this.vault = vault;
+    }
+
+    @Override
+    public boolean reads(Key key) {
+        return ReferenceValues.ALL.contains(key) || StoreBinding.ALL.contains(key)
+                || SecretVault.DATA_KEYS.stream().anyMatch(range -> range.contains(key));
+    }
+
+    @Override
+    public Map<Key, Value> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
+            Revision amended) {
+        Map<NamespaceName, Namespace> namespaces = new HashMap<>();
+        Map<Key, Value> values = new HashMap<>();
+        backup.values().stream().filter(stored -> ReferenceValues.ALL.contains(stored.key())).forEach(stored -> {
+            ReferenceValues old = ReferenceValues.read(stored);
+            try {
+                namespaces.computeIfAbsent(old.place().namespace(), name -> new Namespace(name, backup, present))
+                        .amend(old, taken, amended).ifPresent(next -> values.put(stored.key(), next.toValue()));
+            } catch (SecretException e) {
+                // The restore may be the repair for a lost key.
+                log.warn("The references of {} get the values of the backup: {}", old.place(), e.getMessage());
+            }
+        });
+        return values;
+    }
+
+    private final class Namespace {
+        private final NavigableMap<Key, KeyValue> backup;
+        private final ReadView present;
+
+        /** The backup's stores that still name the same secrets. */
+        private final Map<String, StoreBinding> stores = new HashMap<>();
+        private final Map<SecretReference, Copy> newest = new HashMap<>();
+
+        Namespace(NamespaceName name, NavigableMap<Key, KeyValue> backup, ReadView present) {
+            this.backup = backup;
+            this.present = present;
+            for (StoreBinding binding : StoreBinding.all(present, ReferenceReader.storeKeys(name))) {
+                Optional.ofNullable(backup.get(binding.key())).map(StoreBinding::read).filter(binding::readsAlike)
+                        .ifPresent(old -> stores.put(old.name(), old));
+            }
+            for (ReferenceValues values : ReferenceValues.all(present, name)) {
+                copies(values).forEach((reference, copy) -> newest.merge(reference, copy,
+                        (one, other) -> one.readAt.isAfter(other.readAt) ? one : other));
+            }
+        }
+
+        Optional<ReferenceValues> amend(ReferenceValues old, Revision taken, Revision amended) {
+            ReferenceValues own = ReferenceValues.of(present, old.place());
+            Map<SecretReference, Copy> newer = newer(old, copies(own));
+            if (newer.isEmpty()) {
+                return Optional.empty();
+            }
+            Map<SecretPlace, Map<String, String>> opened = new HashMap<>();
+            Map<SecretReference, String> values = new HashMap<>();
+            newer.forEach((reference, copy) -> values.put(reference, Objects.requireNonNull(opened
+                    .computeIfAbsent(copy.holder.place(), _ -> copy.holder.open(vault)).get(reference.toString()))));
+            // With the revision that they have, clients see no change, and none is restarted.
+            long rotated = own.rotated() > taken.value() && own.resolved().containsAll(old.resolved())
+                    ? own.rotated()
+                    : amended.value();
+            Instant readAt = newer.values().stream().map(Copy::readAt).max(Comparator.naturalOrder()).orElseThrow();
+            return old.updated(vault.ofBackup(old.place().namespace(), backup), present, values, _ -> false, readAt,
+                    new ArrayList<>()).filter(next -> !next.equals(old))
+                    .map(next -> new ReferenceValues(next.place(), rotated, next.entries(), next.sealed()));
+        }
+
+        /** An item that no longer has a reference takes its value from another, if a poll would allow it. */
+        private Map<SecretReference, Copy> newer(ReferenceValues old, Map<SecretReference, Copy> own) {
+            Map<SecretReference, Copy> newer = new HashMap<>();
+            for (Entry entry : old.entries()) {
+                SecretReference reference = entry.reference();
+                StoreBinding store = stores.get(reference.store());
+                if (store != null) {
+                    Copy copy = own.containsKey(reference) || !store.allows(old.place().item(), reference)
+                            ? own.get(reference)
+                            : newest.get(reference);
+                    if (copy != null && (entry.changedAt() == null || copy.readAt.isAfter(entry.changedAt()))) {
+                        newer.put(reference, copy);
+                    }
+                }
+            }
+            return newer;
+        }
+
+        private static Map<SecretReference, Copy> copies(ReferenceValues values) {
+            Map<SecretReference, Copy> copies = new HashMap<>();
+            values.entries().forEach(entry -> Optional.ofNullable(entry.changedAt())
+                    .ifPresent(at -> copies.put(entry.reference(), new Copy(values, at))));
+            return copies;
+        }
+    }
+}
