@@ -7,6 +7,7 @@ import dev.roster.api.config.PropertyReport;
 import dev.roster.api.config.PropertyState;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /** Presents clients and their states in templates, as {@code @consoleStates}. */
@@ -22,6 +23,12 @@ public final class States {
     public static ClientState state(ItemClient client) {
         return Objects.requireNonNullElse(client.state(),
                 client.errors().isEmpty() ? ClientState.LOADED : ClientState.REJECTED);
+    }
+
+    /** Returns whether a client's errors are about a rotated secret, in a version that it has applied. */
+    public boolean rejectsRotation(@Nullable ItemClient client) {
+        return client != null && Objects.equals(client.olderSecrets(), true)
+                && client.fetchedVersion() == client.appliedVersion();
     }
 
     /** Returns the clients of an item by state. */

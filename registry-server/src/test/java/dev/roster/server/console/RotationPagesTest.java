@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.roster.server.StubVault;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -41,6 +42,15 @@ class RotationPagesTest extends ConsoleTest {
         open("/services/orders/instances/a");
         assertThat(browser.page().text()).contains("Has an older value of a rotated secret")
                 .doesNotContain("In effect");
+
+        call("PUT", "/config-reports/a", """
+                {"application":"orders","items":[{"name":"orders","fetchedVersion":1,"appliedVersion":1,
+                 "appliedRevision":%d,"errors":[{"property":"password","message":"too short"}]}]}""".formatted(before));
+        for (String page : List.of("", "/configs/orders")) {
+            open(page);
+            assertThat(browser.page().text()).as(page).contains("could not apply a rotated secret")
+                    .doesNotContain("could not apply version", "could not apply 1");
+        }
     }
 
     private long revision() {

@@ -259,6 +259,12 @@ public final class DeliveryReports {
         }).toList(), all.named().size() >= all.clients());
     }
 
+    /** Returns the reports with errors on an item; of other members, a sample. */
+    public List<ItemReport> failures(ItemKey item) {
+        return summary(store.view(), item, 0).named().stream().map(Adoption.Client::report)
+                .filter(report -> !report.errors().isEmpty()).toList();
+    }
+
     /** Returns a sample failure for a version of an item: a client and one error that it reports. */
     public Optional<String> findFailure(ItemKey item, long version) {
         return summary(store.view(), item, version).named().stream()

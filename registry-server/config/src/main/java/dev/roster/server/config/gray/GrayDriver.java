@@ -3,11 +3,13 @@ package dev.roster.server.config.gray;
 import dev.roster.server.config.ConfigException;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.delivery.Adoption.Count;
+import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent.Kind;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
 import dev.roster.server.config.gray.GrayRelease.Status;
+import dev.roster.server.config.reference.Rotation;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
@@ -27,7 +29,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -124,9 +126,12 @@ public final class GrayDriver {
         Set<ItemKey> idle = new HashSet<>();
         Map<ItemKey, String> remarks = new HashMap<>();
         Map<ItemKey, String> failures = new HashMap<>();
+        Map<ItemKey, String> pauses = new HashMap<>();
         for (GrayRelease release : group) {
             Count count = releases.count(release);
-            String fault = fault(release, count);
+            rejectedRotation(release, count).ifPresent(rotation -> pauses.put(release.item(),
+                    cut("Applications reject the rotation of " + String.join(", ", rotation.references()))));
+            String fault = pauses.containsKey(release.item()) ? null : fault(release, count);
             GrayJudge.Ruling ruling = fault == null
                     ? judge.judge(release, held.baked(release))
                     : new GrayJudge.Ruling(fault, true, false, null);
@@ -151,10 +156,12 @@ public final class GrayDriver {
             return;
         }
         GrayRelease first = group.getFirst();
-        if (first.plan().automatic() && first.status() == Status.RUNNING && releases.isAsRestored(first)) {
+        if (first.plan().automatic() && releases.isAsRestored(first)) {
             // The backup may have been restored to undo this very release.
-            act(first, Kind.PAUSED,
-                    group.stream().collect(Collectors.toMap(GrayRelease::item, _ -> "A backup was restored")));
+            group.forEach(one -> pauses.put(one.item(), "A backup was restored"));
+        }
+        if (!pauses.isEmpty() && first.status() == Status.RUNNING) {
+            act(first, Kind.PAUSED, pauses);
             return;
         }
         List<GrayRelease> widened = mayGoOn ? AudienceChoice.next(group, idle, reports, now) : List.of();
@@ -169,6 +176,23 @@ public final class GrayDriver {
         GrayPlan plan = release.plan();
         return plan.automatic() && release.status() == Status.RUNNING && !now.isBefore(held.baked(release))
                 && !held.lacksClients(release, count);
+    }
+
+    /** Returns the rotation without whose rejections the errors would be within the limit. A rollback would not end those. */
+    private Optional<Rotation> rejectedRotation(GrayRelease release, Count count) {
+        int allowed = release.plan().maxErrorPercentage();
+        if (!exceeds(count.failed(), count.fetched(), allowed)) {
+            return Optional.empty();
+        }
+        return releases.lastRotation(release.item()).filter(rotation -> {
+            // Starters up to 0.2.0 report no revision. They have errors on a version in use only after a rotation.
+            Predicate<ItemReport> rejects = report -> report.hasOlderSecrets() || (report.revision() == 0
+                    && report.fetched() == report.applied() && rotation.at().isAfter(release.startedAt()));
+            List<ItemReport> failures = reports.failures(release.item());
+            long others = failures.stream().filter(rejects.negate())
+                    .filter(report -> report.fetched() == release.version()).count();
+            return failures.stream().anyMatch(rejects) && !exceeds((int) others, count.fetched(), allowed);
+        });
     }
 
     /** Returns the reason to roll a gray release back, null if there is none. */

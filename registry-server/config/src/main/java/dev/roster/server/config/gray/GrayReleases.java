@@ -29,6 +29,7 @@ import dev.roster.server.config.gray.GrayRelease.GrayEvent;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent.Kind;
 import dev.roster.server.config.gray.GrayRelease.GrayPlan;
 import dev.roster.server.config.gray.GrayRelease.Status;
+import dev.roster.server.config.reference.Rotation;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
@@ -233,6 +234,10 @@ public final class GrayReleases {
     boolean isAsRestored(GrayRelease release) {
         ReadView view = store.view();
         return view.find(GrayMark.of(release.item())).filter(RestoreMark.read(view)::brought).isPresent();
+    }
+
+    Optional<Rotation> lastRotation(ItemKey item) {
+        return Rotation.of(store.view(), item).max(Comparator.comparing(Rotation::at));
     }
 
     HeldSteps heldSteps() {

@@ -119,6 +119,24 @@ class PublicationWatchTest {
         assertThat(open()).hasSize(rotated ? 0 : 1);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 60})
+    void aPublicationIsNotUndoneIfARotationCameWithIt(int secondsBetween) {
+        automaticUndo();
+        remote.bind(local, vault, SHOP, null, "*", "db");
+        remote.rotate(local, vault, "db", "first");
+        publish("application", "password: '{vault}db#password'");
+        run(60, 0);
+        remote.rotate(local, vault, "db", "second");
+        run(secondsBetween, 0);
+        publish("orders", "size: 11");
+        run(6, 50);
+
+        assertThat(content("orders")).isEqualTo(secondsBetween == 0 ? "size: 11" : "size: 10");
+        assertThat(open().getFirst().notUndoneBecause()).isEqualTo(
+                secondsBetween == 0 ? "A secret of application was rotated at that time, and may be the cause" : null);
+    }
+
     @Test
     void aFindingLastsAsLongAsTheFailures() {
         publish("orders", "size: 0");

@@ -31,6 +31,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +43,9 @@ public final class PublicationWatch {
 
     /** Without the time before, which members forget, a service that always has some failures never looks recovered. */
     private static final Duration LONGEST = Duration.ofDays(1);
+
+    /** The failures of a rotation that came this long before a publication may begin only with it. */
+    private static final Duration ROTATION_LEAD = Duration.ofSeconds(10);
 
     private static final Duration RECHECK = Duration.ofSeconds(30);
     private static final int MAX_RECHECKED = 1000;
@@ -94,15 +98,15 @@ public final class PublicationWatch {
                 .map(one -> Map.entry(one.getKey(), Analysis.ofFailures(LIMITS, one.getValue())))
                 .filter(one -> one.getValue().failed())
                 .filter(one -> one.getValue().kind() == Judgement.Kind.FAILING_FROM_THE_START
-                        || !hasRotatedSince(view, one.getKey(), version))
+                        || rotationSince(view, one.getKey(), version.publishedAt()).isEmpty())
                 .max(Comparator.comparing(one -> one.getValue().kind()))
                 .ifPresent(worst -> record(view, item, version, worst.getKey(), worst.getValue()));
     }
 
     /** Clients report the same version after a rotation, so its failures look like late ones of the publication. */
-    private boolean hasRotatedSince(ReadView view, ServiceKey service, ReleaseEntry version) {
+    private Optional<Rotation> rotationSince(ReadView view, ServiceKey service, Instant time) {
         return requests.itemsOf(service).stream().flatMap(item -> Rotation.of(view, item))
-                .anyMatch(rotation -> rotation.at().isAfter(version.publishedAt()));
+                .filter(rotation -> rotation.at().isAfter(time)).findFirst();
     }
 
     /** A promotion is also judged together with its gray release, whose failures would otherwise excuse it. */
@@ -130,7 +134,11 @@ public final class PublicationWatch {
 
     private void record(ReadView view, ItemKey item, ReleaseEntry version, ServiceKey service, Judgement judgement) {
         AutomaticUndo.Result result = new AutomaticUndo.Result(false, null);
-        if (RolloutPolicy.of(view, item.namespace()).automaticUndo()) {
+        Optional<Rotation> rotation = rotationSince(view, service, version.publishedAt().minus(ROTATION_LEAD));
+        if (rotation.isPresent()) {
+            result = new AutomaticUndo.Result(false,
+                    "A secret of " + rotation.get().item().name() + " was rotated at that time, and may be the cause");
+        } else if (RolloutPolicy.of(view, item.namespace()).automaticUndo()) {
             result = judgement.kind() == Judgement.Kind.FAILING_FROM_THE_START
                     ? undo.attempt(view, item, version, service)
                     : new AutomaticUndo.Result(false,

@@ -1,0 +1,88 @@
+package dev.roster.server.config.reference;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.server.config.Publication;
+import dev.roster.server.config.changeset.ChangeSetPublisher;
+import dev.roster.server.config.delivery.ClientName;
+import dev.roster.server.config.delivery.ClientReport;
+import dev.roster.server.config.delivery.ClientReport.BindingError;
+import dev.roster.server.config.delivery.ClientReport.ItemReport;
+import dev.roster.server.config.delivery.DeliveryReports;
+import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.gray.GrayDriver;
+import dev.roster.server.config.gray.GrayJudge;
+import dev.roster.server.config.gray.GrayRelease;
+import dev.roster.server.config.gray.GrayRelease.Status;
+import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.gray.GrayStep;
+import dev.roster.server.security.AuditLog;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class GrayRotationTest extends ReferenceFixture {
+
+    private final DeliveryReports reports = new DeliveryReports(local.store, "a", local.clock, meters);
+    private final GrayReleases grays = new GrayReleases(local.store, releases,
+            new ChangeSetPublisher(local.store, releases, local.clock), reports, local.clock);
+    private long beforeRotation;
+
+    @BeforeEach
+    void rotateDuringAGrayRelease() {
+        publish(LOGIN);
+        grays.start(ADMIN, ORDERS, 1L, new Publication(DocumentFormat.PROPERTIES, LOGIN + "a=1", null),
+                new GrayRelease.GrayPlan(
+                        List.of(new GrayStep(Set.of(), List.of(), Map.of(), 50, Duration.ofSeconds(20))), true, 0, 0,
+                        0));
+        beforeRotation = local.revision();
+        rotate(2);
+        poll();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, true", "1, true", "2, false"})
+    void aRejectedRotationPausesItAndIsNamed(long applied, boolean reportsRevision) {
+        reject("a", applied, reportsRevision ? beforeRotation : 0);
+
+        GrayRelease release = drive(GrayJudge.NONE);
+        assertThat(release.status()).isEqualTo(Status.PAUSED);
+        assertThat(release.timeline()).hasSize(2);
+        assertThat(release.timeline().getLast().detail()).contains("rotation of", "{vault}orders/db#password");
+    }
+
+    @Test
+    void aClientThatHasTheRotationAndRejectsTheVersionRollsItBack() {
+        reject("a", 2, beforeRotation);
+        reject("b", 1, local.revision());
+
+        assertThat(drive(GrayJudge.NONE).status()).isEqualTo(Status.ROLLED_BACK);
+    }
+
+    @Test
+    void requestsThatFailOnlyWithItsVersionStillRollItBack() {
+        reject("a", 2, beforeRotation);
+
+        assertThat(drive((_, _) -> new GrayJudge.Ruling("Requests fail", true, false, null)).timeline().getLast())
+                .extracting(GrayRelease.GrayEvent::kind, GrayRelease.GrayEvent::detail)
+                .containsExactly(GrayRelease.GrayEvent.Kind.ROLLED_BACK, "Requests fail");
+    }
+
+    private void reject(String client, long applied, long revision) {
+        reports.add(ADMIN, new ClientReport(HERE, new ClientName(client), "orders", true, List.of(
+                new ItemReport(ORDERS.name(), 2, applied, List.of(new BindingError("", "not valid"))).at(revision))));
+    }
+
+    private GrayRelease drive(GrayJudge judge) {
+        GrayDriver driver = new GrayDriver(grays, reports, judge, local.clock, new AuditLog(), meters);
+        driver.round();
+        local.pass(Duration.ofSeconds(20));
+        driver.round();
+        return grays.get(ADMIN, ORDERS, 2);
+    }
+}
