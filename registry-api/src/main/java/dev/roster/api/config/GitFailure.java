@@ -22,7 +22,7 @@ public record GitFailure(Cause cause, @Nullable GitCommit commit, String reason,
     public enum Cause {
         /** The branch could not be fetched. */
         UNREACHABLE,
-        /** The commit is broken. */
+        /** The commit is broken, or waits for a secret store. */
         REFUSED,
         /** The first commit would replace or delete items, and waits for an admin. */
         UNCONFIRMED

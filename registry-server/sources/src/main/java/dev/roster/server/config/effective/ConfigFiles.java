@@ -198,7 +198,7 @@ final class ConfigFiles implements FileSearch.Tree {
         if (unavailable.contains(GitRevisions.lookupPath(path))) {
             throw unusable(path,
                     snapshot == null
-                            ? "is broken and has no earlier version. See the status of its Git source"
+                            ? "is broken or waits for a secret store, and has no earlier version. See the status of its Git source"
                             : "is binary, too large or an LFS pointer, or has a misplaced secret");
         }
         if (snapshot != null) {

@@ -79,6 +79,9 @@ final class CommitReader {
     private final List<FileWarning> notes = new ArrayList<>();
     private final List<FileWarning> losses = new ArrayList<>();
     private final Map<ItemName, PendingChange> pending = new HashMap<>();
+
+    /** The faults that end without another commit. */
+    private final Set<String> waiting = new TreeSet<>();
     private GitOverrides overrides;
     private @Nullable FileOwners owners;
 
@@ -140,11 +143,11 @@ final class CommitReader {
                             + (settings.location().filter().equals(FileFilter.ALL)
                                     ? ""
                                     : " that include and exclude select")
-                    : countBroken());
+                    : countFaults());
         }
         Set<ItemName> names = after.values().stream().map(TrackedFile::item).collect(Collectors.toSet());
         if (names.size() < after.size()) {
-            throw refused(countBroken() + ", and another file takes the item of one that is held back");
+            throw refused(countFaults() + ", and another file takes the item of one that is held back");
         }
         changed.forEach((path, content) -> {
             if (content instanceof Usable usable && after.containsKey(path)) {
@@ -157,7 +160,7 @@ final class CommitReader {
         Failure failure = faults.isEmpty()
                 ? null
                 : new Failure(Cause.REFUSED, branch.head(),
-                        countBroken() + ". The files of other applications are published", faults);
+                        countFaults() + ". The files of other applications are published", faults);
         return new Difference(changes, tracking(), allNotes(), losses, List.copyOf(unavailable), failure);
     }
 
@@ -187,8 +190,14 @@ final class CommitReader {
         return FailedException.refused(branch.head(), reason, faults);
     }
 
-    private String countBroken() {
-        return faults.size() == 1 ? "1 file is broken" : faults.size() + " files are broken";
+    private String countFaults() {
+        int count = faults.size() - waiting.size();
+        String broken = count == 1 ? "1 file is broken" : count + " files are broken";
+        if (waiting.isEmpty()) {
+            return broken;
+        }
+        return (count == 0 ? "" : broken + ", and ")
+                + (waiting.size() == 1 ? "1 file waits" : waiting.size() + " files wait") + " for a secret store";
     }
 
     private void take(Entry file) {
@@ -268,6 +277,9 @@ final class CommitReader {
         } catch (InvalidDocumentException e) {
             reject(path, FileWarning.of(path, e.flaw()));
         } catch (MisplacedSecretException e) {
+            if (e.isTemporary()) {
+                waiting.add(path);
+            }
             reject(path, FileWarning.of(path, e.flaw()));
         } catch (SecretException e) {
             reject(path, FileWarning.of(path, "has a reference whose value cannot be encrypted: " + e.getMessage()));
@@ -285,7 +297,7 @@ final class CommitReader {
     /** Keeps the published files of every application that reads a broken file and has a good version to keep. */
     private void holdBack() {
         if (settings.allOrNothing() || faults.size() > MAX_BROKEN) {
-            throw refused(countBroken());
+            throw refused(countFaults());
         }
         Set<String> broken = new TreeSet<>(unavailable);
         Map<String, String> held = new TreeMap<>();
@@ -297,7 +309,7 @@ final class CommitReader {
                             ? lastGood(path).isPresent()
                             : shared || group.stream().anyMatch(before::containsKey));
             if (shared && (hasGoodVersion || Layout.SHARED.equals(slot(path).wanted()))) {
-                throw refused(countBroken() + ". " + path + " is shared, so all applications are held back");
+                throw refused(countFaults() + ". " + path + " is shared, so all applications are held back");
             }
             if (hasGoodVersion) {
                 unavailable.remove(path);
@@ -311,7 +323,8 @@ final class CommitReader {
         }
         held.forEach((path, cause) -> {
             if (!broken.contains(path) && !Objects.equals(after.get(path), before.get(path))) {
-                notes.add(FileWarning.of(path, "is held back until " + cause + " is fixed"));
+                notes.add(FileWarning.of(path,
+                        "is held back until " + cause + (waiting.contains(cause) ? " is published" : " is fixed")));
             }
             changed.remove(path);
             after.compute(path, (_, _) -> before.get(path));
@@ -320,7 +333,7 @@ final class CommitReader {
             applied.unavailable().stream().filter(held::containsKey).forEach(unavailable::add);
         }
         if (unavailable.size() > MAX_BROKEN) {
-            throw refused(countBroken());
+            throw refused(countFaults());
         }
     }
 

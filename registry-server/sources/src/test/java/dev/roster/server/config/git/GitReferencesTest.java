@@ -33,6 +33,20 @@ class GitReferencesTest extends GitFixture {
     }
 
     @Test
+    void aFileWaitsForItsStoreAndIsNotBroken() {
+        remote.bind(local, vault, HERE, null, "*", "orders/*");
+        remote.failure = _ -> StoreFailure.Cause.SEALED;
+        assertThat(push(Map.of("orders.yml", LOGIN, "billing.yml", "a: [")).reason())
+                .startsWith("1 file is broken, and 1 file waits for a secret store.");
+        assertThat(push(Map.of("orders.yml", LOGIN, "billing.yml", "a: 2", "application.yml", LOGIN)).reason())
+                .startsWith("2 files wait for a secret store. application.yml is shared");
+
+        remote.failure = _ -> null;
+        assertThat(member.fetch()).isNull();
+        assertThat(items()).containsEntry("application", LOGIN).containsEntry("billing", "a: 2");
+    }
+
+    @Test
     void aCommitDuringAnOutageIsPublishedAfterItAndCanBeEdited() {
         remote.failure = _ -> StoreFailure.Cause.SEALED;
         assertThat(push(Map.of("orders.yml", LOGIN, "billing.yml", "a: 2"))).isNotNull();
