@@ -4,14 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.SecretPlace;
-import dev.roster.server.config.secret.SecretText;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
-import java.util.Base64;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,23 +63,23 @@ public record GitCredentials(String password, String privateKey, String webhookS
     }
 
     SecretVault.Sealed seal(SecretVault vault, ReadView view, NamespaceName namespace) {
-        String marked = equals(NONE) ? "" : SecretText.MARK + toText() + SecretText.MARK_END;
-        return vault.seal(view, place(namespace), DocumentFormat.TEXT, marked);
+        return equals(NONE)
+                ? new SecretVault.Sealed("", List.of())
+                : vault.sealBytes(view, place(namespace), toBytes());
     }
 
     static GitCredentials open(SecretVault vault, NamespaceName namespace, GitSource source) {
         return source.sealed().isEmpty()
                 ? NONE
-                : read(vault.open(place(namespace), DocumentFormat.TEXT, source.sealed()));
+                : read(vault.openBytes(place(namespace), source.sealed()));
     }
 
-    String toText() {
-        return Base64.getEncoder()
-                .encodeToString(new ValueWriter(VERSION).text(password).text(privateKey).text(webhookSecret).toBytes());
+    byte[] toBytes() {
+        return new ValueWriter(VERSION).text(password).text(privateKey).text(webhookSecret).toBytes();
     }
 
-    static GitCredentials read(String text) {
-        ValueReader reader = new ValueReader(Base64.getDecoder().decode(text), VERSION);
+    static GitCredentials read(byte[] bytes) {
+        ValueReader reader = new ValueReader(bytes, VERSION);
         GitCredentials credentials = new GitCredentials(reader.text("password"), reader.text("privateKey"),
                 reader.text("webhookSecret"));
         reader.end();

@@ -86,8 +86,8 @@ class GitFormsTest {
                 Fetch::read, "AaD2irANABIBB1JFRlVTRUQBAjlmBHRlYW0Dd2h5BmJyb2tlbgEFYS55bWwEBgNvZGQ=");
         assertStored(new TrackedFile(new ItemName("a"), "e6"), TrackedFile::toValue, TrackedFile::read, "AQFhAmU2");
         assertStored("a/b", TrackedFile::pathValue, TrackedFile::readPath, "AQNhL2I=");
-        assertStored(new GitCredentials("p", "k", "w"), one -> Value.of(one.toText()),
-                value -> GitCredentials.read(value.utf8()), "QVFGd0FXc0Jkdz09");
+        assertStored(new GitCredentials("p", "k", "w"), one -> Value.of(Base64.getEncoder().encode(one.toBytes())),
+                value -> GitCredentials.read(Base64.getDecoder().decode(value.utf8())), "QVFGd0FXc0Jkdz09");
     }
 
     @Test
