@@ -7,7 +7,7 @@ import java.time.Instant;
  *
  * @param cause the kind of failure
  * @param message the details; never has a secret
- * @param since when reading first failed; the value may have changed since the poll before that
+ * @param since when reading first failed with this cause
  */
 public record StoreFailure(Cause cause, String message, Instant since) {
 

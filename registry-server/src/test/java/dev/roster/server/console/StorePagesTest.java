@@ -67,7 +67,7 @@ class StorePagesTest extends ConsoleTest {
         }
 
         vault.sealed = true;
-        refreshUntil("/stores", "Vault is sealed. Not refreshed for");
+        refreshUntil("/stores", "Vault is sealed. This began");
         for (String page : List.of("/configs/orders", "/configs/orders/properties", "/editor?item=orders")) {
             assertThat(text(page, ":has(> .reference)")).contains(REFERENCE + " stale", "first read",
                     "Vault is sealed");

@@ -228,7 +228,7 @@ final class StorePoll {
             failures.put(subject, known != null && known.cause() == cause && !state.at().isBefore(binding.changedAt())
                     ? known
                     : new StoreFailure(cause, message.substring(0, Math.min(message.length(), MAX_MESSAGE)),
-                            known == null ? now : known.since()));
+                            known == null || known.cause() != cause ? now : known.since()));
         }
     }
 
@@ -253,7 +253,7 @@ final class StorePoll {
         if (failures.equals(state.failures())) {
             return true;
         }
-        StoreState next = new StoreState(state.namespace(), state.store(), now, failures);
+        StoreState next = state.with(failures, now);
         next.newSince(state)
                 .ifPresent(failure -> log.warn(
                         "Namespace {} cannot refresh secrets from {}, and keeps their last values: {}",

@@ -69,27 +69,27 @@ public final class StorePoller {
                 .register(meters);
         for (StoreFailure.Cause cause : StoreFailure.Cause.values()) {
             Gauge.builder("roster.config.references.failing",
-                    () -> failures(store).filter(one -> one.cause() == cause).count())
+                    () -> states(store).flatMap(state -> state.failures().values().stream())
+                            .filter(one -> one.cause() == cause).count())
                     .description("References whose values cannot be refreshed from their secret stores")
                     .tag("cause", StoreSettings.label(cause)).register(meters);
         }
         Gauge.builder("roster.config.references.stale",
-                () -> failures(store).mapToLong(one -> Duration.between(one.since(), clock.instant()).toSeconds()).max()
-                        .orElse(0))
+                () -> states(store).flatMap(state -> state.staleSince().values().stream())
+                        .mapToLong(since -> Duration.between(since, clock.instant()).toSeconds()).max().orElse(0))
                 .baseUnit("seconds").description("The longest time for which a reference has not been refreshed")
                 .register(meters);
     }
 
-    private static Stream<StoreFailure> failures(Store store) {
-        return store.view().read(StoreState.ALL, Integer.MAX_VALUE).keys().stream()
-                .flatMap(stored -> StoreState.read(stored).failures().values().stream());
+    private static Stream<StoreState> states(Store store) {
+        return store.view().read(StoreState.ALL, Integer.MAX_VALUE).keys().stream().map(StoreState::read);
     }
 
     /** Starts the polls that are due. */
     public void round() {
         ReadView view = store.view();
         clients.keepOnly(key -> view.find(key).isPresent());
-        // A restore brings back the passwords of its backup.
+        // A restore may bring back references that nothing has kept current.
         long restore = RestoreMark.read(view).revision();
         schedules.keySet().removeIf(key -> restore != lastRestore || view.find(key).isEmpty());
         lastRestore = restore;
@@ -137,8 +137,7 @@ public final class StorePoller {
             boolean all = hasPassed(pause, lastRound, now) || (hasPassed(REST, lastRound, now)
                     && view.find(binding.refreshKey()).filter(request -> request.modified().isAfter(polled))
                             .isPresent());
-            if (all || hasPassed(REST, lastStart, now)
-                    || rotations.keySet().stream().anyMatch(path -> isRotating(path, now))) {
+            if (all || hasPassed(REST, lastStart, now) || isAnyRotating(now)) {
                 running = true;
                 lastStart = now;
                 threads.execute(() -> run(view, all, now));
@@ -153,7 +152,7 @@ public final class StorePoller {
                     pause = binding.pollInterval();
                 }
                 // A new reference cannot wait: its write may have seen a rotation that other items lack, and its TTL is unknown.
-                boolean due = all || !rotations.isEmpty()
+                boolean due = all || isAnyRotating(now)
                         || !view.isUnchanged(ReferenceValues.keys(binding.namespace()), seen);
                 seen = view.revision();
                 if (due
@@ -229,6 +228,10 @@ public final class StorePoller {
 
         private void retrySoon() {
             pause = Collections.min(List.of(pause, RETRY));
+        }
+
+        private boolean isAnyRotating(Instant now) {
+            return rotations.keySet().stream().anyMatch(path -> isRotating(path, now));
         }
 
         private boolean isRotating(String path, Instant now) {

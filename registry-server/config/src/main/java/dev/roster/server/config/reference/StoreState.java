@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -23,13 +24,21 @@ import org.jspecify.annotations.Nullable;
  *
  * @param at when that last changed
  * @param failures by the text of a reference, or by the name of an item if only that item is affected
+ * @param earlier when refreshing first failed, for the failures whose cause has changed since
  */
-public record StoreState(NamespaceName namespace, String store, Instant at, Map<String, StoreFailure> failures) {
+public record StoreState(NamespaceName namespace, String store, Instant at, Map<String, StoreFailure> failures,
+        Map<String, Instant> earlier) {
 
     private static final String PREFIX = "config/secret-store-state/";
-    private static final int FORMAT = 1;
+
+    /** Format 2 adds the earlier times, and is written only if there are any. */
+    private static final int FORMAT = 2;
 
     public static final KeyRange ALL = KeyRange.prefix(PREFIX);
+
+    public StoreState(NamespaceName namespace, String store, Instant at, Map<String, StoreFailure> failures) {
+        this(namespace, store, at, failures, Map.of());
+    }
 
     static StoreState of(ReadView view, NamespaceName namespace, String store) {
         StoreState healthy = new StoreState(namespace, store, Instant.EPOCH, Map.of());
@@ -40,19 +49,36 @@ public record StoreState(NamespaceName namespace, String store, Instant at, Map<
         return Key.of(PREFIX + namespace + '/' + store);
     }
 
+    /** Returns since when each value has not been refreshed, whatever the causes. */
+    Map<String, Instant> staleSince() {
+        Map<String, Instant> since = new TreeMap<>(earlier);
+        failures.forEach((subject, failure) -> since.putIfAbsent(subject, failure.since()));
+        return since;
+    }
+
+    StoreState with(Map<String, StoreFailure> next, Instant now) {
+        Map<String, Instant> kept = staleSince();
+        kept.keySet().retainAll(next.keySet());
+        next.forEach((subject, failure) -> kept.remove(subject, failure.since()));
+        return new StoreState(namespace, store, now, next, kept);
+    }
+
     /** Returns the oldest failure with a cause that an earlier state did not have. */
-    public Optional<StoreFailure> newSince(@Nullable StoreState earlier) {
-        Set<StoreFailure.Cause> known = earlier == null
+    public Optional<StoreFailure> newSince(@Nullable StoreState before) {
+        Set<StoreFailure.Cause> known = before == null
                 ? Set.of()
-                : earlier.failures.values().stream().map(StoreFailure::cause).collect(Collectors.toSet());
+                : before.failures.values().stream().map(StoreFailure::cause).collect(Collectors.toSet());
         return failures.values().stream().filter(failure -> !known.contains(failure.cause()))
                 .min(Comparator.comparing(StoreFailure::since));
     }
 
     Value toValue() {
-        ValueWriter writer = new ValueWriter(FORMAT).instant(at).count(failures.size());
+        ValueWriter writer = new ValueWriter(earlier.isEmpty() ? 1 : FORMAT).instant(at).count(failures.size());
         new TreeMap<>(failures).forEach((subject, failure) -> writer.text(subject).choice(failure.cause())
                 .text(failure.message()).instant(failure.since()));
+        if (!earlier.isEmpty()) {
+            new TreeSet<>(failures.keySet()).forEach(subject -> writer.optionalInstant(earlier.get(subject)));
+        }
         return writer.toValue();
     }
 
@@ -65,7 +91,12 @@ public record StoreState(NamespaceName namespace, String store, Instant at, Map<
             failures.put(reader.text("subject"), new StoreFailure(reader.choice("cause", StoreFailure.Cause.class),
                     reader.text("message"), reader.instant("since")));
         }
+        Map<String, Instant> earlier = new TreeMap<>();
+        if (reader.version() > 1) {
+            failures.keySet().forEach(subject -> Optional.ofNullable(reader.optionalInstant("earlier"))
+                    .ifPresent(since -> earlier.put(subject, since)));
+        }
         reader.end();
-        return new StoreState(new NamespaceName(names[0]), names[1], at, failures);
+        return new StoreState(new NamespaceName(names[0]), names[1], at, failures, earlier);
     }
 }

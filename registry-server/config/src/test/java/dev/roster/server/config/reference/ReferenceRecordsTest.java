@@ -48,6 +48,11 @@ class ReferenceRecordsTest extends ReferenceFixture {
 
         assertThat(StoreState.read(stored("config/secret-store-state/default/vault", state.toValue(),
                 "Acqkw7MNAAENe3ZhdWx0fWRiI2tleQZTRUFMRUQDd2h5yqTDsw0A"))).isEqualTo(state);
+
+        StoreState second = new StoreState(HERE, "vault", TIME, state.failures(),
+                Map.of("{vault}db#key", Instant.EPOCH));
+        assertThat(StoreState.read(stored("config/secret-store-state/default/vault", second.toValue(),
+                "Asqkw7MNAAENe3ZhdWx0fWRiI2tleQZTRUFMRUQDd2h5yqTDsw0AAQAA"))).isEqualTo(second);
     }
 
     @Test

@@ -12,12 +12,17 @@ import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.KeyRotation;
 import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.fixture.MemorySecretStore;
+import dev.roster.server.security.AuditLog;
+import dev.roster.server.store.ForwardingStore;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
+import dev.roster.server.store.ReadView;
 import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Txn;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +87,18 @@ class StorePollerTest extends ReferenceFixture {
         remote.failure = _ -> null;
         poll();
         assertThat(causes()).isEmpty();
+    }
+
+    @Test
+    void anotherCauseHasItsOwnTimeAndTheValueKeepsAging() {
+        publish(LOGIN);
+        for (Cause cause : List.of(Cause.NOT_FOUND, Cause.SEALED, Cause.UNAUTHENTICATED)) {
+            remote.failure = _ -> cause;
+            poll();
+        }
+
+        assertThat(stores.find(ADMIN, HERE, "vault").orElseThrow().failure().since()).isEqualTo(local.clock.instant());
+        assertThat(meters.get("roster.config.references.stale").gauge().value()).isEqualTo(60);
     }
 
     @Test
@@ -177,6 +194,32 @@ class StorePollerTest extends ReferenceFixture {
 
         assertThat(delivered()).isEqualTo(login(2));
         assertThat(remote.reads).as("the write, the TTL, and seconds 10 to 13").hasSize(6);
+    }
+
+    @Test
+    void theValuesOfAStaticRoleAreNotDecodedUntilItIsDue() {
+        remote.rotatesIn = () -> Duration.ofHours(1);
+        publish(LOGIN);
+        List<Object> ranges = new ArrayList<>();
+        StorePoller observed = new StorePoller(new ForwardingStore(local.store) {
+            @Override
+            public ReadView view() {
+                ReadView view = super.view();
+                return (ReadView) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[]{ReadView.class},
+                        (_, method, arguments) -> {
+                            if (method.getName().equals("read")) {
+                                ranges.add(arguments[0]);
+                            }
+                            return method.invoke(view, arguments);
+                        });
+            }
+        }, vault, remote.clients, new AuditLog(), Runnable::run, local.clock, meters);
+        for (int second = 0; second < 5; second++) {
+            observed.round();
+            local.pass(Duration.ofSeconds(1));
+        }
+
+        assertThat(ranges).containsOnlyOnce(ReferenceValues.keys(HERE));
     }
 
     @Test
