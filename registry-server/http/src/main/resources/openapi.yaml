@@ -3571,6 +3571,7 @@ paths:
         '200':
           description: The store
           headers:
+            ETag: {description: Its number in quotes, required: true, schema: {type: string}}
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
           content:
             application/json:
@@ -3608,6 +3609,7 @@ paths:
         '200':
           description: The store
           headers:
+            ETag: {description: Its number in quotes, required: true, schema: {type: string}}
             Roster-Revision: {$ref: '#/components/headers/Roster-Revision'}
           content:
             application/json:

@@ -17,6 +17,7 @@ import dev.roster.server.web.PageQuery;
 import dev.roster.server.web.ReadOptions;
 import dev.roster.server.web.RequiresRole;
 import dev.roster.server.web.RevisionHeader;
+import jakarta.servlet.http.HttpServletResponse;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -56,23 +57,23 @@ final class SecretStoreController {
 
     @GetMapping("/secret-stores/{store}")
     @RequiresRole(Role.ADMIN)
-    ResponseEntity<SecretStore> get(Caller caller, @PathVariable String namespace, @PathVariable String store,
-            ReadOptions options) {
-        return ok(fence.await(options.linearizable(), options.minRevision()),
+    SecretStore get(Caller caller, @PathVariable String namespace, @PathVariable String store,
+            ReadOptions options, HttpServletResponse response) {
+        return tagged(response, fence.await(options.linearizable(), options.minRevision()),
                 read(caller, new NamespaceName(namespace), store));
     }
 
     @PutMapping(path = "/secret-stores/{store}", consumes = MediaType.APPLICATION_JSON_VALUE)
     @RequiresRole(Role.ADMIN)
     @Audited("config.bind-secret-store")
-    ResponseEntity<SecretStore> set(Caller caller, @PathVariable String namespace, @PathVariable String store,
+    SecretStore set(Caller caller, @PathVariable String namespace, @PathVariable String store,
             @RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
-            @RequestBody SecretStoreRequest request) {
+            @RequestBody SecretStoreRequest request, HttpServletResponse response) {
         NamespaceName where = new NamespaceName(namespace);
         return VersionTag.change(ifMatch, () -> stores.find(caller, where, store).map(SecretStore::number).orElse(null),
                 seen -> {
                     stores.set(caller, where, store, seen == null ? 0 : seen, request);
-                    return ok(fence.current(), read(caller, where, store));
+                    return tagged(response, fence.current(), read(caller, where, store));
                 });
     }
 
@@ -120,6 +121,13 @@ final class SecretStoreController {
     private SecretStore read(Caller caller, NamespaceName namespace, String store) {
         return stores.find(caller, namespace, store)
                 .orElseThrow(() -> new SecretStoreNotFoundException(namespace, store));
+    }
+
+    /** A {@code ResponseEntity} could become a 304, although the tag covers only the settings and not a failure. */
+    private static SecretStore tagged(HttpServletResponse response, long revision, SecretStore store) {
+        RevisionHeader.set(response, revision);
+        response.setHeader(HttpHeaders.ETAG, VersionTag.of(store.number()));
+        return store;
     }
 
     private static <T> ResponseEntity<T> ok(long revision, T body) {
