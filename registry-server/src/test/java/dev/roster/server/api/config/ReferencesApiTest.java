@@ -5,9 +5,18 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.api.watch.WatchMove;
 import dev.roster.server.ServerTest;
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.nacos.NacosItems;
+import dev.roster.server.config.secret.ReferenceValues;
 import dev.roster.server.protocol.Protocol;
+import dev.roster.server.security.AuditContext;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.RestoreMark;
+import dev.roster.server.store.Store;
+import dev.roster.server.store.Txn;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -17,6 +26,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +37,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.springframework.beans.factory.annotation.Autowired;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -43,6 +54,7 @@ class ReferencesApiTest extends ServerTest {
     private volatile String password = "first-password";
     private String base;
     private String token;
+    private String tokenId;
 
     @BeforeEach
     void startVault() throws IOException {
@@ -124,6 +136,65 @@ class ReferencesApiTest extends ServerTest {
         } finally {
             ok(json(asAdmin(base + "/configs/referring/gray-releases/2/actions").header("If-Match", "*"), "POST",
                     "{\"action\":\"abort\"}"));
+        }
+    }
+
+    @Test
+    void aRestoreWhileTheStoreIsDownKeepsTheRotatedValue(@Autowired Store store) throws Exception {
+        bindAndPublish("references-restore");
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            byte[] backup = client
+                    .send(asAdmin("/api/v1/cluster/backup").build(), HttpResponse.BodyHandlers.ofByteArray()).body();
+            rotate("second-password");
+            vault.removeContext("/");
+            ok(asAdmin("/api/v1/cluster/restore?confirm=replace-everything")
+                    .header("Content-Type", "application/octet-stream")
+                    .POST(HttpRequest.BodyPublishers.ofByteArray(backup)));
+
+            assertThat(ok(withToken(get(base + "/configs/referring"), token)).body()).contains("second-password");
+        } finally {
+            // The other tests of this server expect version numbers that begin with 1.
+            Outcome.await(AuditContext.outside(() -> store.commit(Txn.of(new DeleteKeys(RestoreMark.KEY)))));
+        }
+    }
+
+    @Test
+    void aStoreHasATagForItsNextChange() {
+        bindAndPublish("references-tag");
+        assertThat(ok(asAdmin(base + "/secret-stores/vault").header("If-None-Match", "\"1\"")).headers()
+                .firstValue("ETag")).as("never 304, since its failure is not in the tag").hasValue("\"1\"");
+        assertThat(ok(change(adminToken(), connection()).setHeader("If-Match", "\"1\"")).headers().firstValue("ETag"))
+                .hasValue("\"2\"");
+    }
+
+    /** The requests are those of the client of 0.2.0. A data key that is gone fails as a missing master key does. */
+    @Test
+    void anOlderClientThatAsksAgainGetsAllButTheItemThatCannotBeDecrypted(@Autowired Store store) throws Exception {
+        bindAndPublish("references-keyless");
+        ReferenceValues values = ReferenceValues.all(store.view(), new NamespaceName("references-keyless")).getFirst();
+        Outcome.await(
+                AuditContext.outside(() -> store.commit(Txn.of(new ReferenceValues(values.place(), 0, values.entries(),
+                        values.sealed().replaceFirst("rs1.{9}", "rs1.AAAAAAAA")).store()))));
+        HttpRequest.Builder watch = json(withToken(get("/api/v1/watch"), token), "POST",
+                """
+                {"services": [{"namespace": "references-keyless", "name": "stock"}], "subscriber": "older",
+                 "configs": [{"namespace": "references-keyless", "name": "referring"}, {"name": "without-secrets"}]}""");
+        for (int attempt = 0; attempt < 2; attempt++) {
+            assertThat(problem(send(watch)).code()).as("another program").isEqualTo("secrets-unavailable");
+        }
+
+        watch.header(WatchMove.HEADER, "true");
+        assertThat(problem(send(watch)).code()).as("another member may have the key").isEqualTo("secrets-unavailable");
+        try (HttpClient client = HttpClient.newHttpClient();
+                Stream<String> lines = client.send(watch.build(), HttpResponse.BodyHandlers.ofLines()).body()) {
+            Iterator<String> events = lines.filter(line -> line.contains("[") || line.contains("detail")).iterator();
+            assertThat(events.next()).contains("stock", "without-secrets").doesNotContain("referring");
+            ok(json(asAdmin(base + "/services/stock/instances/a"), "PUT", "{\"host\": \"127.0.0.1\", \"port\": 1}"));
+            assertThat(events.next()).contains("127.0.0.1");
+
+            ok(asAdmin("/api/v1/tokens/" + tokenId).DELETE());
+            assertThat(events.next()).as("its end asks for a snapshot").contains("\"keysOmitted\":0");
+            ok(asAdmin(base + "/services/stock/instances/a").DELETE());
         }
     }
 
@@ -218,8 +289,11 @@ class ReferencesApiTest extends ServerTest {
     }
 
     private String token(String rights) {
-        return read(ok(json(asAdmin("/api/v1/tokens"), "POST", "{\"description\":\"references\"," + rights + "}")),
-                JsonNode.class).get("secret").asString();
+        JsonNode issued = read(
+                ok(json(asAdmin("/api/v1/tokens"), "POST", "{\"description\":\"references\"," + rights + "}")),
+                JsonNode.class);
+        tokenId = issued.at("/token/id").asString();
+        return issued.get("secret").asString();
     }
 
     private static HttpResponse<String> ok(HttpRequest.Builder request) {

@@ -109,6 +109,20 @@ final class EventEncoder {
         return event("snapshot", snapshot.revision(), wire);
     }
 
+    boolean canShow(ItemStatus status, SecretsAccess access) {
+        try {
+            var _ = state(status, release -> secrets.show(release, access.form(release)));
+            return true;
+        } catch (SecretException e) {
+            return false;
+        }
+    }
+
+    /** After a change with {@code keysOmitted}, the Java client asks for a snapshot instead of resuming. */
+    byte[] snapshotDue(long revision) {
+        return event("change", revision, new WatchChange(revision, List.of(), List.of(), List.of(), List.of(), 0));
+    }
+
     byte[] progress(long revision) {
         return event("progress", revision, new WatchProgress(revision));
     }

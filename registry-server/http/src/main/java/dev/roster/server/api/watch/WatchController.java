@@ -70,10 +70,13 @@ final class WatchController {
     private final LogLevels logLevels;
     private final StreamBalancer balancer;
     private final CrashDetector crashes;
+    private final PartialSnapshots partial;
 
     WatchController(ChangeFeed feed, ReadFence fence, WatchStreams streams, EventEncoder encoder, WatchLimits limits,
             Subscribers subscribers, Reauthorization reauthorization, ConcurrencyLimits concurrency,
-            ResponseBudget budget, LogLevels logLevels, StreamBalancer balancer, CrashDetector crashes) {
+            ResponseBudget budget, LogLevels logLevels, StreamBalancer balancer, CrashDetector crashes,
+            PartialSnapshots partial) {
+        this.partial = partial;
         this.crashes = crashes;
         this.balancer = balancer;
         this.logLevels = logLevels;
@@ -144,7 +147,11 @@ final class WatchController {
             listed.forEach(one -> one.watchesRulesOf(routed));
             stream.atEnd(release);
             response.setHeader(WATCH_HEADER, listed.getFirst().id().toString());
-            RevisionHeader.set(response, begin(stream, access, interest, merged, since, revision));
+            // These headers are those of the Java client of 0.2.0. Other programs rely on a complete snapshot.
+            Function<Snapshot, byte[]> encode = "true".equals(movable) && announced == null && !isFromAgent(request)
+                    ? snapshot -> partial.encode(stream, name, snapshot, access)
+                    : snapshot -> encoder.snapshot(snapshot, access);
+            RevisionHeader.set(response, begin(stream, caller, interest, merged, since, revision, encode));
             if (isMovable(movable, request)) {
                 streams.allowMove(stream);
             }
@@ -185,9 +192,8 @@ final class WatchController {
     }
 
     /** Starts the events, and returns the revision at which they begin. */
-    private long begin(WatchStream stream, SecretsAccess access, WatchSelection interest, List<MergedClient> merged,
-            @Nullable Long since, long revision) {
-        Caller caller = access.caller();
+    private long begin(WatchStream stream, Caller caller, WatchSelection interest, List<MergedClient> merged,
+            @Nullable Long since, long revision, Function<Snapshot, byte[]> encode) {
         if (since != null) {
             stream.sayHowFar();
             follow(stream, caller, interest, merged, since);
@@ -195,7 +201,7 @@ final class WatchController {
         }
         Snapshot snapshot = feed.snapshot(caller, interest);
         WatchRequestReader.checkSize(snapshot, limits.maxSnapshotBytes());
-        byte[] first = encoder.snapshot(snapshot, access);
+        byte[] first = encode.apply(snapshot);
         if (interest.keys().isEmpty()) {
             stream.add(first);
         } else {

@@ -43,7 +43,7 @@ final class WatchStream implements ChangeListener, ResponseStream.Listener {
     private final SecretsAccess access;
     private final WatchLimits limits;
     private final EventEncoder encoder;
-    private final Instant deadline;
+    private volatile Instant deadline;
     private final WatchStreams streams;
 
     private final Deque<Pending> pending = new ArrayDeque<>(2);
@@ -62,6 +62,7 @@ final class WatchStream implements ChangeListener, ResponseStream.Listener {
     private volatile @Nullable ResponseStream connection;
     private volatile @Nullable Function<String, CrashDetector.Connection> instance;
     private volatile boolean closedByClient;
+    private volatile byte @Nullable [] lastEvent;
 
     /** This field and the next two are confined to the pump. */
     private boolean completed;
@@ -176,6 +177,14 @@ final class WatchStream implements ChangeListener, ResponseStream.Listener {
         streams.dropped();
         log.debug("The watch of {} is cut off: there is no memory for its next event", reader);
         end();
+    }
+
+    /** Shortens its life, and sets an event that is written whenever it ends, if the connection takes it. */
+    void endBy(Instant time, byte[] event) {
+        if (time.isBefore(deadline)) {
+            deadline = time;
+        }
+        lastEvent = event;
     }
 
     /** Called every second: ends the stream at its deadline. */
@@ -417,6 +426,10 @@ final class WatchStream implements ChangeListener, ResponseStream.Listener {
             written();
             if (observed != null) {
                 observed.ended(closedByClient);
+            }
+            byte[] last = lastEvent;
+            if (last != null && !closedByClient && to.isReady()) {
+                to.write(last);
             }
             to.end();
         }

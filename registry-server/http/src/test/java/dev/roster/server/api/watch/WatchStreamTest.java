@@ -105,6 +105,18 @@ class WatchStreamTest {
     }
 
     @Test
+    void endsEarlyWithItsLastEvent() throws IOException {
+        connected().endBy(clock.instant().plusSeconds(1), bytes("last"));
+        streams.endThoseThatAreOver();
+        assertThat(connection.received()).isEmpty();
+
+        clock.advance(Duration.ofSeconds(1));
+        streams.endThoseThatAreOver();
+        assertThat(connection.received()).isEqualTo("last");
+        assertThat(streams.size()).isZero();
+    }
+
+    @Test
     void waitsWhileTheConnectionTakesNothing() throws IOException {
         WatchStream stream = connected();
         connection.ready(false);
