@@ -86,6 +86,15 @@ class ConfigListenerTest {
     }
 
     @Test
+    void failWithoutTheItemsValuesInTheLog(CapturedOutput output) throws Exception {
+        new ConfigListenerMethod(new Quoting(), Quoting.class.getDeclaredMethod("onRules", String.class), Runnable::run)
+                .accept(state("pin: \"p@s!7\"\nurl=db://app:Sw0rdfish@host"));
+
+        assertThat(output).contains("IllegalStateException: cannot use ***", "Quoting.onRules")
+                .doesNotContain("p@s!7", "Sw0rdfish");
+    }
+
+    @Test
     void areCalledAgainAfterAFailure(CapturedOutput output) {
         roster.publish("rules", "text", "bad");
         application(Failing.class).run(context -> {
@@ -138,6 +147,12 @@ class ConfigListenerTest {
                 throw new IllegalStateException("bad rules");
             }
             told.add(content);
+        }
+    }
+
+    static class Quoting {
+        void onRules(String content) {
+            throw new IllegalStateException("cannot use p@s!7 or Sw0rdfish", new IllegalArgumentException(content));
         }
     }
 

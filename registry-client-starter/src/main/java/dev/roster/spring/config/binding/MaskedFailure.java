@@ -4,6 +4,7 @@ import dev.roster.spring.config.load.ItemSources;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.TypeMismatchException;
@@ -34,11 +35,17 @@ public final class MaskedFailure extends RuntimeException {
                 Stream.of(item.getPropertyNames()).map(PropertyNames::of).forEach(names::add);
             }
         }
-        return copy(failure, new ValueMask(environment, names::contains), MAX_CAUSES);
+        ValueMask mask = new ValueMask(environment, names::contains);
+        return copy(failure, message -> mask.apply(message, null), MAX_CAUSES);
+    }
+
+    /** Copies the failure of code that was given a document, which need not be in the environment. */
+    public static RuntimeException ofDocument(Throwable failure, String document) {
+        return copy(failure, message -> ValueMask.withoutPartsOf(document, message), MAX_CAUSES);
     }
 
     /** Without a mask, only types and stack traces are copied. */
-    private static RuntimeException copy(Throwable failure, @Nullable ValueMask mask, int causes) {
+    private static RuntimeException copy(Throwable failure, @Nullable UnaryOperator<String> mask, int causes) {
         if (failure instanceof MaskedFailure masked) {
             return masked;
         }
@@ -50,7 +57,7 @@ public final class MaskedFailure extends RuntimeException {
         Throwable cause = failure.getCause();
         MaskedFailure copy = new MaskedFailure(
                 failure.getClass().getName()
-                        + (message == null || mask == null || quotesConverter ? "" : ": " + mask.apply(message, null)),
+                        + (message == null || mask == null || quotesConverter ? "" : ": " + mask.apply(message)),
                 cause == null || causes == 0 ? null : copy(cause, isOfConverter(failure) ? null : mask, causes - 1));
         copy.setStackTrace(failure.getStackTrace());
         return copy;

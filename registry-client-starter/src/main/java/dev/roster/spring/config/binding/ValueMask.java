@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -25,6 +26,7 @@ import org.springframework.core.env.Environment;
  */
 record ValueMask(Environment environment, Predicate<ConfigurationPropertyName> properties) {
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]{5,}");
+    private static final Pattern SEPARATORS = Pattern.compile("[\\s=:,;\"'<>\\\\]+");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)");
 
     /** A message about one value keeps other values that are shorter: they are more likely its limits. */
@@ -51,6 +53,16 @@ record ValueMask(Environment environment, Predicate<ConfigurationPropertyName> p
             return "not valid, see the log";
         }
         all.removeIf(value -> subject != null && value.length() < SHORTEST_OTHER);
+        return mask(message, own, all);
+    }
+
+    /** Returns a message without the parts of a document in any format, whose names cannot be told from its values. */
+    static String withoutPartsOf(String document, String message) {
+        return mask(message, Set.of(),
+                SEPARATORS.splitAsStream(document).filter(part -> !part.isEmpty()).collect(Collectors.toSet()));
+    }
+
+    private static String mask(String message, Set<String> own, Set<String> all) {
         List<String> longestFirst = Stream.concat(own.stream(), all.stream())
                 .sorted(Comparator.comparingInt(String::length).reversed()).toList();
         String masked = message;

@@ -2,6 +2,7 @@ package dev.roster.spring.config.listener;
 
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.watch.ConfigState;
+import dev.roster.spring.config.binding.MaskedFailure;
 import java.lang.reflect.Method;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -63,7 +64,8 @@ public final class ConfigListenerMethod implements Consumer<ConfigState> {
             ReflectionUtils.invokeMethod(method, bean, wholeItem || item == null ? item : item.content());
         } catch (RuntimeException | Error e) {
             LOG.error("{} failed on configuration '{}' of Roster's namespace '{}', version {}", method, state.name(),
-                    state.namespace(), item == null ? "none" : item.version(), e);
+                    state.namespace(), item == null ? "none" : item.version(),
+                    item == null ? e : MaskedFailure.ofDocument(e, item.content()));
         }
     }
 }
