@@ -16,6 +16,7 @@ import dev.roster.server.secretstore.StoreClients;
 import dev.roster.server.settings.CaFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
 
 /** The client against a real Vault. Only the client's clock is moved, so Vault's audit log shows the renewals. */
 @Tag("long")
@@ -99,6 +101,27 @@ class VaultClientIT {
         }
         assertThat(vault.requests("update", RENEW)).isEqualTo(before + 3);
         assertThat(vault.post("auth/token/lookup", Map.of("token", token)).path("data").has("last_renewal")).isTrue();
+    }
+
+    @Test
+    void trustsOnlyTheGivenCaAndChecksTheHostName(@TempDir Path directory) throws IOException {
+        String ca = authority("own-ca");
+        vault.post("own-ca/roles/server", Map.of("allow_any_name", true, "key_type", "ec"));
+        JsonNode issued = vault.post("own-ca/issue/server",
+                Map.of("common_name", "vault.test", "ip_sans", "127.0.0.1", "ttl", "1h")).path("data");
+        int port = vault.addTlsListener(
+                Files.writeString(directory.resolve("certificate"), issued.path("certificate").asString()),
+                Files.writeString(directory.resolve("key"), issued.path("private_key").asString()));
+
+        try (StoreClient trusting = overTls("127.0.0.1:" + port, ca);
+                StoreClient byDefault = overTls("127.0.0.1:" + port, null);
+                StoreClient otherCa = overTls("127.0.0.1:" + port, authority("other-ca"));
+                StoreClient otherName = overTls("localhost:" + port, ca)) {
+            assertThat(trusting.read("shop/db").fields()).isEqualTo(ACCOUNT);
+            for (StoreClient client : List.of(byDefault, otherCa, otherName)) {
+                assertFails(client, "shop/db", Cause.UNREACHABLE).contains("TLS handshake");
+            }
+        }
     }
 
     @Test
@@ -224,6 +247,17 @@ class VaultClientIT {
         return clients().transit(
                 new StoreConnection(null, vault.uri(), null, Auth.TOKEN, null, null, null, "transit", null, null), key,
                 () -> token);
+    }
+
+    private static String authority(String name) {
+        vault.post("sys/mounts/" + name, Map.of("type", "pki"));
+        return vault.post(name + "/root/generate/internal", Map.of("common_name", name, "key_type", "ec"))
+                .at("/data/certificate").asString();
+    }
+
+    private StoreClient overTls(String address, String ca) {
+        return clients().open(new StoreConnection(Type.VAULT_KV, "https://" + address, ca, Auth.TOKEN, null, null, null,
+                "secret", null, ""), vault.rootToken());
     }
 
     private static String policy(String name) {

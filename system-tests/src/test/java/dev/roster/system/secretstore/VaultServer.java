@@ -3,6 +3,7 @@ package dev.roster.system.secretstore;
 import static org.awaitility.Awaitility.await;
 
 import dev.roster.system.Tools;
+import dev.roster.test.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ public final class VaultServer extends LocalService {
 
     public VaultServer(Path directory) throws IOException {
         super(directory);
-        start();
+        start("");
         try {
             JsonNode keys = JSON
                     .readTree(send("POST", "/v1/sys/init", "{\"secret_shares\":1,\"secret_threshold\":1}", Map.of()));
@@ -40,7 +41,7 @@ public final class VaultServer extends LocalService {
         }
     }
 
-    private void start() throws IOException {
+    private void start(String moreConfig) throws IOException {
         Path config = Files.writeString(directory.resolve("vault.hcl"), """
                 disable_mlock = true
                 disable_clustering = true
@@ -50,7 +51,7 @@ public final class VaultServer extends LocalService {
                   address = "127.0.0.1:%d"
                   tls_disable = true
                 }
-                """.formatted(uri(), directory.resolve("data"), port));
+                """.formatted(uri(), directory.resolve("data"), port) + moreConfig);
         // One of its libraries would look for the desktop's key ring.
         launch("/v1/sys/seal-status", Map.of("DBUS_SESSION_BUS_ADDRESS", "unix:path=" + directory.resolve("absent")),
                 Tools.requireFromConda("vault", "vault").toString(), "server", "-config=" + config);
@@ -59,8 +60,23 @@ public final class VaultServer extends LocalService {
     /** Starts it again with the same port and data, and unseals it. */
     public void restart() throws IOException {
         kill();
-        start();
+        start("");
         unseal();
+    }
+
+    /** Restarts it with a second port that has TLS until the next restart, and returns that port. */
+    int addTlsListener(Path certificate, Path key) throws IOException {
+        int tlsPort = FreePorts.next();
+        kill();
+        start("""
+                listener "tcp" {
+                  address = "127.0.0.1:%d"
+                  tls_cert_file = "%s"
+                  tls_key_file = "%s"
+                }
+                """.formatted(tlsPort, certificate, key));
+        unseal();
+        return tlsPort;
     }
 
     public void seal() {
