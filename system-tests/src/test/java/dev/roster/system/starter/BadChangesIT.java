@@ -59,6 +59,10 @@ class BadChangesIT {
     /** Long enough for the earlier case to leave the recent windows. */
     private static final int CALM_REQUESTS = 300;
 
+    /** Leaves it to the caller to notice that an instance has died. */
+    private static final String[] OFFERED_WHEN_DEAD = {"--roster.discovery.ttl=1h",
+            "--roster.discovery.crash-detection=false"};
+
     private final List<Application> added = new ArrayList<>();
     private RosterCluster cluster;
     private Kiosks kiosks;
@@ -237,7 +241,7 @@ class BadChangesIT {
                     "port", (i % 2 == 0 ? first : second).port(), "version", "1", "persistent", true)));
         }
         plan("5", "10m");
-        Application promoted = add("kiosk", "5", "--roster.discovery.ttl=1h");
+        Application promoted = add("kiosk", "5", OFFERED_WHEN_DEAD);
         Kiosks.SOON.until(() -> canary().actualPercent() > 0);
         act(CanaryAction.PROMOTE);
         begin(visitor);
@@ -253,7 +257,7 @@ class BadChangesIT {
     void retriesLeaveTheDeadSideOfASplit() throws Exception {
         returnToVersion1();
         route("rules: [{to: {version: '6', percent: 50}}]");
-        Application dying = add("kiosk", "6", "--roster.discovery.ttl=1h");
+        Application dying = add("kiosk", "6", OFFERED_WHEN_DEAD);
         Application retrying = add("visitor", "1", "--spring.cloud.loadbalancer.retry.enabled=true",
                 "--spring.cloud.loadbalancer.retry.retry-on-all-exceptions=true", "--roster.calls.ejection-failures=0");
         begin(retrying);
