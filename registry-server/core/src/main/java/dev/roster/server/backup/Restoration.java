@@ -34,13 +34,14 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Restores backups. The file is staged in the store in parts, by ordinary writes; then one command replaces the state
@@ -64,7 +65,7 @@ public final class Restoration {
     private final Path directory;
     private final InstantSource clock;
     private final LongSupplier maxBytes;
-    private final @Nullable BackupAmendment amendment;
+    private final List<BackupAmendment> amendments;
     private final Semaphore turn = new Semaphore(1);
 
     /**
@@ -72,15 +73,11 @@ public final class Restoration {
      *
      * @param directory where uploaded files are kept until they are restored
      * @param maxBytes how much memory keys, values and leases may take
+     * @param amendments what to keep when a backup is {@linkplain #receive received}
      */
-    public Restoration(Store store, Path directory, LongSupplier maxBytes, InstantSource clock) {
-        this(store, directory, maxBytes, clock, null);
-    }
-
-    /** Restores into a store, and amends the backups that it {@linkplain #receive receives}. */
     public Restoration(Store store, Path directory, LongSupplier maxBytes, InstantSource clock,
-            @Nullable BackupAmendment amendment) {
-        this.amendment = amendment;
+            BackupAmendment... amendments) {
+        this.amendments = List.of(amendments);
         this.clock = clock;
         this.store = store;
         this.directory = directory;
@@ -98,18 +95,18 @@ public final class Restoration {
             BackupFile received = BackupFile.check(file, "The body");
             requireRoom(received);
             BackupReader.BackupHeader header = received.contents().header();
-            Restored restored = restore(amendment == null ? received : amend(received, amendment), false);
+            Restored restored = restore(amend(received), false);
             return new RestoreOutcome(header.origin(), header.revision().value(), header.time(),
                     restored.revision().value());
         });
     }
 
     /** Changes the file, because clients would get the backup's values before any write that follows the restore. */
-    private BackupFile amend(BackupFile file, BackupAmendment by) throws IOException {
+    private BackupFile amend(BackupFile file) throws IOException {
         NavigableMap<Key, KeyValue> keys = new TreeMap<>();
         try (DataInputStream input = open(file)) {
             BackupReader.read(input, key -> {
-                if (by.reads(key.key())) {
+                if (amendments.stream().anyMatch(by -> by.reads(key.key()))) {
                     keys.put(key.key(), key);
                 }
             });
@@ -117,7 +114,8 @@ public final class Restoration {
         ReadView present = Outcome.await(store.linearizableView());
         Revision taken = file.contents().header().revision();
         Revision amended = new Revision(Math.max(taken.value(), present.revision().value()) + 1);
-        Map<Key, Value> values = by.amend(keys, taken, present, amended);
+        Map<Key, Value> values = new HashMap<>();
+        amendments.forEach(by -> values.putAll(by.amend(keys, taken, present, amended)));
         if (values.isEmpty()) {
             return file;
         }

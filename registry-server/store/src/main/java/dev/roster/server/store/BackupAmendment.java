@@ -3,14 +3,14 @@ package dev.roster.server.store;
 import java.util.Map;
 import java.util.NavigableMap;
 
-/** Keeps data that a restore must not take back, by replacing values in the backup before it is restored. */
+/** Keeps data that a restore must not take back, by writing values into the backup before it is restored. */
 public interface BackupAmendment {
 
     /** Returns whether a key of the backup is needed for {@link #amend}. */
     boolean reads(Key key);
 
     /**
-     * Returns new values for keys of the backup.
+     * Returns the values to replace or add.
      *
      * @param taken the revision of the backup
      * @param present the state that is about to be replaced

@@ -13,7 +13,9 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Writes the state at one revision: a header, the leases by id, the keys in order, the count of both, and a seal (the
@@ -75,21 +77,46 @@ public final class BackupWriter {
         return keys;
     }
 
-    /** Copies a backup with known contents as if some of its keys had got other values at a later revision. */
+    /** Copies a backup with known contents as if some keys had been written at a later revision. */
     public static void copy(DataInput input, BackupReader.Contents contents, Map<Key, Value> values, Revision revision,
             DataOutput output) throws IOException {
         ChunkWriter chunks = begin(output,
                 new BackupHeader(contents.header().origin(), revision, contents.header().time()),
                 contents.dataVersion());
+        Copier copier = new Copier(chunks, values, revision);
         try {
-            BackupReader.read(input::readFully, new Copier(chunks, values, revision));
+            BackupReader.read(input::readFully, copier);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
-        end(output, chunks, contents.leases(), contents.keys());
+        copier.add(copier.values);
+        end(output, chunks, contents.leases(), contents.keys() + copier.added);
     }
 
-    private record Copier(ChunkWriter chunks, Map<Key, Value> values, Revision revision) implements BackupReader.Sink {
+    private static final class Copier implements BackupReader.Sink {
+
+        private final ChunkWriter chunks;
+        private final Revision revision;
+
+        /** Those that are not written yet. */
+        private final NavigableMap<Key, Value> values;
+        private long added;
+
+        Copier(ChunkWriter chunks, Map<Key, Value> values, Revision revision) {
+            this.chunks = chunks;
+            this.values = new TreeMap<>(values);
+            this.revision = revision;
+        }
+
+        /** Writes keys that the backup lacks, and removes them from the map. */
+        void add(Map<Key, Value> missing) throws IOException {
+            for (Map.Entry<Key, Value> key : missing.entrySet()) {
+                writeKey(chunks, new KeyValue(key.getKey(), key.getValue(), revision, revision, 1, LeaseId.NONE));
+                added++;
+            }
+            missing.clear();
+        }
+
         @Override
         public void lease(LeaseId id, Duration ttl) {
             try {
@@ -101,8 +128,9 @@ public final class BackupWriter {
 
         @Override
         public void key(KeyValue key) {
-            Value value = values.get(key.key());
+            Value value = values.remove(key.key());
             try {
+                add(values.headMap(key.key()));
                 writeKey(chunks, value == null
                         ? key
                         : new KeyValue(key.key(), value, key.created(), revision, key.version() + 1, key.lease()));
