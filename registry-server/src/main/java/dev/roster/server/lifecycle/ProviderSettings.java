@@ -81,10 +81,10 @@ final class ProviderSettings {
                     "Set both, or none if anybody may search.");
         }
         ldap.toSettings().check();
-        if (ldap.recheckAfter().compareTo(Duration.ofMinutes(1)) < 0
+        if (ldap.recheckAfter().compareTo(Duration.ofSeconds(10)) < 0
                 || ldap.recheckAfter().compareTo(Duration.ofHours(12)) > 0) {
             throw new StartRefusedException(LDAP + ".recheck-after is " + ldap.recheckAfter() + ".",
-                    "Set it to 1m to 12h.");
+                    "Set it to 10s to 12h.");
         }
     }
 

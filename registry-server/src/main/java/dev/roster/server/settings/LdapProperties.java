@@ -36,7 +36,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param groupsFilter Filter that finds a user's groups. {0} is the user's DN, and {1} the account name ({@code uid},
  *     or {@code sAMAccountName} with a domain).
  * @param nestedGroups Whether a member of a group also has the groups that this group is a member of.
- * @param recheckAfter Time within which logins, sessions and tokens follow a change in the directory.
+ * @param recheckAfter Time within which logins, sessions and tokens follow a change in the directory, from 10 s to 12 h.
  * @param sslBundle SSL bundle with the truststore for the directory; by default the JDK's truststore.
  */
 @ConfigurationProperties("roster.security.ldap")

@@ -29,6 +29,7 @@ public final class DirectorySync {
 
     private static final Caller SELF = new Caller("(directory)", Role.NONE, Caller.Means.NONE, "", null);
     private static final Check NEVER = new Check(Instant.MIN, null);
+    private static final long MAX_INTERVAL_MILLIS = 15_000;
 
     private final Directory directory;
     private final Duration recheckAfter;
@@ -58,7 +59,7 @@ public final class DirectorySync {
 
     /** Returns how often to call {@link #round}. */
     public Duration interval() {
-        return Duration.ofMillis(Math.clamp(recheckAfter.toMillis() / 10, 500, 15_000));
+        return Duration.ofMillis(Math.min(recheckAfter.toMillis() / 10, MAX_INTERVAL_MILLIS));
     }
 
     /** Looks up the users who are due. A failure ends the round, and that user comes last in the next one. */
