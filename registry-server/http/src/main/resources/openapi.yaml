@@ -13150,7 +13150,6 @@ components:
         reason: {type: string, maxLength: 200}
     SamePersonRule:
       type: object
-      additionalProperties: false
       properties:
         byName: {type: boolean, default: true, description: An equal name at different providers makes one person}
         byEmail: {type: boolean, default: true, description: An equal verified email address makes one person}
