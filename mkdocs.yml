@@ -100,6 +100,7 @@ nav:
           - operating/security.md
           - operating/tls.md
           - operating/single-sign-on.md
+          - operating/accounts.md
           - operating/encryption-keys.md
           - operating/audit-log.md
       - Integrate:

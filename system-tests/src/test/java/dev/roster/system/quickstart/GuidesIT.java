@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class GuidesIT {
     private static final Path DOCS = Path.of("..", "docs");
     /** The other pages for operators need several machines, root or a container engine. */
-    private static final List<String> OPERATING = List.of("audit-log", "backup", "mass-failure", "security",
+    private static final List<String> OPERATING = List.of("accounts", "audit-log", "backup", "mass-failure", "security",
             "single-sign-on");
 
     @TempDir
