@@ -8,12 +8,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import com.unboundid.ldap.sdk.LDAPException;
 import dev.roster.server.ReadsOutput;
 import dev.roster.server.security.AccessException.ProviderAwayException;
+import dev.roster.server.security.ExternalIdentity;
 import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.security.UserName;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -30,6 +32,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 @ReadsOutput
 class LdapDirectoryTest {
     private static TestDirectory ldap;
+    private static String eveId;
 
     private final LdapSetup setup = new LdapSetup(ldap).set("base", BASE).set("reader-password", PASSWORD)
             .set("people-base", "ou=people").set("groups-base", "ou=groups");
@@ -37,6 +40,7 @@ class LdapDirectoryTest {
     @BeforeAll
     static void start() throws LDAPException {
         ldap = new TestDirectory(null);
+        eveId = ldap.entries().getEntry("uid=eve,ou=people," + BASE, "entryUUID").getAttributeValue("entryUUID");
         String bob = "cn=O'Neil\\, Bob (a/b*),ou=people," + BASE;
         ldap.add(bob, "uid: bob", "mail: eve", "sn: O'Neil", "userPassword: " + PASSWORD);
         group("team", "member: " + bob, "member: cn=company,ou=groups," + BASE);
@@ -59,13 +63,14 @@ class LdapDirectoryTest {
 
     private Person eve(String group) {
         return new Person("corp", "eve", new TreeSet<>(Set.of(new UserName(group))),
-                setup.clock.instant().plus(LdapSetup.LIFETIME));
+                setup.clock.instant().plus(LdapSetup.LIFETIME),
+                new ExternalIdentity.Origin("ldap#entryUUID", eveId, List.of(), "eve"));
     }
 
     @Test
     void knowsPeopleAndTheirGroups() {
         assertThat(setup.build().find("eve", PASSWORD)).contains(eve("platform"));
-        assertThat(setup.build().find("EVE", PASSWORD)).as("has one name").contains(eve("platform"));
+        assertThat(setup.build().find("EVE", PASSWORD)).as("has one name").map(Person::name).contains("eve");
         assertThat(setup.groupsOf("ann")).isEmpty();
         assertThat(setup.rules("Ops Team=ops").build().find("eve", PASSWORD)).contains(eve("ops"));
     }
@@ -146,7 +151,7 @@ class LdapDirectoryTest {
         try (TestDirectory secured = new TestDirectory(authority.context(server));
                 TestDirectory disguised = new TestDirectory(authority.context(other))) {
             assertThat(setup.set("urls", "ldaps://127.0.0.1:" + secured.port()).build(trust).find("eve", PASSWORD))
-                    .contains(eve("platform"));
+                    .map(Person::groups).contains(eve("platform").groups());
             assertThatExceptionOfType(ProviderAwayException.class).as("the certificate is for another host").isThrownBy(
                     () -> setup.set("urls", "ldaps://127.0.0.1:" + disguised.port()).build(trust).find("eve",
                             PASSWORD));

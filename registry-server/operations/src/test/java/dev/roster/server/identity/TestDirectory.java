@@ -8,6 +8,7 @@ import com.unboundid.ldap.listener.interceptor.InMemoryOperationInterceptor;
 import com.unboundid.ldap.sdk.Entry;
 import com.unboundid.ldap.sdk.Filter;
 import com.unboundid.ldap.sdk.LDAPException;
+import com.unboundid.ldap.sdk.LDAPInterface;
 import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.SearchScope;
 import com.unboundid.ldap.sdk.SimpleBindRequest;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class TestDirectory implements AutoCloseable {
     static final String PASSWORD = "correct horse battery";
     static final String BASE = "dc=example,dc=org";
+    static final int SIZE_LIMIT = 50;
 
     private final InMemoryDirectoryServer server;
 
@@ -34,6 +36,7 @@ final class TestDirectory implements AutoCloseable {
     TestDirectory(@Nullable SSLContext tls) throws LDAPException {
         InMemoryDirectoryServerConfig config = new InMemoryDirectoryServerConfig(BASE);
         config.setSchema(null);
+        config.setMaxSizeLimit(SIZE_LIMIT);
         config.addAdditionalBindCredentials("cn=reader", PASSWORD);
         config.setListenerConfigs(tls == null
                 ? InMemoryListenerConfig.createLDAPConfig("test", InetAddress.getLoopbackAddress(), 0, null)
@@ -90,6 +93,10 @@ final class TestDirectory implements AutoCloseable {
         } catch (LDIFException e) {
             throw new IllegalArgumentException(e);
         }
+    }
+
+    LDAPInterface entries() {
+        return server;
     }
 
     int port() {

@@ -83,7 +83,7 @@ class TokenProviderTest {
         ExternalIdentity voucher = identify(token(UnaryOperator.identity()));
 
         assertThat(voucher).isEqualTo(new Person("sso", "eve", new TreeSet<>(Set.of(new UserName("platform"))),
-                clock.instant().plus(HOUR)));
+                clock.instant().plus(HOUR), new ExternalIdentity.Origin(sso.issuer(), "1234", List.of(), null)));
         assertThat(meters.get("roster.provider.keys.age").gauge().value()).isZero();
     }
 
@@ -101,7 +101,7 @@ class TokenProviderTest {
         refuses(sso.token(clock.instant().minus(HOUR), HOUR, UnaryOperator.identity()), "Expired");
         refuses(token(claims -> claims.expirationTime(null)), "exp");
         refuses(token(claims -> claims.claim("preferred_username", null)), "preferred_username");
-        refuses(token(claims -> claims.claim("preferred_username", "shop:orders")), "name");
+        refuses(token(claims -> claims.claim("preferred_username", " ")), "name");
         refuses(token(claims -> claims.claim("scope", null)), "access token");
         assertThat(meters.get("roster.provider.refused").counter().count()).isEqualTo(6);
     }

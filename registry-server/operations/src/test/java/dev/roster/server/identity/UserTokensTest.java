@@ -10,6 +10,7 @@ import dev.roster.server.fixture.MovableClock;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.AccessException.UnauthenticatedException;
 import dev.roster.server.security.Credentials;
+import dev.roster.server.security.ExternalIdentity;
 import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.security.UserName;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -199,5 +200,30 @@ class UserTokensTest {
 
         assertThat(asked).hasSize(UserInfo.MAX_CALLS);
         assertThat(nested.claims("last")).isEmpty();
+    }
+
+    @Test
+    void findsNestedClaimsAndThoseWithDotsInTheirNames() {
+        users = new UserTokens("email",
+                List.of("realm_access.roles", "https://example.org/groups", "resource_access.a.b.roles"), rules(), null,
+                pairs);
+
+        assertThat(identify(pair(claims -> claims.claim("realm_access", Map.of("roles", List.of("a")))
+                .claim("https://example.org/groups", "b")
+                .claim("resource_access", Map.of("a.b", Map.of("roles", List.of("c")))))).groups())
+                .extracting(UserName::value).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void takesEachProvidersStableIdAndOnlyAVerifiedAddress() {
+        assertThat(identify(pair(claims -> claims)).origin())
+                .isEqualTo(new ExternalIdentity.Origin(GOOGLE, "1", List.of("eve@example.org"), null));
+        assertThat(identify(pair(claims -> claims.claim("tid", "t").claim("oid", "entra"))).origin().subject())
+                .isEqualTo("entra");
+        assertThat(identify(pair(claims -> claims.claim("cid", "c").claim("uid", "okta"))).origin().subject())
+                .isEqualTo("okta");
+        assertThat(identify(identity(
+                claims -> claims.claim("at_hash", null).claim("scope", "openid").claim("email_verified", false)))
+                .origin().emails()).isEmpty();
     }
 }

@@ -1,0 +1,98 @@
+package dev.roster.server.security;
+
+import static dev.roster.server.security.SecurityFixture.ADMIN;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Outcome;
+import dev.roster.server.store.Revision;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class BlocksTest extends PeopleFixture {
+
+    private void block(String name) {
+        Outcome.await(store.agreeOn(DataVersion.REFERENCES));
+        blocks.block(ADMIN, name, "left");
+    }
+
+    @Test
+    void aBlockCoversEveryCredentialOfThePersonUntilItIsLifted() {
+        fixture.user("eve", Role.EDITOR);
+        Tickets tickets = new Tickets(store, fixture.callers,
+                new OneKey(new Tickets.SigningKey(1, new byte[32], Instant.MAX)), fixture);
+        Authenticator edge = tickets.over(authenticator);
+        List<Credentials> all = new ArrayList<>(List.of(new Credentials.Bearer("a,eve")));
+        for (String name : List.of("eve", "eve@ldap")) {
+            all.addAll(List.of(new Credentials.Password(name, SecurityFixture.PASSWORD),
+                    new Credentials.Bearer(tickets.issue(logIn(name))),
+                    new Credentials.Bearer(fixture.token(logIn(name), null, null).secret())));
+            openSession(name);
+        }
+        openSession("ann");
+        List<Caller> watching = all.stream().map(one -> edge.authenticate(one, ADDRESS)).toList();
+        all.add(new Credentials.Bearer("a,renamed"));
+        Revision before = store.view().revision();
+
+        block("eve@sso");
+
+        assertThat(all).allSatisfy(one -> {
+            assertThat(edge.known(one, ADDRESS)).isEmpty();
+            assertThatThrownBy(() -> edge.authenticate(one, ADDRESS)).hasMessageContaining("is blocked");
+        });
+        assertThat(watching).noneMatch(streams::holds)
+                .allMatch(caller -> streams.ranges(caller).stream()
+                        .anyMatch(range -> !store.view().isUnchanged(range, before)));
+        assertThat(signedIn()).containsExactly("ann@ldap");
+        assertThat(show("b,eve").name()).as("the name's next holder").startsWith("eve+");
+        assertThatThrownBy(() -> blocks.unblock(ADMIN, "eve@ldap")).hasMessageContaining("same person as eve@sso");
+        assertThatThrownBy(() -> accounts.delete(ADMIN, "eve@sso")).hasMessageContaining("unblock");
+
+        blocks.unblock(ADMIN, "renamed@sso");
+        assertThat(all).allMatch(one -> edge.authenticate(one, ADDRESS).may(Role.EDITOR, AccessScope.EVERYWHERE));
+    }
+
+    @Test
+    void aNameCanBeBlockedBeforeItsFirstSignIn() {
+        block("eve@sso");
+
+        assertThatThrownBy(() -> show("a,EVE")).hasMessageContaining("is blocked");
+        assertThatThrownBy(() -> show("a,renamed")).hasMessageContaining("is blocked");
+        assertThatThrownBy(() -> logIn("eve")).hasMessageContaining("is blocked");
+    }
+
+    @Test
+    void noBlockLocksTheAdminsOut() {
+        fixture.user("admin", Role.ADMIN);
+        block("admin@sso");
+
+        assertThat(logIn("admin").name()).isEqualTo("admin");
+        assertThatThrownBy(() -> block("admin")).hasMessageContaining("lower the role first");
+        assertThatThrownBy(() -> block("root@ldap")).hasMessageContaining("would block you");
+        assertThatThrownBy(
+                () -> blocks.setRule(ADMIN, new SamePersonRule(true, true, List.of(List.of("root", "admin@sso")))))
+                .hasMessageContaining("would block you");
+    }
+
+    @Test
+    void refusesABlockThatOlderMembersWouldIgnore() {
+        assertThatThrownBy(() -> blocks.block(ADMIN, "eve@sso", null)).hasMessageContaining("roster cluster finalize");
+    }
+
+    private record OneKey(Tickets.SigningKey own) implements Tickets.Keyring {
+
+        @Override
+        public Optional<Tickets.SigningKey> known(long id) {
+            return Optional.of(own);
+        }
+
+        @Override
+        public Optional<Tickets.SigningKey> fetch(long id) {
+            return known(id);
+        }
+    }
+}
