@@ -156,6 +156,18 @@ auth:
     keysUri: ""
     # string: name of a secret whose key 'ca.crt' holds the provider's CA, if Java does not trust it.
     caSecret: ""
+    # The public client for 'roster login --sso' and '--device'. The server publishes these values.
+    cli:
+      # string: its client id; empty means no single sign-on for the command line.
+      clientId: ""
+      # string: the secret of a Google desktop client, which is not confidential; never the console's.
+      publicClientSecret: ""
+      # list of strings: the scopes that it asks for.
+      scope: []
+      # list of strings: further parameters of the authorization request, as NAME=VALUE.
+      authorizationParameters: []
+      # string: its loopback redirect URI; empty means http://127.0.0.1/callback on any port.
+      redirectUri: ""
 
   # Users sign in with their password of LDAP or Active Directory. Empty values mean the server's defaults.
   ldap:

@@ -43,6 +43,7 @@
 {{- $settings := pick $oidc "name" "nameClaim" "groupsClaim" "groups" "keysUri" "accessTokenClaim" "userinfoUri" -}}
 {{- $_ := set $settings "audience" ($oidc.audience | default $oidc.clientId) -}}
 {{- $_ = set $properties "roster.security.oidc" (merge $settings $shared) -}}
+{{- $_ = set $properties "roster.security.oidc.cli" ($oidc.cli | default dict) -}}
 {{- if $oidc.clientId -}}
 {{- $_ = set $properties "roster.console.oidc" (merge (pick $oidc "clientId" "scope" "authorizationParameters") $shared) -}}
 {{- end -}}
@@ -124,6 +125,8 @@
 {{- fail "auth.oidc needs clientId for sign-in to the console, or audience for the API alone" -}}
 {{- else if and (not $oidc.clientId) (or $oidc.existingSecret $oidc.scope $oidc.authorizationParameters) -}}
 {{- fail "auth.oidc.clientId is empty, so existingSecret, scope and authorizationParameters would have no effect: set it, or remove them" -}}
+{{- else if and (not ($oidc.cli).clientId) ($oidc.cli | default dict | values | compact) -}}
+{{- fail "auth.oidc.cli.clientId is empty, so the other values of auth.oidc.cli would have no effect: set it, or remove them" -}}
 {{- end -}}
 {{- end -}}
 {{- $ldap := (.Values.auth).ldap | default dict -}}

@@ -5921,6 +5921,23 @@ paths:
         '500': {$ref: '#/components/responses/InternalError'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /api/v1/sign-in-options:
+    get:
+      operationId: getSignInOptions
+      tags: [access]
+      summary: Get the command line's settings for single sign-on
+      description: Needs no credentials.
+      security: []
+      responses:
+        '200':
+          description: The options, without `oidc` unless `roster.security.oidc.cli.client-id` is set
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/SignInOptions'}
+              example:
+                oidc: {issuer: 'https://sso.example.org', clientId: roster-cli, scope: [openid], authorizationParameters: [], redirectUri: 'http://127.0.0.1/callback', opaqueAccessTokens: false}
+        '500': {$ref: '#/components/responses/InternalError'}
+
   /api/v1/users:
     get:
       operationId: listUsers
@@ -13143,6 +13160,21 @@ components:
         by: {type: string}
         at: {type: string, format: date-time}
         reason: {type: string}
+    SignInOptions:
+      type: object
+      properties:
+        oidc: {$ref: '#/components/schemas/OidcClient'}
+    OidcClient:
+      type: object
+      required: [issuer, clientId, scope, authorizationParameters, redirectUri, opaqueAccessTokens]
+      properties:
+        issuer: {type: string}
+        clientId: {type: string}
+        publicClientSecret: {type: string, description: Not confidential; Google issues one for desktop clients}
+        scope: {type: array, items: {type: string}}
+        authorizationParameters: {type: array, items: {type: string}, description: Each as `NAME=VALUE`}
+        redirectUri: {type: string, description: 'A loopback URI; without a port, any free one is used'}
+        opaqueAccessTokens: {type: boolean, description: Whether the bearer token is `ID-TOKEN~ACCESS-TOKEN`}
     BlockRequest:
       type: object
       additionalProperties: false

@@ -37,13 +37,7 @@ public record ProviderProperties(@Nullable URI issuer, @Nullable String clientId
     public ProviderProperties {
         scope = List.copyOf(scope);
         authorizationParameters = List.copyOf(authorizationParameters);
-        for (String parameter : authorizationParameters) {
-            String[] parts = split(parameter);
-            if (parts.length < 2 || parts[0].isEmpty() || RESERVED.contains(parts[0])) {
-                throw new IllegalArgumentException("roster.console.oidc.authorization-parameters has '" + parameter
-                        + "'; expected NAME=VALUE with a name other than " + String.join(", ", RESERVED));
-            }
-        }
+        checkParameters("roster.console.oidc.authorization-parameters", authorizationParameters);
         if (issuer != null && !isSafe(issuer)) {
             throw new IllegalArgumentException(
                     "roster.console.oidc.issuer is '" + issuer + "'; expected an address that begins with https://");
@@ -55,6 +49,17 @@ public record ProviderProperties(@Nullable URI issuer, @Nullable String clientId
         if (!scope.contains("openid")) {
             throw new IllegalArgumentException(
                     "roster.console.oidc.scope is " + scope + "; expected openid among others");
+        }
+    }
+
+    /** Rejects authorization parameters in a property that are malformed or reserved. */
+    public static void checkParameters(String property, List<String> parameters) {
+        for (String parameter : parameters) {
+            String[] parts = split(parameter);
+            if (parts.length < 2 || parts[0].isEmpty() || RESERVED.contains(parts[0])) {
+                throw new IllegalArgumentException(property + " has '" + parameter
+                        + "'; expected NAME=VALUE with a name other than " + String.join(", ", RESERVED));
+            }
         }
     }
 

@@ -257,8 +257,10 @@ import dev.roster.api.security.HolderGrants;
 import dev.roster.api.security.Identity;
 import dev.roster.api.security.IssuedToken;
 import dev.roster.api.security.NamespaceGrants;
+import dev.roster.api.security.OidcClient;
 import dev.roster.api.security.Quota;
 import dev.roster.api.security.SamePersonRule;
+import dev.roster.api.security.SignInOptions;
 import dev.roster.api.security.Token;
 import dev.roster.api.security.TokenRequest;
 import dev.roster.api.security.TokenUse;
@@ -341,6 +343,7 @@ final class RosterRuntimeHints implements RuntimeHintsRegistrar {
             CallReportRequest.class, ServiceCalls.class, CanaryStatus.class, CanaryActionRequest.class,
             StatusRequest.class, UnhealthyRequest.class, Subscriber.class, TcpProbe.class, WeightedInstance.class,
             Account.class, Block.class, BlockRequest.class, ConsoleSessionInfo.class, SamePersonRule.class,
+            OidcClient.class, SignInOptions.class,
             ConsoleSessionRequest.class, ConsoleSessionState.class, Identity.class, IssuedToken.class, Token.class,
             TokenRequest.class, User.class, UserRequest.class,
             AccessReport.class, AccessReport.Holder.class, Application.class, ApplicationRequest.class,

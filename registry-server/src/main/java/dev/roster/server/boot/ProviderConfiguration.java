@@ -1,5 +1,7 @@
 package dev.roster.server.boot;
 
+import dev.roster.api.security.OidcClient;
+import dev.roster.api.security.SignInOptions;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.identity.CertificateProvider;
@@ -46,6 +48,15 @@ class ProviderConfiguration {
     /** How often to check whether the signing keys need a refresh. */
     private static final Duration LOOK = Duration.ofSeconds(30);
 
+    @Bean
+    SignInOptions signInOptions(OidcProperties oidc) {
+        OidcProperties.Cli cli = oidc.cli();
+        return new SignInOptions(oidc.issuer() == null || cli.clientId() == null
+                ? null
+                : new OidcClient(oidc.issuer().toString(), cli.clientId(), cli.publicClientSecret(), cli.scope(),
+                        cli.authorizationParameters(), cli.redirectUri().toString(), oidc.opaqueAccessTokens()));
+    }
+
     /** OpenID Connect. */
     @Configuration(proxyBeanMethods = false)
     @ConditionalOnProperty("roster.security.oidc.issuer")
@@ -55,7 +66,7 @@ class ProviderConfiguration {
         TokenProvider oidcProvider(OidcProperties properties, SslBundles bundles, InstantSource clock,
                 MeterRegistry meters) {
             Issuer issuer = new Issuer(properties.name(), Objects.requireNonNull(properties.issuer()),
-                    Set.copyOf(properties.audience()), properties.keysUri(),
+                    properties.acceptedAudiences(), properties.keysUri(),
                     trust("roster.security.oidc.ssl-bundle", properties.sslBundle(), bundles), null);
             TokenPairs pairs = properties.opaqueAccessTokens()
                     ? new TokenPairs(issuer, properties.userinfoUri(), clock)

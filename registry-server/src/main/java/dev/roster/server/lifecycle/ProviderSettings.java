@@ -43,6 +43,7 @@ final class ProviderSettings {
         if (people != null) {
             settings.checkName(OIDC, oidc.name());
             checkIssuer(OIDC, people, oidc.keysUri(), oidc.audience());
+            checkPublicSecret(oidc.cli(), binder);
         }
         KubernetesProperties kubernetes = binder.bindOrCreate(KUBERNETES, KubernetesProperties.class);
         URI cluster = settings.issuer(KUBERNETES, kubernetes.issuer(), secured);
@@ -57,6 +58,16 @@ final class ProviderSettings {
         }
         settings.checkCertificates(binder.bindOrCreate(CERTIFICATE, CertificateProperties.class), secured);
         settings.checkDirectory(binder.bindOrCreate(LDAP, LdapProperties.class), secured);
+    }
+
+    private static void checkPublicSecret(OidcProperties.Cli cli, Binder binder) {
+        String published = cli.publicClientSecret();
+        if (published != null
+                && published.equals(binder.bind("roster.console.oidc.client-secret", String.class).orElse(""))) {
+            throw new StartRefusedException(
+                    OIDC + ".cli.public-client-secret is the console's client secret, and would be published.",
+                    "Register a separate public client for the command line.");
+        }
     }
 
     private void checkDirectory(LdapProperties ldap, boolean secured) {

@@ -1,11 +1,14 @@
 package dev.roster.server.settings;
 
+import dev.roster.console.provider.ProviderProperties;
+import dev.roster.internal.LoopbackRedirect;
 import dev.roster.server.argument.StartRefusedException;
 import dev.roster.server.identity.GroupRule;
 import dev.roster.server.identity.Issuer;
 import java.net.URI;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -29,6 +32,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param opaqueAccessTokens Whether to accept an opaque access token together with its identity token, as Google, Okta's org server and Dex
  *     need it. {@code audience} is then the client id, and users without a group are rejected.
  * @param userinfoUri The provider's UserInfo endpoint, if name and groups for opaque access tokens are to be read there.
+ * @param cli The client for {@code roster login --sso} and {@code --device}.
  */
 @ConfigurationProperties("roster.security.oidc")
 public record OidcProperties(@Nullable URI issuer, @DefaultValue List<String> audience,
@@ -36,13 +40,39 @@ public record OidcProperties(@Nullable URI issuer, @DefaultValue List<String> au
         @DefaultValue("groups") String groupsClaim, @DefaultValue List<GroupRule> groups, @Nullable URI keysUri,
         @Nullable String sslBundle, @Nullable String accessTokenClaim,
         @DefaultValue("false") boolean opaqueAccessTokens,
-        @Nullable URI userinfoUri) {
+        @Nullable URI userinfoUri, @DefaultValue Cli cli) {
 
     private static final String PREFIX = "roster.security.oidc.";
 
     /** The claims that OpenID Connect defines for identity tokens. */
     private static final Set<String> IDENTITY_CLAIMS = Set.of("iss", "sub", "aud", "exp", "iat", "auth_time", "nonce",
             "acr", "amr", "azp", "at_hash", "c_hash", "sid");
+
+    /**
+     * The command line's public client. Anyone who reaches the server can read these settings.
+     *
+     * @param clientId OAuth client ID of the command line. Setting it enables {@code roster login --sso} and {@code --device}.
+     * @param publicClientSecret Client secret that is published to everyone, for providers that require one of public clients, as Google does.
+     * @param scope Scopes that the command line requests at sign-in and at each refresh.
+     * @param authorizationParameters Further parameters of its authorization request, each as {@code NAME=VALUE}.
+     * @param redirectUri Its redirect URI, at {@code 127.0.0.1} or {@code localhost}. Without a port, any free one is used.
+     */
+    public record Cli(@Nullable String clientId, @Nullable String publicClientSecret,
+            @DefaultValue("openid") List<String> scope, @DefaultValue List<String> authorizationParameters,
+            @DefaultValue("http://127.0.0.1/callback") URI redirectUri) {
+
+        public Cli {
+            clientId = clientId == null || clientId.isBlank() ? null : clientId;
+            publicClientSecret = publicClientSecret == null || publicClientSecret.isBlank() ? null : publicClientSecret;
+            scope = List.copyOf(scope);
+            authorizationParameters = List.copyOf(authorizationParameters);
+            ProviderProperties.checkParameters(PREFIX + "cli.authorization-parameters", authorizationParameters);
+            if (!LoopbackRedirect.isValid(redirectUri.toString())) {
+                throw new StartRefusedException(PREFIX + "cli.redirect-uri is " + redirectUri + ".",
+                        "Use a loopback URI such as http://127.0.0.1/callback or http://localhost:8400/callback.");
+            }
+        }
+    }
 
     public OidcProperties {
         audience = List.copyOf(audience);
@@ -51,6 +81,10 @@ public record OidcProperties(@Nullable URI issuer, @DefaultValue List<String> au
             throw new StartRefusedException(
                     PREFIX + "access-token-claim is " + accessTokenClaim + ", which identity tokens have too.",
                     "Name a claim that the provider adds to access tokens only.");
+        }
+        if (opaqueAccessTokens && !cli.scope().contains("openid")) {
+            throw new StartRefusedException(PREFIX + "cli.scope is " + cli.scope() + ".",
+                    "Add openid: an opaque access token is accepted only with its identity token.");
         }
         if (userinfoUri != null && !opaqueAccessTokens) {
             throw new StartRefusedException(PREFIX + "userinfo-uri is set, and is only used for opaque access tokens.",
@@ -65,6 +99,12 @@ public record OidcProperties(@Nullable URI issuer, @DefaultValue List<String> au
                     PREFIX + "groups-claim has hd and " + PREFIX + "groups is not set: every domain would get in.",
                     "Add a rule for your domain, such as example.org=staff.");
         }
+    }
+
+    /** Returns the accepted audiences. That of an identity token is the client that has requested it. */
+    public Set<String> acceptedAudiences() {
+        return Stream.concat(audience.stream(), Stream.ofNullable(opaqueAccessTokens ? cli.clientId() : null))
+                .collect(Collectors.toSet());
     }
 
     /** Returns the claims that {@code groupsClaim} names. */

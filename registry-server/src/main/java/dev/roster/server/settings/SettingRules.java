@@ -123,6 +123,7 @@ final class SettingRules {
                 "roster.security", "!roster.security.enabled", "roster.protocol.anonymous",
                 "roster.protocol.nacos.anonymous");
         needs("roster.security.oidc.issuer", "roster.security.oidc");
+        needs("roster.security.oidc.cli.client-id", "roster.security.oidc.cli");
         needs("roster.security.kubernetes.issuer", "roster.security.kubernetes");
         needs("roster.security.ldap.urls", "roster.security.ldap");
         needs("roster.security.certificate.applications", "roster.security.certificate");

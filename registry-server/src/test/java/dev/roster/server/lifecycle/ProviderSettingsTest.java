@@ -64,6 +64,17 @@ class ProviderSettingsTest {
     }
 
     @Test
+    void neverPublishesTheSecretOfTheConsole() {
+        var environment = new MockEnvironment().withProperty("roster.security.oidc.issuer", "https://sso.example.org")
+                .withProperty("roster.security.oidc.audience", "roster")
+                .withProperty("roster.security.oidc.cli.public-client-secret", "hush")
+                .withProperty("roster.console.oidc.client-secret", "hush");
+
+        assertThatThrownBy(() -> ProviderSettings.check(environment, true)).hasMessageContaining("would be published")
+                .hasMessageNotContaining("hush");
+    }
+
+    @Test
     void refusesThemWithoutSecurity() {
         assertThatThrownBy(() -> check(GOOD, false)).isInstanceOf(StartRefusedException.class)
                 .hasMessageContaining("roster.security.enabled=false");

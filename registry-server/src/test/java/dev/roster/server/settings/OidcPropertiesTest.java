@@ -29,6 +29,9 @@ class OidcPropertiesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"access-token-claim=sub | which identity tokens have too",
+            "cli.redirect-uri=http://example.org/callback | cli.redirect-uri is http://example.org/callback",
+            "cli.redirect-uri=http://localhost:70000 | cli.redirect-uri is http://localhost:70000",
+            "opaque-access-tokens=true;cli.scope=email | cli.scope is [email]",
             "userinfo-uri=https://sso.example.org/userinfo | only used for opaque access tokens",
             "opaque-access-tokens=true;userinfo-uri=http://sso.example.org | userinfo-uri is http://sso.example.org",
             "opaque-access-tokens=true;groups-claim=email,hd | every domain would get in"})

@@ -10,6 +10,7 @@ import dev.roster.server.settings.OidcProperties;
 import dev.roster.server.settings.Program;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -89,6 +90,8 @@ class SignInValuesTest {
         assertThat(server).hasNoNullFieldsOrProperties();
         assertThat(server.audience()).containsExactly("roster");
         assertThat(server.groups()).hasSize(1);
+        assertThat(server.cli()).isEqualTo(new OidcProperties.Cli("desktop", "open", List.of("openid", "groups"),
+                List.of("prompt=login"), URI.create("http://localhost:8400/callback")));
         assertThat(console.issuer()).hasToString("https://sso.example.org").isEqualTo(server.issuer());
         assertThat(console.clientId()).isEqualTo("roster");
         assertThat(console.scope()).containsExactly("openid", "email");

@@ -70,6 +70,8 @@ enum ValueSet {
               oidc: {enabled: true, issuer: "https://sso.example.org", clientId: roster, existingSecret: sso, caSecret: sso-ca,
                      scope: [openid, email], authorizationParameters: [access_type=offline], name: staff, nameClaim: email,
                      groupsClaim: roles, groups: [Ops Team=ops], accessTokenClaim: scp, opaqueAccessTokens: true,
+                     cli: {clientId: desktop, publicClientSecret: open, scope: [openid, groups],
+                           authorizationParameters: [prompt=login], redirectUri: "http://localhost:8400/callback"},
                      userinfoUri: "https://sso.example.org/me", keysUri: "https://sso.example.org/keys"}
               ldap: {enabled: true, urls: ["ldaps://a.example.org", "ldaps://b.example.org"], domain: example.org,
                      base: "dc=example,dc=org", readerDn: "cn=roster,dc=example,dc=org", existingSecret: ldap,

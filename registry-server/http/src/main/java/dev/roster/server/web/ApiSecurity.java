@@ -27,9 +27,10 @@ import org.springframework.stereotype.Component;
 @Component
 public final class ApiSecurity {
 
-    /** Paths that need no credentials: health probes and the OpenAPI description. */
+    /** Paths that need no credentials: health probes, the OpenAPI description and the sign-in options. */
     private static final List<String> OPEN = List.of("/actuator/health", "/actuator/health/liveness",
-            "/actuator/health/readiness", "/actuator/health/readers", "/actuator/health/writers", "/api/v1/openapi");
+            "/actuator/health/readiness", "/actuator/health/readers", "/actuator/health/writers", "/api/v1/openapi",
+            "/api/v1/sign-in-options");
 
     /** Git hosts authenticate with a webhook secret, which the handler checks. */
     private static final String WEBHOOKS = "/api/v1/namespaces/*/git/webhook";
