@@ -28,7 +28,7 @@ record WindowsLauncher(Path root) {
     /** The same as in client.sh. */
     private static final Set<String> CLIENT = Set.of("config", "service", "flag", "key", "change", "rollout", "activity", "login",
             "logout", "context", "completion", "run", "mcp", "app", "access", "secrets", "apply", "export", "members", "cluster",
-            "ready", "take-over");
+            "account", "ready", "take-over");
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         WindowsLauncher launcher = new WindowsLauncher(Path.of(arguments[0]).toAbsolutePath().normalize());

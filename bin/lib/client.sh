@@ -6,7 +6,7 @@
 is_client_command() {
   case $1 in
     config | service | flag | key | change | rollout | activity | login | logout | context | completion | run | mcp) ;;
-    app | access | secrets | apply | export | members | cluster | ready | take-over) ;;
+    app | access | account | secrets | apply | export | members | cluster | ready | take-over) ;;
     *) return 1 ;;
   esac
 }

@@ -1,6 +1,7 @@
 package dev.roster.cli;
 
 import dev.roster.cli.admin.AccessCommand;
+import dev.roster.cli.admin.AccountCommand;
 import dev.roster.cli.admin.AppCommand;
 import dev.roster.cli.admin.ApplyCommand;
 import dev.roster.cli.admin.ClusterCommand;
@@ -75,6 +76,7 @@ public final class RosterCli {
         all.put("completion", CompletionCommand::new);
         all.put("app", AppCommand::new);
         all.put("access", AccessCommand::new);
+        all.put("account", () -> new AccountCommand());
         all.put("secrets", SecretsCommand::new);
         all.put("apply", () -> new ApplyCommand(terminal.err()));
         all.put("export", () -> new ExportCommand(terminal.out()));

@@ -4,6 +4,7 @@ import dev.roster.api.config.ChangeSet;
 import dev.roster.api.config.ChangeSetActionRequest;
 import dev.roster.api.config.ChangeSetDraft;
 import dev.roster.api.config.ChangeSetSummary;
+import dev.roster.api.config.ChangeSetVerdict;
 import dev.roster.api.config.ConfigItem;
 import dev.roster.api.config.ConfigVersion;
 import dev.roster.api.config.PublishedDraft;
@@ -61,6 +62,21 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
                 + Table.cell(set.status()).replace('_', ' ') + ".";
     }
 
+    private static String held(ChangeSetVerdict verdict) {
+        String cause = verdict.held();
+        return cause == null
+                ? ""
+                : " (does not count: the reviewer is "
+                        + (cause.equals("same_person") ? "the same person as an author or another approver" : cause)
+                        + ")";
+    }
+
+    private static void warnOfHeldApprovals(NamespaceApi api, ChangeSet set) {
+        set.verdicts().stream().filter(one -> one.held() != null).forEach(
+                one -> api.terminal().err()
+                        .println("roster: warning: Approved by " + one.reviewer() + held(one) + "."));
+    }
+
     @Command(name = "list", description = "Lists change sets, the newest first.", footer = "%nExample: bin/roster change list --pending")
     static final class ListChanges extends ApiCommand {
         @Option(names = "--pending", description = "Only those that are neither published nor abandoned.")
@@ -98,7 +114,7 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
             Optional.ofNullable(set.publishAt()).ifPresent(time -> head.add("Scheduled for: " + time));
             Optional.ofNullable(set.failure()).ifPresent(text -> head.add("Failure: " + text));
             set.verdicts().forEach(one -> head.add((one.approved() ? "Approved by " : "Rejected by ") + one.reviewer()
-                    + (one.comment() == null ? "" : ": " + one.comment())));
+                    + held(one) + (one.comment() == null ? "" : ": " + one.comment())));
             if (set.status() == ChangeSet.Status.IN_REVIEW) {
                 head.add("To approve exactly this: " + api.here("change approve " + id + " --number=" + set.number()));
             }
@@ -168,11 +184,13 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
             try {
                 ChangeSet set = ChangeSets.act(api, id, number == null ? seen.number() : number,
                         ChangeSetActionRequest.Action.APPROVE, comment);
+                warnOfHeldApprovals(api, set);
                 return Result.of(set, "Your approval is recorded. " + status(set));
             } catch (RosterRejectedException e) {
                 if ((e.problem().status() != 409 && e.problem().status() != 412) || !isApprovedByCaller(api, seen)) {
                     throw e;
                 }
+                warnOfHeldApprovals(api, seen);
                 return Result.of(seen, "You have approved it already. " + status(seen));
             }
         }
@@ -196,6 +214,7 @@ public final class ChangeCommand extends NamespaceOptions implements CommandGrou
         protected Result run(NamespaceApi api) throws InterruptedException {
             ChangeSet set = read(api, id);
             warnIfOutdated(api, set);
+            warnOfHeldApprovals(api, set);
             if (set.status() == ChangeSet.Status.IN_REVIEW) {
                 return waiting.report(api, new Published(List.of(), id));
             }

@@ -150,6 +150,21 @@ class PublishAndWaitTest extends CommandTest {
     }
 
     @Test
+    void showsWhyAnApprovalIsHeld() throws Exception {
+        requireReview();
+        roster(4, "config publish ./orders.yaml");
+        User rita = user("rita", "editor", false);
+        become(rita);
+        assertThat(roster(0, "change approve 1")).doesNotContain("does not count");
+        become(admin());
+
+        roster(0, "account block " + rita.name);
+        assertThat(roster(0, "change show 1")).contains(rita.name + " (does not count: the reviewer is blocked)");
+        roster(0, "account unblock " + rita.name);
+        assertThat(roster(0, "change show 1")).doesNotContain("does not count");
+    }
+
+    @Test
     void warnsOfAnOutdatedChangeSet() throws Exception {
         requireReview();
         roster(4, "config publish ./orders.yaml");
