@@ -4,6 +4,7 @@ import dev.roster.api.cluster.ClusterStatus;
 import dev.roster.api.cluster.MemberRequest;
 import dev.roster.cli.admin.RollingUpgrade.Seen;
 import dev.roster.cli.command.Refused;
+import dev.roster.cli.connection.ServerConnection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -35,7 +36,7 @@ final class HttpFleet implements RollingUpgrade.Fleet {
     private static final Pattern PLAIN = Pattern.compile("[\\w:][\\w.:-]*");
 
     private final HttpClient http;
-    private final String authorization;
+    private final ServerConnection.Authorization authorization;
     private final ClusterStatus cluster;
     private final Map<String, URI> addresses;
     private final @Nullable Integer managementPort;
@@ -48,7 +49,8 @@ final class HttpFleet implements RollingUpgrade.Fleet {
      * @param restart for {@code sh}, with {@code {member}} and {@code {host}}
      * @param timeout of that command
      */
-    HttpFleet(HttpClient http, String authorization, ClusterStatus cluster, Map<String, URI> addresses,
+    HttpFleet(HttpClient http, ServerConnection.Authorization authorization, ClusterStatus cluster,
+            Map<String, URI> addresses,
             @Nullable Integer managementPort, String restart, Duration timeout) {
         this.http = http;
         this.authorization = authorization;
@@ -173,8 +175,7 @@ final class HttpFleet implements RollingUpgrade.Fleet {
     }
 
     private HttpRequest.Builder request(String member, String path) {
-        return HttpRequest.newBuilder(address(member).resolve(path)).timeout(PATIENCE).header("Authorization",
-                authorization);
+        return HttpRequest.newBuilder(address(member).resolve(path)).timeout(PATIENCE);
     }
 
     private String accepted(String member, HttpRequest.Builder request) throws Refused, InterruptedException {
@@ -194,7 +195,8 @@ final class HttpFleet implements RollingUpgrade.Fleet {
 
     private Answer send(String member, HttpRequest.Builder request) throws Refused, InterruptedException {
         try {
-            HttpResponse<InputStream> response = http.send(request.build(), BodyHandlers.ofInputStream());
+            HttpResponse<InputStream> response = http.send(
+                    request.setHeader("Authorization", authorization.value()).build(), BodyHandlers.ofInputStream());
             try (InputStream body = response.body()) {
                 String text = new String(body.readNBytes(LONGEST_ANSWER), StandardCharsets.UTF_8);
                 if (body.read() >= 0) {

@@ -26,9 +26,9 @@ public final class ContextCommand {
     }
 
     @Command(name = "use", description = "Makes a context the current one.", footer = "%nExample: bin/roster context use production")
-    String use(@Parameters(paramLabel = "CONTEXT", description = "Its name.") String name) throws IOException, Refused {
-        Contexts all = Contexts.read(terminal);
-        all.with(name, all.get(name)).write(terminal);
+    String use(@Parameters(paramLabel = "CONTEXT", description = "Its name.") String name)
+            throws IOException, InterruptedException, Refused {
+        Contexts.update(terminal, all -> all.with(name, all.get(name)));
         return "The current context is " + name + ".";
     }
 }

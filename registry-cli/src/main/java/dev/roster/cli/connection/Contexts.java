@@ -5,8 +5,10 @@ import dev.roster.cli.command.PrivateFile;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.command.Terminal;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,18 +21,21 @@ import tools.jackson.core.JacksonException;
 /**
  * The file in which {@code login} keeps servers and tokens by name.
  *
- * @param format {@value #FORMAT}; format 1 has no users
+ * @param format {@value #FORMAT}; format 2 has no single sign-on, and format 1 no users
  * @param current the name of the one that commands use, null for none
  */
 record Contexts(int format, @Nullable String current, SortedMap<String, Context> contexts) {
-    private static final int FORMAT = 2;
+    private static final int FORMAT = 3;
+    /** Written if it suffices, so that an older command line can share the file. */
+    private static final int FORMAT_WITHOUT_SSO = 2;
 
     /**
      * @param issued whether {@code login} created the token, which {@code logout} then revokes
      * @param user who signed in with a password; null after a token
+     * @param sso null unless the token is from an identity provider
      */
     record Context(List<String> urls, String token, boolean issued, @Nullable String caFile, String namespace,
-            @Nullable String user) {
+            @Nullable String user, @Nullable ProviderSession sso) {
         Context {
             urls = List.copyOf(urls);
             Objects.requireNonNull(token);
@@ -66,11 +71,38 @@ record Contexts(int format, @Nullable String current, SortedMap<String, Context>
         throw new Refused(file + " is unreadable, damaged or from a newer version. Remove it, and run 'roster login'.");
     }
 
-    void write(Terminal terminal) throws IOException, Refused {
+    interface Change {
+        Contexts apply(Contexts saved) throws InterruptedException, Refused;
+    }
+
+    record Update(Contexts before, Contexts after) {}
+
+    /**
+     * Changes the file under a lock, so that no command writes back a refresh token that another has used. It is
+     * synchronized because a file lock excludes only other processes.
+     */
+    static synchronized Update update(Terminal terminal, Change change)
+            throws IOException, InterruptedException, Refused {
         Path file = file(terminal).orElseThrow(
                 () -> new Refused("There is no home folder. Set ROSTER_CLI_HOME to a folder for the contexts."));
         Files.createDirectories(file.getParent());
-        PrivateFile.write(file, out -> out.write(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(this)));
+        try (FileChannel lock = FileChannel.open(file.resolveSibling("contexts.lock"), StandardOpenOption.CREATE,
+                StandardOpenOption.WRITE)) {
+            lock.lock();
+            Contexts before = read(terminal);
+            Contexts after = change.apply(before);
+            if (!after.equals(before)) {
+                after.write(file);
+            }
+            return new Update(before, after);
+        }
+    }
+
+    private void write(Path file) throws IOException, Refused {
+        boolean sso = contexts.values().stream().anyMatch(context -> context.sso() != null);
+        Contexts stored = new Contexts(sso ? FORMAT : FORMAT_WITHOUT_SSO, current, contexts);
+        PrivateFile.write(file,
+                out -> out.write(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(stored)));
     }
 
     Context get(String name) throws Refused {
@@ -80,7 +112,11 @@ record Contexts(int format, @Nullable String current, SortedMap<String, Context>
 
     /** Adds or replaces a context, and makes it the current one. */
     Contexts with(String name, Context context) {
-        Contexts next = new Contexts(FORMAT, name, contexts);
+        return new Contexts(FORMAT, name, contexts).replacing(name, context);
+    }
+
+    Contexts replacing(String name, Context context) {
+        Contexts next = new Contexts(FORMAT, current, contexts);
         next.contexts.put(name, context);
         return next;
     }

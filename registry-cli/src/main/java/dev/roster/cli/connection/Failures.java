@@ -28,6 +28,11 @@ public final class Failures {
             "--steps", "comment", "--comment", "emergency", "--emergency", "toVersion", "--to");
     private static final Pattern ISO_DURATION = Pattern.compile("\\bP(T\\d+[SMH]|\\d+D)\\b");
 
+    /** Where a request's credentials are from, which decides the advice. */
+    enum TokenSource {
+        GIVEN, LOGIN, PROVIDER
+    }
+
     private Failures() {}
 
     /** Names a command's options in a failure, instead of the fields that they fill. */
@@ -46,15 +51,11 @@ public final class Failures {
         return new Refused(failure.code(), message, failure.problem().orElse(null));
     }
 
-    /**
-     * Describes a failure of a request to some servers.
-     *
-     * @param fromLogin whether {@code login} has created the request's token
-     */
-    static Refused of(RosterException e, String servers, boolean fromLogin) {
+    /** Describes a failure of a request to some servers. */
+    static Refused of(RosterException e, String servers, TokenSource source) {
         if (e instanceof RosterRejectedException rejected) {
             return new Refused(isConflict(rejected.problem()) ? ExitCode.CONFLICT : ExitCode.FAILED,
-                    describe(rejected.problem(), fromLogin), rejected.problem());
+                    describe(rejected.problem(), source), rejected.problem());
         }
         Throwable cause = e.getCause();
         if (cause instanceof SSLHandshakeException) {
@@ -66,6 +67,9 @@ public final class Failures {
         String unknown = e instanceof RosterOutcomeUnknownException
                 ? " The change may have been made: check before you repeat it."
                 : "";
+        if (rootCause(e) instanceof ProviderFailure failure) {
+            return new Refused(failure.getMessage() + unknown);
+        }
         if (cause instanceof ConnectException || cause instanceof HttpConnectTimeoutException) {
             return new Refused("No server responds at " + servers
                     + ". Start it, or give the address of another with --url=…." + unknown);
@@ -82,12 +86,25 @@ public final class Failures {
                 || ("follows-git".equals(problem.code()) && NEWER_COMMIT.matcher(problem.detail()).find());
     }
 
-    static String describe(Problem problem, boolean fromLogin) {
+    static String describe(Problem problem, TokenSource source) {
+        if (isBlocked(problem)) {
+            return describe(problem);
+        }
         return describe(problem) + switch (String.valueOf(problem.code())) {
-            case "unauthenticated" -> fromLogin ? " Sign in again with 'roster login'." : " Check the credentials.";
-            case "forbidden" -> fromLogin ? loginHint(problem) : "";
+            case "unauthenticated" ->
+                source != TokenSource.GIVEN ? " Sign in again with 'roster login'." : " Check the credentials.";
+            case "forbidden" -> source == TokenSource.LOGIN ? loginHint(problem) : "";
             default -> "";
         };
+    }
+
+    /** Returns whether the identity provider has denied a new token, so that waiting does not help. */
+    static boolean isEndedLogin(RosterException e) {
+        return rootCause(e) instanceof ProviderFailure failure && failure.isRejection();
+    }
+
+    static boolean isBlocked(Problem problem) {
+        return problem.status() == 401 && problem.detail().contains("is blocked");
     }
 
     private static String loginHint(Problem denial) {

@@ -22,7 +22,7 @@ public final class LogoutCommand implements Callable<String> {
     private @Nullable String context;
 
     @Override
-    public String call() throws IOException, Refused {
+    public String call() throws IOException, InterruptedException, Refused {
         String name = context == null
                 ? server.contextName().orElseThrow(() -> new Refused("There is no current context."))
                 : context;
@@ -32,8 +32,17 @@ public final class LogoutCommand implements Callable<String> {
             throw new Refused(
                     "The context " + name + " is for " + found.urls() + ". Leave out --url and ROSTER_CLI_URL.");
         }
-        server.contexts().without(name).write(server.terminal());
+        // Another command may have refreshed the tokens meanwhile.
+        Contexts.Context latest = Contexts.update(server.terminal(), all -> all.without(name)).before().get(name);
         String removed = "Removed the context " + name + ". ";
+        if (latest.sso() != null) {
+            try {
+                return removed + latest.sso().revoke(latest.token());
+            } catch (ProviderFailure | Refused e) {
+                throw new Refused(removed + "Its tokens may still be valid; end the session at the identity provider. "
+                        + e.getMessage());
+            }
+        }
         if (!found.issued()) {
             return removed + "Its token was not created by 'login', and stays valid.";
         }

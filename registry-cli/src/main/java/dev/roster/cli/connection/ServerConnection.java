@@ -31,6 +31,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -74,7 +75,7 @@ public final class ServerConnection {
     private @Nullable Contexts saved;
     private Optional<Contexts.Context> selected = Optional.empty();
     private boolean resolved;
-    private volatile boolean fromLogin;
+    private volatile Failures.TokenSource source = Failures.TokenSource.GIVEN;
     private volatile @Nullable RosterClient client;
 
     /** In a mixin of a mixin, picocli injects the outer mixin and not the command. */
@@ -208,12 +209,16 @@ public final class ServerConnection {
     /** Returns the client, which is closed when the command ends. */
     public synchronized RosterClient roster() throws IOException, Refused {
         if (client == null) {
-            client = connect(credentials());
+            client = connect(currentCredentials());
         }
         return client;
     }
 
     RosterClient connect(Credentials credentials) throws Refused {
+        return connect(() -> credentials);
+    }
+
+    private RosterClient connect(Supplier<Credentials> credentials) throws Refused {
         RosterClientBuilder builder = RosterClient.builder().credentials(credentials);
         try {
             builder.addresses(urls().stream().map(URI::create).toList());
@@ -225,7 +230,7 @@ public final class ServerConnection {
                 .requestTimeout(REQUEST_TIMEOUT).retryFor(Duration.ofSeconds(alone ? 3 : 40));
         String trusted = caFile();
         if (trusted != null) {
-            builder.sslContext(TrustedCertificates.context(trusted));
+            builder.sslContext(TrustedCertificates.context("--ca-file", trusted));
         }
         RosterClient opened = builder.build();
         CommandRunner.of(command).atEnd(opened::close);
@@ -254,7 +259,7 @@ public final class ServerConnection {
 
     /** Describes a failure of a request. */
     public Refused failure(RosterException e) throws Refused {
-        return Failures.of(e, addresses(), fromLogin);
+        return Failures.of(e, addresses(), source);
     }
 
     /** Returns the JSON at a path. */
@@ -326,7 +331,7 @@ public final class ServerConnection {
 
     private Refused rejected(Problem problem) throws Refused {
         return new Refused(ExitCode.FAILED, addresses() + " answered " + problem.status() + ": " + problem.code() + ": "
-                + Failures.describe(problem, fromLogin), problem);
+                + Failures.describe(problem, source), problem);
     }
 
     /** Returns a new HTTP client that trusts the CA file. */
@@ -334,9 +339,38 @@ public final class ServerConnection {
         return TrustedCertificates.httpClient(caFile());
     }
 
-    /** Returns the value of the Authorization header. */
-    public String authorization() throws IOException, Refused {
-        return credentials().authorization().orElseThrow();
+    /** The value of the Authorization header, which may change while a command runs. */
+    public interface Authorization {
+        String value() throws Refused;
+    }
+
+    /** Returns the authorization for requests with {@link #client}. */
+    public Authorization authorization() throws IOException, Refused {
+        Supplier<Credentials> credentials = currentCredentials();
+        return () -> {
+            try {
+                return credentials.get().authorization().orElseThrow();
+            } catch (ProviderFailure e) {
+                throw e.refused();
+            }
+        };
+    }
+
+    private Supplier<Credentials> currentCredentials() throws IOException, Refused {
+        Contexts.Context context = hasCredentials() || user != null ? null : context().orElse(null);
+        if (context == null || context.sso() == null) {
+            Credentials fixed = credentials();
+            return () -> fixed;
+        }
+        source = Failures.TokenSource.PROVIDER;
+        var refreshing = new RefreshingCredentials(terminal(), contextName().orElseThrow(), context);
+        try {
+            // Commands that wait for an unavailable server must not wait for a login that has ended.
+            refreshing.get();
+        } catch (ProviderFailure e) {
+            throw e.refused();
+        }
+        return refreshing;
     }
 
     boolean hasCredentials() {
@@ -363,7 +397,9 @@ public final class ServerConnection {
             String token = passwordFile != null || user != null
                     ? null
                     : setting(null, "TOKEN").orElse(context().map(Contexts.Context::token).orElse(null));
-            fromLogin = context().filter(one -> one.issued() && one.token().equals(token)).isPresent();
+            if (context().filter(one -> one.issued() && one.token().equals(token)).isPresent()) {
+                source = Failures.TokenSource.LOGIN;
+            }
             // The launchers name the file of the member on this machine.
             return token != null
                     ? Credentials.token(token.strip())

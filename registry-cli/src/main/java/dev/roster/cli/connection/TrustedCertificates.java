@@ -27,11 +27,15 @@ public final class TrustedCertificates {
 
     /** Trusts only the CAs in the file; without one, those that the JDK trusts. */
     public static HttpClient httpClient(@Nullable String caFile) throws Refused {
-        HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT);
-        return (caFile == null ? client : client.sslContext(context(caFile))).build();
+        return httpClient("--ca-file", caFile);
     }
 
-    static SSLContext context(String caFile) throws Refused {
+    static HttpClient httpClient(String option, @Nullable String caFile) throws Refused {
+        HttpClient.Builder client = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT);
+        return (caFile == null ? client : client.sslContext(context(option, caFile))).build();
+    }
+
+    static SSLContext context(String option, String caFile) throws Refused {
         try {
             // A file may have other text and keys between its certificates.
             List<String> blocks = Pattern.compile("(?s)BEGIN [A-Z0-9 ]*CERTIFICATE-+(.*?)-+END")
@@ -51,7 +55,7 @@ public final class TrustedCertificates {
             context.init(null, trust.getTrustManagers(), null);
             return context;
         } catch (IOException | GeneralSecurityException | IllegalArgumentException e) {
-            throw new Refused("--ca-file=" + caFile + " is not a PEM certificate file (-----BEGIN CERTIFICATE-----): "
+            throw new Refused(option + "=" + caFile + " is not a PEM certificate file (-----BEGIN CERTIFICATE-----): "
                     + (e instanceof NoSuchFileException ? "it does not exist" : Failures.rootCause(e).getMessage()));
         }
     }

@@ -64,6 +64,9 @@ public abstract class WatchCommand extends ApiCommand {
                     read(api);
                 } catch (RosterUnavailableException e) {
                     // Only a refusal, as of an expired token, ends the watch.
+                    if (Failures.isEndedLogin(e)) {
+                        throw e;
+                    }
                 }
             }
         }

@@ -53,7 +53,8 @@ class HttpFleetTest {
 
     private HttpFleet fleet(@Nullable Integer managementPort, String restart, Duration timeout) {
         URI address = URI.create("http://127.0.0.1:" + api.getAddress().getPort());
-        return new HttpFleet(http, "Bearer x", A, Map.of("a", address, "b", address), managementPort, restart, timeout);
+        return new HttpFleet(http, () -> "Bearer x", A, Map.of("a", address, "b", address), managementPort, restart,
+                timeout);
     }
 
     private HttpFleet fleet(String restart) {

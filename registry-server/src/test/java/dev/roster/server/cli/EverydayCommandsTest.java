@@ -88,7 +88,7 @@ class EverydayCommandsTest extends CommandTest {
         roster(0, "login prod --password-file=- -n " + namespace + " --url=http://127.0.0.1:1," + url);
         Path file = folder.resolve("home/contexts.json");
         String saved = Files.readString(file);
-        assertThat(saved).doesNotContain(adminPassword());
+        assertThat(saved).contains("\"format\" : 2").doesNotContain(adminPassword());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
         assertThat(roster(0, "config get orders")).isEqualTo("a: 1");
         roster(0, "members");
@@ -114,6 +114,14 @@ class EverydayCommandsTest extends CommandTest {
                 roster(0, "key put once-" + i + " x --if-revision=0");
             }
         }
+    }
+
+    @Test
+    void namesTheSettingThatSingleSignOnNeeds() {
+        assertThat(roster(2, "login --sso")).contains("ROSTER_CLI_TOKEN");
+        variables.remove("ROSTER_CLI_TOKEN");
+
+        assertThat(roster(1, "login --sso")).contains("has no single sign-on", "roster.security.oidc.cli.client-id");
     }
 
     @Test

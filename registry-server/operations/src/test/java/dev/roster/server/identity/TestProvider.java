@@ -10,12 +10,19 @@ import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.jwk.source.JWKSource;
 import com.nimbusds.jose.proc.SecurityContext;
+import com.nimbusds.jose.util.Base64URL;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Date;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
@@ -34,10 +41,13 @@ import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.oauth2.core.AuthorizationGrantType;
 import org.springframework.security.oauth2.core.ClientAuthenticationMethod;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.server.authorization.authentication.OAuth2ClientAuthenticationToken;
 import org.springframework.security.oauth2.server.authorization.client.InMemoryRegisteredClientRepository;
 import org.springframework.security.oauth2.server.authorization.client.RegisteredClient;
 import org.springframework.security.oauth2.server.authorization.client.RegisteredClientRepository;
 import org.springframework.security.oauth2.server.authorization.settings.AuthorizationServerSettings;
+import org.springframework.security.oauth2.server.authorization.settings.ClientSettings;
+import org.springframework.security.oauth2.server.authorization.settings.OAuth2TokenFormat;
 import org.springframework.security.oauth2.server.authorization.settings.TokenSettings;
 import org.springframework.security.oauth2.server.authorization.token.JwtEncodingContext;
 import org.springframework.security.oauth2.server.authorization.token.OAuth2TokenCustomizer;
@@ -47,11 +57,17 @@ import org.springframework.security.web.SecurityFilterChain;
 /**
  * An identity provider of its own process's making: Spring Authorization Server on a port of this machine. It knows {@code eve}, who is in the
  * group {@code platform}, and the client {@code roster}.
+ *
+ * <p>The command line has two clients, whose refresh tokens rotate. {@code desktop} has a secret and opaque access tokens, as at Google.
+ * {@code roster-cli} is public. Spring gives such a client no refresh tokens or device codes, so a secret is added to its requests here.
  */
 public final class TestProvider implements AutoCloseable {
 
     /** The password of {@code eve}, and the secret of the client. */
     public static final String PASSWORD = "correct horse battery";
+
+    private static final String PUBLIC_CLIENT = "roster-cli";
+    private static final String DESKTOP_CLIENT = "desktop";
 
     private final Keys keys = new Keys();
     private final String redirect;
@@ -128,6 +144,46 @@ public final class TestProvider implements AutoCloseable {
         return "http://127.0.0.1:" + port;
     }
 
+    /** Sets the lifetime of the next access tokens of {@code roster-cli}. */
+    void issueToCommandLineFor(Duration time) {
+        Objects.requireNonNull(context).getBean(RegisteredClientRepository.class)
+                .save(commandLine(PUBLIC_CLIENT, time));
+    }
+
+    private static RegisteredClient commandLine(String id, Duration lifetime) {
+        return RegisteredClient.withId(id).clientId(id).clientSecret("{noop}" + id + "-secret")
+                .clientAuthenticationMethod(ClientAuthenticationMethod.CLIENT_SECRET_POST)
+                .authorizationGrantType(AuthorizationGrantType.AUTHORIZATION_CODE)
+                .authorizationGrantType(AuthorizationGrantType.DEVICE_CODE)
+                .authorizationGrantType(AuthorizationGrantType.REFRESH_TOKEN).redirectUri("http://127.0.0.1/callback")
+                .scope("openid").scope("profile").clientSettings(ClientSettings.builder().requireProofKey(true).build())
+                .tokenSettings(TokenSettings.builder().accessTokenTimeToLive(lifetime).reuseRefreshTokens(false)
+                        .accessTokenFormat(id.equals(PUBLIC_CLIENT)
+                                ? OAuth2TokenFormat.SELF_CONTAINED
+                                : OAuth2TokenFormat.REFERENCE)
+                        .build())
+                .build();
+    }
+
+    private static @Nullable OAuth2ClientAuthenticationToken publicClient(Map<String, String[]> parameters) {
+        Map<String, Object> fields = new HashMap<>();
+        parameters.forEach((name, values) -> fields.put(name, values[0]));
+        return PUBLIC_CLIENT.equals(fields.get("client_id")) && !fields.containsKey("client_secret")
+                ? new OAuth2ClientAuthenticationToken(PUBLIC_CLIENT, ClientAuthenticationMethod.CLIENT_SECRET_POST,
+                        PUBLIC_CLIENT + "-secret", fields)
+                : null;
+    }
+
+    private static void bindOpaqueAccessToken(JwtEncodingContext identity) {
+        String access = identity.getAuthorization().getAccessToken().getToken().getTokenValue();
+        try {
+            byte[] hash = MessageDigest.getInstance("SHA-256").digest(access.getBytes(StandardCharsets.US_ASCII));
+            identity.getClaims().claim("at_hash", Base64URL.encode(Arrays.copyOf(hash, 16)).toString());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     /** Replaces its key by another one. */
     public void rotate() {
         keys.present = Keys.make();
@@ -178,7 +234,11 @@ public final class TestProvider implements AutoCloseable {
 
         @Bean
         SecurityFilterChain chain(HttpSecurity http) {
-            return http.oauth2AuthorizationServer(server -> server.oidc(Customizer.withDefaults()))
+            return http.oauth2AuthorizationServer(server -> server.oidc(Customizer.withDefaults())
+                    .deviceAuthorizationEndpoint(Customizer.withDefaults())
+                    .deviceVerificationEndpoint(Customizer.withDefaults())
+                    .clientAuthentication(clients -> clients
+                            .authenticationConverter(request -> publicClient(request.getParameterMap()))))
                     .authorizeHttpRequests(requests -> requests.anyRequest().authenticated())
                     .formLogin(Customizer.withDefaults()).build();
         }
@@ -200,7 +260,7 @@ public final class TestProvider implements AutoCloseable {
                     .scope("openid")
                     .scope("profile")
                     .tokenSettings(TokenSettings.builder().accessTokenTimeToLive(lifetime).build())
-                    .build());
+                    .build(), commandLine(PUBLIC_CLIENT, lifetime), commandLine(DESKTOP_CLIENT, lifetime));
         }
 
         @Bean
@@ -215,8 +275,13 @@ public final class TestProvider implements AutoCloseable {
 
         @Bean
         OAuth2TokenCustomizer<JwtEncodingContext> claims() {
-            return token -> token.getClaims().claim("preferred_username", token.getPrincipal().getName())
-                    .claim("groups", List.of("platform"));
+            return token -> {
+                token.getClaims().claim("preferred_username", token.getPrincipal().getName()).claim("groups",
+                        List.of("platform"));
+                if (token.getRegisteredClient().getClientId().equals(DESKTOP_CLIENT)) {
+                    bindOpaqueAccessToken(token);
+                }
+            };
         }
 
         @Bean
