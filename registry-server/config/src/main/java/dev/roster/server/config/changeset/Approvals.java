@@ -29,7 +29,7 @@ final class Approvals {
 
     private Approvals() {}
 
-    private static Set<String> authors(ReadView view, ChangeSet set) {
+    static Set<String> authors(ReadView view, ChangeSet set) {
         Set<String> authors = new TreeSet<>(earlierAuthors(view, set.key()));
         authors.add(set.author());
         set.drafts().forEach(draft -> authors.add(draft.savedBy()));
