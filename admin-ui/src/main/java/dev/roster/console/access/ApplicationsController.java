@@ -111,12 +111,12 @@ class ApplicationsController {
             HttpServletResponse response, RedirectAttributes redirect) {
         TokenForm form = new TokenForm(description.strip(), lifetime, secrets, renewableFor);
         try {
-            Api maker = user.token() == null ? api : gateway.api(user.name(), password);
+            Api maker = user.tokenId() == null ? api : gateway.api(user.name(), password);
             Flash.issued(redirect, form.issue(maker, ns, application));
             redirect.addAttribute("ns", ns).addAttribute("application", application);
             return APPLICATION;
         } catch (RefusedException e) {
-            model.addAttribute("flaw", TokenForm.flaw(e));
+            model.addAttribute("flaw", user.isOfProvider() ? Flaw.of(e, "description") : TokenForm.flaw(e));
             response.setStatus(400);
         }
         model.addAttribute("form", form);

@@ -35,6 +35,7 @@ final class Onboarding {
     private final Rights rights;
     private final Api api;
     private final @Nullable Api withPassword;
+    private final boolean issuesTokens;
     private boolean serverUnavailable;
 
     enum Outcome {
@@ -56,8 +57,9 @@ final class Onboarding {
     /** What was done in a namespace, with the token if one was issued now. */
     record Result(String namespace, List<Step> steps, @Nullable IssuedToken issued) {}
 
-    /** Without {@code withPassword}, no tokens are issued. */
-    Onboarding(OnboardingForm form, Rights rights, Api api, @Nullable Api withPassword) {
+    /** Without {@code withPassword}, tokens are not renewable and read no secrets. */
+    Onboarding(OnboardingForm form, Rights rights, Api api, @Nullable Api withPassword, boolean issuesTokens) {
+        this.issuesTokens = issuesTokens;
         this.form = form;
         this.rights = rights;
         this.api = api;
@@ -160,14 +162,15 @@ final class Onboarding {
                     account.isDone() && groupExists, () -> grant(ns, owner)));
         }
         AtomicReference<IssuedToken> issued = new AtomicReference<>();
-        Api issuer = withPassword;
-        if (issuer != null) {
+        if (issuesTokens) {
+            TokenForm defaults = TokenForm.of(form.name(), form.secrets());
+            TokenForm wanted = withPassword == null ? defaults.withoutPassword() : defaults;
             steps.add(step("token", "", account.isDone(), () -> {
                 if (ApplicationsController.tokens(api, ns, form.name()).stream()
-                        .anyMatch(token -> !form.secrets() || token.secretNamespaces().contains(ns))) {
+                        .anyMatch(token -> !wanted.secrets() || token.secretNamespaces().contains(ns))) {
                     return Outcome.KEPT;
                 }
-                issued.set(TokenForm.of(form.name(), form.secrets()).issue(issuer, ns, form.name()));
+                issued.set(wanted.issue(withPassword == null ? api : withPassword, ns, form.name()));
                 return Outcome.CREATED;
             }));
         }

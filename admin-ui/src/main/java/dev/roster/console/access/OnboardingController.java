@@ -55,7 +55,7 @@ class OnboardingController {
         OnboardingForm form = OnboardingForm.of(fields);
         show(form, rights, model);
         Onboarding onboarding = new Onboarding(form, rights, api,
-                user.tokenId() == null ? null : gateway.api(user.name(), password));
+                user.tokenId() == null ? null : gateway.api(user.name(), password), user.token() != null);
         Optional<Flaw> flaw = (form.name() + '-').startsWith("application-")
                 ? Optional.of(Flaw.of("name", "onboarding.flaw.shared"))
                 : onboarding.check();

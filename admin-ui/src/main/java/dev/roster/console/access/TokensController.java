@@ -47,8 +47,10 @@ class TokensController {
     }
 
     @ModelAttribute("lifetimes")
-    List<Duration> lifetimes() {
-        return TokenForm.LIFETIMES;
+    List<Duration> lifetimes(ConsoleUser user) {
+        // The server gives the users of a directory no token that lasts longer than a session.
+        return TokenForm.LIFETIMES.stream().filter(one -> !user.isExternal() || one.compareTo(SessionToken.TTL) <= 0)
+                .toList();
     }
 
     @ModelAttribute("scopes")

@@ -34,6 +34,11 @@ public final class RefusedException extends GatewayException {
         return problem.code().equals(code);
     }
 
+    /** Whether the credentials are right, and an admin has blocked the person. */
+    public boolean isBlocked() {
+        return status() == 401 && problem.detail().contains("is blocked");
+    }
+
     /** When it makes sense to try again, as far as the server said so. */
     public Optional<Duration> retryAfter() {
         return Optional.ofNullable(retryAfter);

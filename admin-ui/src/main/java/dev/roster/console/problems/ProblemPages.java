@@ -5,6 +5,7 @@ import dev.roster.client.RosterRejectedException;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.gateway.ServerAwayException;
 import dev.roster.console.layout.Shells;
+import dev.roster.console.provider.ProviderException;
 import dev.roster.console.session.Destination;
 import dev.roster.console.session.MissingRightException;
 import dev.roster.console.session.SessionCookies;
@@ -70,6 +71,11 @@ class ProblemPages {
     ModelAndView away(ServerAwayException e, HttpServletRequest request) {
         log.warn("The server did not answer: {}", e.getMessage());
         return pageWithForm(ProblemPage.of(e.outcomeUnknown() ? "outcome-unknown" : "away", 503), request);
+    }
+
+    @ExceptionHandler
+    ModelAndView providerAway(ProviderException.Away e, HttpServletRequest request) {
+        return pageWithForm(ProblemPage.of("provider-away", 503), request);
     }
 
     @ExceptionHandler

@@ -236,10 +236,22 @@ public final class IdentityProvider {
             if (response.getStatusCode() >= 500 || response.getStatusCode() == 429) {
                 throw new IOException("status " + response.getStatusCode());
             }
-            return OIDCTokenResponseParser.parse(response);
+            TokenResponse answer = OIDCTokenResponseParser.parse(response);
+            if (!answer.indicatesSuccess()
+                    && isOutage(answer.toErrorResponse().getErrorObject(), response.getStatusCode())) {
+                throw new IOException("status " + response.getStatusCode());
+            }
+            return answer;
         } catch (IOException | ParseException e) {
             throw new Away(endpoint + " does not answer as a provider does: " + e.getMessage(), e);
         }
+    }
+
+    /** A proxy in front of a provider that is down may respond with any status, but has no error code of OAuth. */
+    private static boolean isOutage(ErrorObject error, int status) {
+        return error.getCode() == null
+                ? status != 400 && status != 401
+                : error.equals(OAuth2Error.TEMPORARILY_UNAVAILABLE) || error.equals(OAuth2Error.SERVER_ERROR);
     }
 
     /** @param sent the secret of the grant, which some providers repeat in their error */

@@ -14,7 +14,7 @@ public abstract sealed class ProviderException extends RuntimeException {
     public static final class Away extends ProviderException {
         private static final long serialVersionUID = 1L;
 
-        Away(String message, @Nullable Throwable cause) {
+        public Away(String message, @Nullable Throwable cause) {
             super(message, cause);
         }
     }

@@ -9,15 +9,18 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps what an attempt to sign in at the provider is known by in the browser that has begun it. So strangers cannot fill the memory of a
  * server, and the answer may arrive at another member. It is worth nothing without the code that the provider gives.
  */
 final class AttemptCookie {
+    /** Followed by the state, so that each tab has its own. Earlier releases set this name alone. */
     private static final String NAME = "ROSTER_SIGN_IN";
     private static final String PATH = "/console/sign-in";
     /** Long enough for a password and a second factor. */
@@ -27,6 +30,10 @@ final class AttemptCookie {
 
     /** Longest page that is returned to; browsers keep 4,096 bytes. */
     private static final int MAX_PAGE = 2000;
+
+    /** Beyond either limit, the oldest attempts are dropped. Proxies accept 8 KiB for all cookies of a request. */
+    private static final int MAX_ATTEMPTS = 10;
+    private static final int MAX_CHARACTERS = 5000;
 
     private AttemptCookie() {}
 
@@ -40,18 +47,40 @@ final class AttemptCookie {
     static void write(Begun begun, HttpServletRequest request, HttpServletResponse response) {
         Attempt attempt = begun.attempt();
         String to = URLEncoder.encode(begun.to(), StandardCharsets.UTF_8);
-        add(String.join("~", attempt.state(), attempt.nonce(), attempt.verifier(), to.length() > MAX_PAGE ? "" : to),
-                LIFETIME, request, response);
+        String name = NAME + '_' + attempt.state();
+        String value = String.join("~", attempt.state(), attempt.nonce(), attempt.verifier(),
+                to.length() > MAX_PAGE ? "" : to);
+        int count = 1;
+        int characters = name.length() + value.length();
+        // Browsers send the oldest first (RFC 6265, 5.4).
+        for (Cookie other : all(request).reversed()) {
+            count++;
+            characters += other.getName().length() + other.getValue().length();
+            // The deletions are bounded too, since they must fit the headers of the response.
+            if ((count > MAX_ATTEMPTS || characters > MAX_CHARACTERS) && count <= 2 * MAX_ATTEMPTS) {
+                add(other.getName(), "", Duration.ZERO, request, response);
+            }
+        }
+        add(name, value, LIFETIME, request, response);
     }
 
-    /** Returns the attempt that the browser has begun, and has it forget it. */
-    static Optional<Begun> take(HttpServletRequest request, HttpServletResponse response) {
+    /** Returns the attempt with this state if the browser has begun it, and deletes its cookie. */
+    static Optional<Begun> take(@Nullable String state, HttpServletRequest request, HttpServletResponse response) {
+        for (Cookie cookie : all(request)) {
+            Matcher parts = FORM.matcher(cookie.getValue());
+            if (parts.matches() && parts.group(1).equals(state)) {
+                add(cookie.getName(), "", Duration.ZERO, request, response);
+                return Optional.of(read(parts));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static List<Cookie> all(HttpServletRequest request) {
         Cookie[] cookies = request.getCookies();
-        Optional<Begun> begun = Arrays.stream(cookies == null ? new Cookie[0] : cookies)
-                .filter(cookie -> cookie.getName().equals(NAME)).map(cookie -> FORM.matcher(cookie.getValue()))
-                .filter(Matcher::matches).map(AttemptCookie::read).findFirst();
-        add("", Duration.ZERO, request, response);
-        return begun;
+        return cookies == null
+                ? List.of()
+                : Arrays.stream(cookies).filter(cookie -> cookie.getName().startsWith(NAME)).toList();
     }
 
     private static Begun read(Matcher parts) {
@@ -59,8 +88,9 @@ final class AttemptCookie {
                 Destination.checked(URLDecoder.decode(parts.group(4), StandardCharsets.UTF_8)));
     }
 
-    private static void add(String value, Duration lifetime, HttpServletRequest request, HttpServletResponse response) {
-        Cookie cookie = new Cookie(NAME, value);
+    private static void add(String name, String value, Duration lifetime, HttpServletRequest request,
+            HttpServletResponse response) {
+        Cookie cookie = new Cookie(name, value);
         cookie.setPath(request.getContextPath() + PATH);
         cookie.setHttpOnly(true);
         cookie.setSecure(request.isSecure());

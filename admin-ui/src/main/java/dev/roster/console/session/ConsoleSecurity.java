@@ -46,6 +46,7 @@ import org.springframework.security.web.header.writers.ReferrerPolicyHeaderWrite
 import org.springframework.security.web.savedrequest.NullRequestCache;
 import org.springframework.web.method.support.HandlerMethodArgumentResolver;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.util.WebUtils;
 
 /** The console's filter chain. It answers for {@code /} and {@code /console} only; the API has a chain of its own. */
 @Configuration(proxyBeanMethods = false)
@@ -53,6 +54,9 @@ class ConsoleSecurity {
     /** After the chains of the API and the Actuator. */
     static final int ORDER = 100;
     static final String REFUSED_PAGE = "/console/problem/refused";
+
+    private static final String CSRF_COOKIE = "ROSTER_CSRF";
+    private static final String SIGN_OUT = "/console/sign-out";
 
     @Bean
     Sessions consoleSessions(Gateway gateway, ConsoleProperties properties,
@@ -112,13 +116,14 @@ class ConsoleSecurity {
                                 .permitAll().anyRequest().authenticated())
                 .formLogin(form -> form.loginPage(SignInController.PAGE).successHandler(signedIn)
                         .failureHandler(new ForwardAuthenticationFailureHandler(SignInController.FAILED)))
-                .logout(logout -> logout.logoutUrl("/console/sign-out")
+                .logout(logout -> logout.logoutUrl(SIGN_OUT)
                         .logoutSuccessUrl(SignInController.PAGE + "?left"))
                 .requestCache(cache -> cache.requestCache(new NullRequestCache()))
                 .exceptionHandling(exceptions -> exceptions
                         .authenticationEntryPoint((request, response, e) -> askToSignIn(request, response))
                         .accessDeniedHandler(ConsoleSecurity::refuse))
-                .csrf(csrf -> csrf.csrfTokenRepository(csrfTokens()).csrfTokenRequestHandler(tokenAtOnce()))
+                .csrf(csrf -> csrf.csrfTokenRepository(csrfTokens()).csrfTokenRequestHandler(tokenAtOnce())
+                        .ignoringRequestMatchers(ConsoleSecurity::isOwnSignInOrOut))
                 .addFilterAfter(new CrossSiteArrivalFilter(), HeaderWriterFilter.class)
                 .addFilterAfter(new ForeignFormFilter(refusedPage()), CsrfFilter.class)
                 .headers(ConsoleSecurity::headers).build();
@@ -185,6 +190,13 @@ class ConsoleSecurity {
         }
     }
 
+    /** These two forms cannot be offered again when another tab has made their token stale, so the browser's word is enough. */
+    private static boolean isOwnSignInOrOut(HttpServletRequest request) {
+        String path = request.getRequestURI().substring(request.getContextPath().length());
+        return (path.equals(SignInController.PAGE) || path.equals(SIGN_OUT)) && ForeignFormFilter.isOwn(request)
+                && WebUtils.getCookie(request, CSRF_COOKIE) != null;
+    }
+
     private static String signInFor(HttpServletRequest request) {
         String to = Destination.of(request);
         return Destination.START.equals(to)
@@ -207,7 +219,7 @@ class ConsoleSecurity {
 
     private static CookieCsrfTokenRepository csrfTokens() {
         CookieCsrfTokenRepository tokens = new CookieCsrfTokenRepository();
-        tokens.setCookieName("ROSTER_CSRF");
+        tokens.setCookieName(CSRF_COOKIE);
         tokens.setCookieCustomizer(cookie -> cookie.sameSite("Strict"));
         return tokens;
     }

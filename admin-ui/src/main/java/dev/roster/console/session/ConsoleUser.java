@@ -22,7 +22,12 @@ public record ConsoleUser(String name, Role role, @Nullable String tokenId,
 
     /** Whether the server itself keeps a password of the user; that of people whom a directory knows is changed there. */
     public boolean hasPassword() {
-        return tokenId != null && name.indexOf('@') < 0;
+        return tokenId != null && !isExternal();
+    }
+
+    /** Whether the user comes from a directory or an identity provider, and so has rights only through groups. */
+    public boolean isExternal() {
+        return name.indexOf('@') >= 0;
     }
 
     /** Whether somebody else vouches for the user, who has no tokens of the server then. */

@@ -1,6 +1,7 @@
 package dev.roster.console.session;
 
 import jakarta.servlet.http.HttpServletResponse;
+import java.net.URI;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.Objects;
@@ -30,6 +31,12 @@ public final class ContentSecurityPolicy {
                 .getResponse();
         Objects.requireNonNull(response).setHeader("Content-Security-Policy", directives(" 'nonce-" + nonce + "'"));
         return nonce;
+    }
+
+    /** Browsers apply it to redirects too, and a provider may pass the request on to another one. */
+    static String withFormTo(URI provider) {
+        return DEFAULT.replace("form-action 'self'",
+                "form-action 'self' https: " + provider.getScheme() + "://" + provider.getRawAuthority());
     }
 
     private static String directives(String styleSources) {

@@ -4,11 +4,13 @@ import dev.roster.api.security.Identity;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Gateway;
 import dev.roster.console.gateway.GatewayException;
+import dev.roster.console.gateway.RefusedException;
 import jakarta.servlet.http.HttpServletRequest;
 
 /** What the signed-in user may do at present. It is asked for once for each page, since admins may change it while a session goes on. */
 public final class PresentRights {
     private static final String ATTRIBUTE = PresentRights.class.getName();
+    private static final String DENIED = ATTRIBUTE + ".denied";
 
     private PresentRights() {}
 
@@ -22,9 +24,21 @@ public final class PresentRights {
             rights = Rights.of(gateway.api(user.token()).ask(ApiCall.get("/identity"), Identity.class));
             remember(rights, request);
         } catch (GatewayException e) {
+            if (e instanceof RefusedException refused && refused.status() == 401) {
+                request.setAttribute(DENIED, refused);
+            }
             rights = before(user, request);
         }
         request.setAttribute(ATTRIBUTE, rights);
+        return rights;
+    }
+
+    /** As {@link #of}, but throws if the server denies the token, which ends the session. A template cannot do that. */
+    static Rights require(ConsoleUser user, HttpServletRequest request, Gateway gateway) {
+        Rights rights = of(user, request, gateway);
+        if (request.getAttribute(DENIED) instanceof RefusedException denied) {
+            throw denied;
+        }
         return rights;
     }
 

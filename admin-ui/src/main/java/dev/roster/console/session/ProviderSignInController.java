@@ -10,6 +10,11 @@ import dev.roster.console.session.AttemptCookie.Begun;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.net.URI;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,8 +23,11 @@ import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
+import org.springframework.web.util.UriComponentsBuilder;
 
 /** Leads people to the identity provider, and lets them in when they come back. */
 @Controller
@@ -58,8 +66,8 @@ class ProviderSignInController {
             @RequestParam(required = false) @Nullable String state,
             @RequestParam(required = false) @Nullable String error, HttpServletRequest request,
             HttpServletResponse response, Model model) {
-        Begun begun = AttemptCookie.take(request, response).orElse(null);
-        if (begun == null || !begun.attempt().state().equals(state)) {
+        Begun begun = AttemptCookie.take(state, request, response).orElse(null);
+        if (begun == null) {
             return problem("provider-late", HttpStatus.BAD_REQUEST, null, response, model);
         }
         String to = begun.to();
@@ -77,9 +85,23 @@ class ProviderSignInController {
             log.warn("Somebody has signed in at the provider, and the Roster server does not let them in: {}",
                     e.getMessage());
             return e instanceof RefusedException refused && refused.status() < 500
-                    ? problem("provider-refused", HttpStatus.FORBIDDEN, to, response, model)
+                    ? problem(refused.isBlocked() ? "blocked" : "provider-refused", HttpStatus.FORBIDDEN, to, response,
+                            model)
                     : problem("away", HttpStatus.SERVICE_UNAVAILABLE, to, response, model);
         }
+    }
+
+    /** Sends a long sign-out request by POST, which every provider must accept (RP-Initiated Logout 1.0, section 2). */
+    @PostMapping(ProviderSignOut.FORM)
+    String signOut(@RequestAttribute(ProviderSignOut.ADDRESS) URI address, HttpServletResponse response, Model model) {
+        UriComponentsBuilder endpoint = UriComponentsBuilder.fromUri(address);
+        Map<String, String> fields = new TreeMap<>(endpoint.build().getQueryParams().toSingleValueMap());
+        fields.keySet().retainAll(Set.of("id_token_hint", "client_id", "post_logout_redirect_uri"));
+        fields.replaceAll((_, value) -> URLDecoder.decode(value, StandardCharsets.UTF_8));
+        fields.keySet().forEach(endpoint::replaceQueryParam);
+        response.setHeader("Content-Security-Policy", ContentSecurityPolicy.withFormTo(address));
+        model.addAttribute("endpoint", endpoint.build().toUriString()).addAttribute("parameters", fields);
+        return "console/session/sign-out";
     }
 
     private static String failed(ProviderException failure, @Nullable String to, HttpServletResponse response,

@@ -28,7 +28,11 @@ final class ProviderSignOut implements LogoutHandler, LogoutSuccessHandler {
             <!doctype html>
             <html lang="en"><head><title>Roster</title><link rel="icon" href="data:,"></head><body></body></html>
             """;
-    private static final String ADDRESS = ProviderSignOut.class.getName();
+    static final String ADDRESS = "dev.roster.console.session.sign-out";
+    static final String FORM = "/console/sign-out/provider";
+
+    /** With the other headers it fits nginx's default buffer of 4 KiB. A longer request is sent as a form. */
+    private static final int MAX_ADDRESS = 2800;
     private static final String LEFT = SignInController.PAGE + "?left";
 
     private final IdentityProvider provider;
@@ -61,6 +65,10 @@ final class ProviderSignOut implements LogoutHandler, LogoutSuccessHandler {
             @Nullable Authentication authentication) throws IOException, ServletException {
         if (!(request.getAttribute(ADDRESS) instanceof URI address)) {
             others.onLogoutSuccess(request, response, authentication);
+            return;
+        }
+        if (address.toString().length() > MAX_ADDRESS) {
+            request.getRequestDispatcher(FORM).forward(request, response);
             return;
         }
         response.setHeader("Refresh", "0; url=" + address);

@@ -37,7 +37,8 @@ final class RosterArgumentResolver implements HandlerMethodArgumentResolver {
             throw new IllegalStateException("no signed-in user; is the path outside the console's filter chain?");
         }
         if (parameter.getParameterType() == Rights.class) {
-            return PresentRights.of(user, Objects.requireNonNull(request.getNativeRequest(HttpServletRequest.class)),
+            return PresentRights.require(user,
+                    Objects.requireNonNull(request.getNativeRequest(HttpServletRequest.class)),
                     gateway);
         }
         if (parameter.getParameterType() == ConsoleSession.class) {

@@ -1,6 +1,7 @@
 package dev.roster.console.session;
 
 import dev.roster.console.gateway.GatewayException;
+import dev.roster.console.provider.ProviderException;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
@@ -20,7 +21,7 @@ public final class SessionCookies implements SecurityContextRepository {
     private static final String COOKIE = "ROSTER_CONSOLE";
     private static final String LOADED = SessionCookies.class.getName() + ".loaded";
 
-    /** Request attribute: the {@link GatewayException} that left open whether the cookie belongs to a session. */
+    /** Request attribute: the failure of the server or the provider that left open whether the session goes on. */
     static final String UNDECIDED = "dev.roster.console.session.undecided";
 
     private final Sessions sessions;
@@ -68,7 +69,7 @@ public final class SessionCookies implements SecurityContextRepository {
             try {
                 secret(request).flatMap(sessions::find).filter(keepValid)
                         .ifPresent(session -> request.setAttribute(ConsoleSession.ATTRIBUTE, session));
-            } catch (GatewayException e) {
+            } catch (GatewayException | ProviderException.Away e) {
                 request.setAttribute(UNDECIDED, e);
             }
         }

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.authentication.AuthenticationServiceException;
+import org.springframework.security.authentication.LockedException;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.core.annotation.AuthenticationPrincipal;
 import org.springframework.security.web.WebAttributes;
@@ -76,7 +77,7 @@ class SignInController {
 
     /** Shows why the session could not be looked up, as for any other call that fails. */
     @RequestMapping(path = UNDECIDED, method = {RequestMethod.GET, RequestMethod.POST})
-    void undecided(@RequestAttribute(SessionCookies.UNDECIDED) GatewayException failure) {
+    void undecided(@RequestAttribute(SessionCookies.UNDECIDED) RuntimeException failure) {
         throw failure;
     }
 
@@ -100,7 +101,7 @@ class SignInController {
             }
             default -> {
                 response.setStatus(HttpStatus.UNAUTHORIZED.value());
-                model.addAttribute("problem", "wrong");
+                model.addAttribute("problem", failure instanceof LockedException ? "blocked" : "wrong");
             }
         }
         model.addAttribute("to", Destination.checked(to));

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AuthenticationProvider;
 import org.springframework.security.authentication.AuthenticationServiceException;
 import org.springframework.security.authentication.BadCredentialsException;
+import org.springframework.security.authentication.LockedException;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
@@ -68,6 +69,7 @@ final class SignInProvider implements AuthenticationProvider {
         return switch (e) {
             case RefusedException refused when refused.status() == 429 || refused.status() == 503 ->
                 new SignInLaterException(refused.status(), refused.retryAfter().orElse(DEFAULT_RETRY), refused);
+            case RefusedException refused when refused.isBlocked() -> new LockedException("blocked", refused);
             // 400: a name that cannot belong to anybody, such as one with a space.
             case RefusedException refused when refused.status() < 500 ->
                 new BadCredentialsException("wrong name or password", refused);

@@ -25,6 +25,9 @@ final class TokenRefresh {
     /** Together longer than the server keeps the lock of a process that has died. */
     private static final int MAX_POLLS = 100;
 
+    /** Cache key: the end of the tokens that this process has failed to refresh. */
+    private static final String FAILED = TokenRefresh.class.getName();
+
     private final UnaryOperator<ProviderTokens> provider;
     private final Sessions sessions;
     private final Gateway gateway;
@@ -52,7 +55,11 @@ final class TokenRefresh {
         return new SessionData(new ConsoleUser(identity.name(), identity.role(), null, token), tokens);
     }
 
-    /** Returns whether the session has a valid token now. If the provider gives none, the session is ended. */
+    /**
+     * Returns whether the session has a valid token now. If the provider denies one, the session is ended.
+     *
+     * @throws ProviderException.Away if the token has expired and the provider is unreachable; the session is kept
+     */
     boolean keepValid(ConsoleSession session) {
         for (int polls = 0; polls < MAX_POLLS; polls++) {
             ProviderTokens tokens = session.copy().data().provider();
@@ -77,12 +84,16 @@ final class TokenRefresh {
             if (isValid(tokens)) {
                 return true;
             }
+            // A failed refresh leaves the lock to expire, which is not worth waiting for.
+            if (tokens.end().equals(session.cache().get(FAILED))) {
+                break;
+            }
             sleep.accept(POLL);
             if (sessions.find(session.secret()).isEmpty()) {
                 return false;
             }
         }
-        return false;
+        throw new ProviderException.Away("the tokens have expired and could not be refreshed yet", null);
     }
 
     private boolean refresh(ConsoleSession session, ProviderTokens tokens) {
@@ -91,7 +102,14 @@ final class TokenRefresh {
             return true;
         } catch (ProviderException e) {
             log.info("The tokens of {} were not refreshed: {}", session.user().name(), e.getMessage());
-            return e instanceof ProviderException.Away && isValid(tokens);
+            if (e instanceof ProviderException.Refused) {
+                return false;
+            }
+            session.cache().put(FAILED, tokens.end());
+            if (!isValid(tokens)) {
+                throw e;
+            }
+            return true;
         }
     }
 

@@ -162,6 +162,16 @@ class IdentityProviderTest {
     }
 
     @Test
+    void takesTheErrorPageOfAProxyAndATemporaryErrorForAnOutage() throws JOSEException {
+        ProviderTokens first = signIn();
+        responses.add(Map.entry(404, "no such backend"));
+        fail(400, "temporarily_unavailable", "later");
+
+        assertThatExceptionOfType(Away.class).isThrownBy(() -> provider.refresh(first));
+        assertThatExceptionOfType(Away.class).isThrownBy(() -> provider.refresh(first));
+    }
+
+    @Test
     void takesARateLimitForAnOutage() throws JOSEException {
         ProviderTokens first = signIn();
         fail(429, "too_many_requests", "later");

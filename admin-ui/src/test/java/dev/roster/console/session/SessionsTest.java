@@ -18,7 +18,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Random;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Two console processes in front of one server. */
@@ -207,6 +209,51 @@ class SessionsTest {
         }).keepValid(one.find(secret).orElseThrow())).isFalse();
 
         assertThat(other.find(secret)).isEmpty();
+    }
+
+    @Test
+    void threeLargeTokensFitWhatTheServerStores() {
+        Random random = new Random(1);
+        List<String> large = Stream.generate(() -> new byte[11_000]).limit(3).map(bytes -> {
+            random.nextBytes(bytes);
+            return Base64.getUrlEncoder().encodeToString(bytes);
+        }).toList();
+        SessionData data = new SessionData(new ConsoleUser("eve@sso", Role.EDITOR, null, new AccessToken(large.get(0))),
+                new ProviderTokens(large.get(0), now, now.plus(LIFETIME), large.get(1), large.get(2), null));
+
+        SessionSecret secret = one.open(data).secret();
+
+        assertThat(server.sessions().find(secret.handle()).orElseThrow().data().length()).isLessThan(48 * 1024);
+        assertThat(other.find(secret).orElseThrow().copy().data()).isEqualTo(data);
+    }
+
+    @Test
+    void readsTheCompressedFormatUpToALimit() {
+        SessionSecret secret = one.parse("A".repeat(43)).orElseThrow();
+        byte[] sample = Base64.getDecoder().decode("H4sIAAAAAAACA6tWKi1OLVKyqlbKS8xNVbJSSi1LdSguzlfSUSrKzwEJuLp4"
+                + "hvgHAfkl+dmpeZ4pSlZ5pTk5UC5IY3FqclFqCVBlolJtrY5SQVF+WWYKyEyQuloA9JfptWEAAAA=");
+        SessionData huge = new SessionData(new ConsoleUser("x".repeat(300_000), Role.NONE, null, null), null);
+
+        assertThat(SessionData.decrypt(secret, secret.encrypt("session 2", sample)))
+                .contains(new SessionData(new ConsoleUser("eve@sso", Role.EDITOR, null, new AccessToken("a")), null));
+        assertThat(SessionData.decrypt(secret, huge.encrypt(secret))).isEmpty();
+    }
+
+    @Test
+    void outlastsAnOutageOfTheProvider() {
+        SessionSecret secret = byProvider();
+        now = now.plus(LIFETIME);
+        for (Sessions process : List.of(one, one, other)) {
+            assertThatExceptionOfType(ProviderException.Away.class).isThrownBy(() -> refresh(process, _ -> {
+                throw new ProviderException.Away("connection refused", null);
+            }).keepValid(process.find(secret).orElseThrow()));
+        }
+        ConsoleSession session = one.find(secret).orElseThrow();
+        // Unlocks it. The real server does that after some seconds.
+        one.replace(session, session.copy().data());
+
+        assertThat(refresh(one, this::rotate).keepValid(session)).isTrue();
+        assertThat(other.find(secret).orElseThrow().user().token().secret()).isEqualTo("access+");
     }
 
     private Sessions process() {

@@ -159,9 +159,7 @@ class WebConfiguration {
         return new ServerLink.Own(URI.create("http://127.0.0.1" + (path == null ? "" : path)), client);
     }
 
-    /** Runs first, so that settings for all connectors, such as the header size, apply to it. */
     @Bean
-    @Order(Ordered.HIGHEST_PRECEDENCE)
     WebServerFactoryCustomizer<ConfigurableJettyWebServerFactory> innerConnector(InnerHttpClient client) {
         return factory -> factory.addServerCustomizers(client::enter);
     }

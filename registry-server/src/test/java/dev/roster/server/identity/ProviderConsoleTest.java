@@ -3,6 +3,9 @@ package dev.roster.server.identity;
 import static dev.roster.server.identity.ProviderServer.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.client.Credentials;
+import dev.roster.client.RosterClient;
+import dev.roster.console.browser.Browser;
 import java.io.IOException;
 import java.net.CookieManager;
 import java.net.ServerSocket;
@@ -17,14 +20,21 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
+import org.jsoup.nodes.Element;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A browser that signs in to the console at a provider. */
 class ProviderConsoleTest {
@@ -128,7 +138,7 @@ class ProviderConsoleTest {
     }
 
     @Test
-    void goesOnWithNewTokensUntilTheProviderGivesNone() throws Exception {
+    void refreshesTokensAndKeepsTheSessionWhileTheProviderIsDown() throws Exception {
         signIn();
         Instant later = Instant.now().plus(LIFETIME).plusSeconds(1);
         Awaitility.await("the first token ends").atMost(PATIENCE).until(() -> Instant.now().isAfter(later));
@@ -140,8 +150,10 @@ class ProviderConsoleTest {
         try {
             Awaitility.await("the last token ends").atMost(PATIENCE).untilAsserted(() -> {
                 open(console("/console/account"));
-                assertThat(page.uri().getPath()).isEqualTo("/console/sign-in");
+                assertThat(page.body()).doesNotContain("eve@sso");
             });
+            assertThat(page.statusCode()).isEqualTo(503);
+            assertThat(page.body()).contains("Your session is kept");
         } finally {
             sso.start();
         }
@@ -173,7 +185,7 @@ class ProviderConsoleTest {
         open(console("/console/sign-in/provider"));
         open(console("/console/sign-in/provider/done?code=stolen&state=guessed"));
         assertThat(page.statusCode()).isEqualTo(400);
-        assertThat(page.body()).contains("was started in another window");
+        assertThat(page.body()).contains("was started in another browser");
     }
 
     @Test
@@ -202,5 +214,179 @@ class ProviderConsoleTest {
 
         assertThat(page.statusCode()).isEqualTo(401);
         assertThat(page.body()).contains("The user name or the password is wrong", "/console/sign-in/provider");
+    }
+
+    private static Browser signedIn(String user) {
+        Browser tab = new Browser(server.port());
+        tab.open("/console/sign-in/provider");
+        tab.submit("form", Map.of("username", user, "password", TestProvider.PASSWORD));
+        return tab;
+    }
+
+    private static void put(String path, String json) {
+        HttpResponse<String> response = server.put("/api/v1" + path, server.admin(), json.replace('\'', '"'));
+        assertThat(response.statusCode()).as(response.body()).isBetween(200, 201);
+    }
+
+    private static void delete(String path) {
+        assertThat(server.delete("/api/v1" + path, server.admin()).statusCode()).isEqualTo(204);
+    }
+
+    @Test
+    void aUserWith200GroupsSignsInAndOut() {
+        Browser tab = signedIn("many");
+        assertThat(tab.open(WANTED).text()).contains("many@sso");
+        assertThat(tab.status()).isEqualTo(200);
+        assertThat(server.get("/api/v1/console-sessions?user=many@sso", server.admin()).body()).contains("many@sso");
+
+        tab.submit("form[action=/console/sign-out]", Map.of());
+
+        assertThat(tab.headers().map().toString()).as("fits nginx's default buffer").hasSizeLessThan(4096);
+        assertThat(tab.header("Content-Security-Policy")).contains("form-action 'self' https: " + sso.issuer() + ";");
+        assertThat(tab.page().select("#sign-out input").eachAttr("name"))
+                .containsExactlyInAnyOrder("id_token_hint", "client_id", "post_logout_redirect_uri");
+        tab.submit("#sign-out", Map.of());
+        assertThat(tab.location()).isEqualTo("/console/sign-in?left");
+        tab.open("/console/sign-in/provider");
+        assertThat(tab.location()).as("asks for the password again").isEqualTo("/login");
+    }
+
+    @Test
+    void theClientOfAStandaloneConsoleSendsALargeToken() {
+        String token = sso.token(Instant.now(), Duration.ofMinutes(5), claims -> claims.subject("large")
+                .claim("preferred_username", "large").claim("groups", IntStream.range(0, 250).mapToObj(i -> new UUID(i, i).toString()).toList()));
+        try (RosterClient client = RosterClient.builder().addresses(List.of(console(""))).credentials(() -> Credentials.token(token)).build()) {
+            assertThat(client.security().identity().name()).isEqualTo("large@sso");
+        }
+    }
+
+    @Test
+    void twoTabsSignInAtTheProvider() {
+        Browser tabs = new Browser(server.port());
+        tabs.get("/console/sign-in/provider?to=/console/account");
+        String first = tabs.header("Location");
+        tabs.get("/console/sign-in/provider?to=/console/tokens");
+        String second = tabs.header("Location");
+
+        tabs.open(first);
+        tabs.submit("form", Map.of("username", "eve", "password", TestProvider.PASSWORD));
+        assertThat(tabs.location()).isEqualTo("/console/account");
+        tabs.open(second);
+
+        assertThat(tabs.location()).isEqualTo("/console/tokens");
+        assertThat(tabs.cookies().keySet()).noneMatch(name -> name.startsWith("ROSTER_SIGN_IN"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 10", "1900, 2"})
+    void boundsTheCookiesOfUnfinishedSignIns(int length, int kept) {
+        Browser tabs = new Browser(server.port());
+        for (int i = 0; i < 12; i++) {
+            tabs.get("/console/sign-in/provider?to=/console/" + "x".repeat(length));
+        }
+
+        assertThat(tabs.cookies().keySet()).filteredOn(name -> name.startsWith("ROSTER_SIGN_IN")).hasSize(kept);
+    }
+
+    @Test
+    void twoTabsSignInByPasswordAndTheFirstSignsOut() {
+        Browser tabs = new Browser(server.port()).with("Sec-Fetch-Site", "same-origin");
+        Map<String, String> eve = Map.of("username", "eve", "password", TestDirectory.PASSWORD);
+        Element first = tabs.open("/console/account").expectFirst(".sign-in button");
+        Element second = tabs.open("/console/tokens").expectFirst(".sign-in button");
+        Element signOut = tabs.press(first, eve).expectFirst("form[action=/console/sign-out] button");
+
+        tabs.with("Sec-Fetch-Site", "same-site").press(second, eve);
+        assertThat(tabs.status()).isEqualTo(403);
+        tabs.with("Sec-Fetch-Site", "same-origin").press(second, eve);
+        assertThat(tabs.location()).isEqualTo("/console/tokens");
+        tabs.press(signOut, Map.of());
+        assertThat(tabs.location()).isEqualTo("/console/sign-in?left");
+    }
+
+    @Test
+    void tellsAUserWithoutRightsToAskForAGroup() {
+        assertThat(signedIn("nogroup").page().text()).contains("groups at your identity provider");
+    }
+
+    @Test
+    void tellsABlockedPersonSoAtBothKindsOfSignIn() {
+        put("/users/leaver", "{'role':'reader','password':'" + TestProvider.PASSWORD + "'}");
+        Browser open = signedIn("leaver");
+        put("/blocks/leaver@sso", "{}");
+
+        open.open(WANTED);
+        assertThat(open.location()).startsWith("/console/sign-in");
+        assertThat(signedIn("leaver").page().text()).contains("Your account is blocked");
+        assertThat(open.signIn("leaver").page().text()).contains("Your account is blocked");
+        assertThat(open.signIn("leaver", "wrong").page().text()).doesNotContain("blocked");
+    }
+
+    /** Live pages poll their own address, and report the end when that redirects to the sign-in. */
+    @Test
+    void asksToSignInWhenTheSessionWasEndedOrItsTokenIsDenied() {
+        Browser tab = signedIn("eve");
+        delete("/accounts/eve@sso/console-sessions");
+        tab.open(WANTED);
+        assertThat(tab.location()).startsWith("/console/sign-in");
+
+        put("/users/temp", "{'role':'reader','password':'" + TestProvider.PASSWORD + "'}");
+        tab.signIn("temp");
+        delete("/users/temp");
+        tab.open("/console/ns/shop/administration");
+        assertThat(tab.location()).startsWith("/console/sign-in");
+    }
+
+    @Test
+    void anAdminOfTheProviderOnboardsAnApplicationAndIssuesTokensWithoutAPassword() {
+        put("/groups/leads", "{'role':'admin'}");
+        Browser lead = signedIn("lead");
+        assertThat(lead.open("/console/onboarding?name=till&environments=store").select("[type=password]")).isEmpty();
+        lead.press(lead.button("Create application"), Map.of("team", "tills"));
+        assertThat(server.get("/api/v1/namespaces/store/grants/group:tills", server.admin()).body()).contains("\"till\"");
+        assertThat(server.get("/api/v1/tokens", server.admin()).body()).contains("store:till");
+
+        assertThat(lead.open("/console/ns/store/applications/till").select("[type=password]")).isEmpty();
+        String secret = lead.press(lead.button("Create token"), Map.of()).expectFirst("#secret").val();
+
+        assertThat(server.get("/api/v1/identity", "Bearer " + secret).body()).contains("store:till");
+    }
+
+    @Test
+    void aUserOfTheDirectoryIssuesATokenWithTheDefaultsOfTheForm() {
+        Browser tab = new Browser(server.port()).signIn("eve", TestDirectory.PASSWORD);
+        tab.open("/console/tokens");
+
+        tab.press(tab.button("Create token"), Map.of("description", "script", "password", TestDirectory.PASSWORD));
+
+        assertThat(tab.page().select(".field-error").text()).isEmpty();
+        assertThat(server.get("/api/v1/identity", "Bearer " + tab.page().expectFirst("#secret").val()).body()).contains("eve@ldap");
+    }
+
+    @Test
+    void ownerAndOnCallGrantsWorkThroughTheGroupsOfTheProvider() {
+        put("/groups/checkout", "{}");
+        put("/groups/pager", "{}");
+        put("/namespaces/mall/grants/group:checkout", "{'grants':[{'role':'editor','kind':'owner','name':'cart'}]}");
+        put("/namespaces/mall/grants/group:pager", "{'grants':[{'role':'editor','kind':'on_call','name':'cart'}]}");
+        put("/namespaces/mall/configs/cart", "{'format':'yaml','content':'limit: 10'}");
+        Browser owner = signedIn("owner");
+        Browser onCall = signedIn("oncall");
+        for (Browser tab : List.of(owner, onCall)) {
+            for (String path : List.of("apps/cart", "apps/cart/activity", "applications/cart", "configs/cart")) {
+                assertThat(tab.open("/console/ns/mall/" + path).select("[type=password]")).isEmpty();
+                assertThat(tab.status()).as(path).isEqualTo(200);
+            }
+        }
+
+        owner.open("/console/ns/mall/editor?item=cart");
+        owner.press(owner.page().expectFirst("#check"), Map.of("content", "limit: 0"));
+        owner.press(owner.page().expectFirst("#go-PUBLISH"), Map.of("way", "PUBLISH", "content", "limit: 0"));
+        assertThat(server.get("/api/v1/namespaces/mall/configs/cart", server.admin()).body()).contains("limit: 0");
+        put("/namespaces/mall/publish-rules", "{'reviewRequired':true,'approvals':1}");
+        onCall.open("/console/ns/mall/undo?item=cart&version=2");
+        onCall.press(onCall.button("Undo now"), Map.of("reason", "Checkout is down"));
+
+        assertThat(server.get("/api/v1/namespaces/mall/configs/cart", server.admin()).body()).contains("limit: 10", "oncall@sso");
     }
 }

@@ -98,6 +98,10 @@ final class ProviderServer implements AutoCloseable {
         return send("POST", path, authorization, body, BodyHandlers.ofString());
     }
 
+    HttpResponse<String> delete(String path, String authorization) {
+        return send("DELETE", path, authorization, "", BodyHandlers.ofString());
+    }
+
     /** Begins a stream of changes. */
     HttpResponse<InputStream> watch(String authorization, String body) {
         return send("POST", "/api/v1/watch", authorization, body, BodyHandlers.ofInputStream());

@@ -30,6 +30,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSession;
@@ -43,6 +44,7 @@ import org.eclipse.jetty.http.HttpFields;
 import org.eclipse.jetty.io.ByteBufferPool;
 import org.eclipse.jetty.server.ForwardedRequestCustomizer;
 import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.MemoryConnector;
 import org.eclipse.jetty.server.MemoryTransport;
 import org.eclipse.jetty.server.Server;
@@ -95,9 +97,15 @@ public final class InnerHttpClient extends HttpClient {
         return client;
     }
 
-    /** Adds the connector to a server that has not started yet. */
+    /** Adds the connector to a server that has not started yet, with the header limits of its other connector. */
     public synchronized void enter(Server server) {
         HttpConfiguration configuration = new HttpConfiguration();
+        Stream.of(server.getConnectors())
+                .flatMap(outer -> Stream.ofNullable(outer.getConnectionFactory(HttpConnectionFactory.class)))
+                .map(HttpConnectionFactory::getHttpConfiguration).findFirst().ifPresent(outer -> {
+                    configuration.setRequestHeaderSize(outer.getRequestHeaderSize());
+                    configuration.setResponseHeaderSize(outer.getResponseHeaderSize());
+                });
         configuration.setSendServerVersion(false);
         configuration.addCustomizer(new ForwardedRequestCustomizer());
         MemoryConnector connector = new InnerConnector(server, configuration);

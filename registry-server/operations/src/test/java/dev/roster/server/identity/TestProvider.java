@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -68,6 +69,13 @@ public final class TestProvider implements AutoCloseable {
 
     private static final String PUBLIC_CLIENT = "roster-cli";
     private static final String DESKTOP_CLIENT = "desktop";
+
+    /** Its users, who all have the same password, and their groups. Entra ID sends up to 200 group ids. */
+    private static final Map<String, List<String>> GROUPS = Map.of("eve", List.of("platform"), "nogroup", List.of(),
+            "leaver", List.of("platform"), "lead", List.of("leads"), "owner", List.of("checkout"), "oncall",
+            List.of("pager"),
+            "many", Stream.concat(Stream.of("platform"), Stream.generate(() -> UUID.randomUUID().toString()).limit(200))
+                    .toList());
 
     private final Keys keys = new Keys();
     private final String redirect;
@@ -246,7 +254,9 @@ public final class TestProvider implements AutoCloseable {
         @Bean
         UserDetailsService people() {
             return new InMemoryUserDetailsManager(
-                    User.withUsername("eve").password("{noop}" + PASSWORD).authorities("platform").build());
+                    GROUPS.keySet().stream().map(
+                            name -> User.withUsername(name).password("{noop}" + PASSWORD).authorities("user").build())
+                            .toList());
         }
 
         @Bean
@@ -277,7 +287,7 @@ public final class TestProvider implements AutoCloseable {
         OAuth2TokenCustomizer<JwtEncodingContext> claims() {
             return token -> {
                 token.getClaims().claim("preferred_username", token.getPrincipal().getName()).claim("groups",
-                        List.of("platform"));
+                        GROUPS.get(token.getPrincipal().getName()));
                 if (token.getRegisteredClient().getClientId().equals(DESKTOP_CLIENT)) {
                     bindOpaqueAccessToken(token);
                 }
