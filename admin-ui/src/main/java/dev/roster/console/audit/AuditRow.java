@@ -44,7 +44,7 @@ record AuditRow(AuditRecord entry, String time, String ofCaller, String subject,
     /** Parts of a target that name the thing, from the wide to the narrow. */
     private static final List<String> NAMING = List.of("namespace", "changeSet", "service", "item", "set", "flag",
             "name", "host",
-            "key", "end", "prefix", "lease", "user", "group",
+            "key", "end", "prefix", "lease", "user", "account", "group",
             "application", "holder", "member", "id", "version", "description");
 
     static AuditRow of(AuditRecord entry, AuditFilter filter, ZoneId zone) {

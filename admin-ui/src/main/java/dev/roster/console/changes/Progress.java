@@ -32,7 +32,7 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
         return switch (set.status()) {
             case OPEN -> rules.reviewRequired() ? "unasked" : "ready";
             case IN_REVIEW -> approves() ? "yours" : "others";
-            case APPROVED -> missing() > 0 ? "short" : "ready";
+            case APPROVED -> missing() == 0 ? "ready" : approves() ? "yours" : "others";
             case REJECTED -> "rejected";
             case SCHEDULED -> missing() > 0 ? "short" : "scheduled";
             case PUBLISHED -> "published";
@@ -45,7 +45,7 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
         return switch (set.status()) {
             case OPEN -> 0;
             case IN_REVIEW, REJECTED -> 1;
-            case APPROVED -> 2;
+            case APPROVED -> missing() > 0 ? 1 : 2;
             case SCHEDULED -> 3;
             case PUBLISHED, ABANDONED -> 4;
         };
@@ -63,7 +63,8 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
     }
 
     public long approvals() {
-        return set.verdicts().stream().filter(verdict -> verdict.approved() && counts(verdict.reviewer())).count();
+        return set.verdicts().stream()
+                .filter(verdict -> verdict.approved() && verdict.held() == null && counts(verdict.reviewer())).count();
     }
 
     /** How many approvals are missing. A review ends with an approval, even if the rules have come to ask for fewer. */
@@ -99,8 +100,9 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
     }
 
     public boolean approves() {
-        boolean given = set.verdicts().stream().anyMatch(verdict -> verdict.reviewer().equals(user));
-        return edits && is(Status.IN_REVIEW) && counts(user) && (!given || approvals() >= rules.approvals());
+        boolean given = set.verdicts().stream()
+                .anyMatch(verdict -> verdict.reviewer().equals(user) && !"deleted".equals(verdict.held()));
+        return edits && needsReview() && counts(user) && (!given || approvals() >= rules.approvals());
     }
 
     public boolean rejects() {
@@ -109,7 +111,7 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
 
     /** Whether the user waits for reviewers, and cannot be one. */
     public boolean waits() {
-        return is(Status.IN_REVIEW) && !counts(user);
+        return needsReview() && !counts(user);
     }
 
     /** Whether the user may publish those drafts that nothing is in the way of. */
@@ -142,6 +144,11 @@ record Progress(ChangeSet set, PublishRules rules, List<Draft> drafts, long fail
                     && is(Status.OPEN, Status.IN_REVIEW, Status.APPROVED);
             default -> false;
         };
+    }
+
+    /** An approved set needs it again when an approval is held, or the policy asks for more. */
+    private boolean needsReview() {
+        return is(Status.IN_REVIEW) || (is(Status.APPROVED) && missing() > 0);
     }
 
     private boolean counts(String reviewer) {

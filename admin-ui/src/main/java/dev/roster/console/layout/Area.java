@@ -22,7 +22,7 @@ enum Area {
     /** The administration of a namespace. */
     ADMINISTRATION("z", true), RULES("w", true), STORES("q", true), ACCESS("r", true), APPLICATIONS("p", true),
     /** The administration of users and tokens. */
-    TOKENS("t", false), USERS("u", false), GROUPS("e", false), AUDIT("a", false),
+    TOKENS("t", false), USERS("u", false, "accounts"), GROUPS("e", false), AUDIT("a", false),
     /** The administration of the server. */
     NAMESPACES("n", false), CLUSTER("m", false), PROTOCOLS("f", false), AGENTS("i", false), DATACENTERS("d",
             false), API("x", false),

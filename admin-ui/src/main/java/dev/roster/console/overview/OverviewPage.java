@@ -2,7 +2,6 @@ package dev.roster.console.overview;
 
 import dev.roster.api.config.AdoptionSummary;
 import dev.roster.api.config.ChangeSet;
-import dev.roster.api.config.ChangeSetVerdict;
 import dev.roster.api.overview.ExpiringToken;
 import dev.roster.api.overview.FailingStore;
 import dev.roster.api.overview.Finding;
@@ -85,6 +84,6 @@ record OverviewPage(Overview state, @Nullable String owner, long keys) {
     }
 
     public long approvals(ChangeSet set) {
-        return set.verdicts().stream().filter(ChangeSetVerdict::approved).count();
+        return set.verdicts().stream().filter(verdict -> verdict.approved() && verdict.held() == null).count();
     }
 }

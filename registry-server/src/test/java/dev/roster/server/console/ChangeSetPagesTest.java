@@ -35,6 +35,27 @@ class ChangeSetPagesTest extends ChangesTest {
     }
 
     @Test
+    void explainsAHeldApprovalAndOffersToApproveAgain() {
+        requireApprovals(1);
+        act("request_review");
+        signInAsEditorOf("orders");
+        open("/changes/1");
+        push("Approve 1 item");
+        assertThat(send(json(asAdmin("/api/v1/blocks/" + namespace + "-granted"), "PUT", "{}")).statusCode())
+                .isEqualTo(200);
+
+        signInAs("editor");
+        open("/changes/1");
+        assertThat(shown("#reviews")).contains("Does not count. The reviewer is blocked.");
+        assertThat(shown(".verdict")).startsWith("Needs 1 more approval. You can approve it.");
+        assertThat(offered()).doesNotContain("Publish 1 item");
+        push("Approve 1 item");
+
+        assertThat(offered()).contains("Publish 1 item");
+        send(asAdmin("/api/v1/blocks/" + namespace + "-granted").DELETE());
+    }
+
+    @Test
     void isApprovedByOneClickAndThenPublished() {
         requireApprovals(1);
         signInAsAdmin();

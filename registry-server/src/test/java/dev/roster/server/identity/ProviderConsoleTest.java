@@ -254,8 +254,10 @@ class ProviderConsoleTest {
     @Test
     void theClientOfAStandaloneConsoleSendsALargeToken() {
         String token = sso.token(Instant.now(), Duration.ofMinutes(5), claims -> claims.subject("large")
-                .claim("preferred_username", "large").claim("groups", IntStream.range(0, 250).mapToObj(i -> new UUID(i, i).toString()).toList()));
-        try (RosterClient client = RosterClient.builder().addresses(List.of(console(""))).credentials(() -> Credentials.token(token)).build()) {
+                .claim("preferred_username", "large")
+                .claim("groups", IntStream.range(0, 250).mapToObj(i -> new UUID(i, i).toString()).toList()));
+        try (RosterClient client = RosterClient.builder().addresses(List.of(console("")))
+                .credentials(() -> Credentials.token(token)).build()) {
             assertThat(client.security().identity().name()).isEqualTo("large@sso");
         }
     }
@@ -343,7 +345,8 @@ class ProviderConsoleTest {
         Browser lead = signedIn("lead");
         assertThat(lead.open("/console/onboarding?name=till&environments=store").select("[type=password]")).isEmpty();
         lead.press(lead.button("Create application"), Map.of("team", "tills"));
-        assertThat(server.get("/api/v1/namespaces/store/grants/group:tills", server.admin()).body()).contains("\"till\"");
+        assertThat(server.get("/api/v1/namespaces/store/grants/group:tills", server.admin()).body())
+                .contains("\"till\"");
         assertThat(server.get("/api/v1/tokens", server.admin()).body()).contains("store:till");
 
         assertThat(lead.open("/console/ns/store/applications/till").select("[type=password]")).isEmpty();
@@ -360,7 +363,8 @@ class ProviderConsoleTest {
         tab.press(tab.button("Create token"), Map.of("description", "script", "password", TestDirectory.PASSWORD));
 
         assertThat(tab.page().select(".field-error").text()).isEmpty();
-        assertThat(server.get("/api/v1/identity", "Bearer " + tab.page().expectFirst("#secret").val()).body()).contains("eve@ldap");
+        assertThat(server.get("/api/v1/identity", "Bearer " + tab.page().expectFirst("#secret").val()).body())
+                .contains("eve@ldap");
     }
 
     @Test
@@ -387,6 +391,84 @@ class ProviderConsoleTest {
         onCall.open("/console/ns/mall/undo?item=cart&version=2");
         onCall.press(onCall.button("Undo now"), Map.of("reason", "Checkout is down"));
 
-        assertThat(server.get("/api/v1/namespaces/mall/configs/cart", server.admin()).body()).contains("limit: 10", "oncall@sso");
+        assertThat(server.get("/api/v1/namespaces/mall/configs/cart", server.admin()).body()).contains("limit: 10",
+                "oncall@sso");
+    }
+
+    private static Browser admin() {
+        put("/groups/leads", "{'role':'admin'}");
+        return signedIn("lead");
+    }
+
+    private static int statusAs(String subject, String name) {
+        return server.get("/api/v1/identity", "Bearer " + sso.token(Instant.now(), Duration.ofMinutes(5),
+                claims -> claims.subject(subject).claim("preferred_username", name))).statusCode();
+    }
+
+    @Test
+    void anAdminFindsBlocksUnblocksAndDeletesAnAccountWithAnOddName() {
+        String odd = "Jü +#$|,&()=!'@ x";
+        assertThat(List.of(statusAs("id-77", "maiden"), statusAs("id-77", odd))).containsOnly(200);
+        put("/users/maiden", "{'role':'admin','password':'" + TestProvider.PASSWORD + "'}");
+        Browser admin = admin();
+        admin.open("/console/users");
+        admin.click("External accounts");
+        admin.submit("main [role=search]", Map.of("q", "+#$"));
+        assertThat(admin.rows("main")).hasSize(1);
+        assertThat(admin.click(odd + "@sso").text()).contains(sso.issuer(), "id-77", "maiden@sso");
+        String address = admin.location();
+        assertThat(admin.click("Block person…").text()).contains("stay valid",
+                "local admins among them are not blocked");
+
+        assertThat(admin.press(admin.button("Block person"), Map.of("reason", "Lost laptop")).text())
+                .contains("Lost laptop");
+        assertThat(admin.notice()).contains(odd);
+        assertThat(statusAs("id-77", odd)).isEqualTo(401);
+        admin.press(admin.button("Unblock"), Map.of());
+        assertThat(statusAs("id-77", odd)).isEqualTo(200);
+
+        admin.open(address);
+        admin.click("Delete account…");
+        assertThat(admin.press(admin.button("Delete account"), Map.of()).select("tbody").text()).contains("lead@sso")
+                .doesNotContain(odd);
+        Awaitility.await().atMost(PATIENCE).untilAsserted(() -> assertThat(admin.open("/console/audit").text())
+                .contains("Block person", "Unblock person", "Delete account"));
+    }
+
+    @Test
+    void anAdminBlocksANameThatNeverSignedInAndLinksAnotherToIt() {
+        Browser admin = admin();
+        admin.open("/console/accounts/blocked");
+        assertThat(admin.press(admin.button("Block person…"), Map.of("name", "a:b")).select("#flaw").text())
+                .contains("eve@sso");
+        assertThat(admin.press(admin.button("Block person…"), Map.of("name", "unseen@sso")).text())
+                .contains("No sign-in is recorded");
+        admin.press(admin.button("Block person"), Map.of());
+        assertThat(admin.open("/console/accounts/blocked").select("tbody").text()).contains("unseen@sso");
+
+        admin.click("Same person");
+        assertThat(admin.press(admin.button("Save policy"), Map.of("people", "unseen@sso; lead@sso")).select("#flaw")
+                .text()).contains("would block you");
+        admin.press(admin.button("Save policy"), Map.of("people", "\nunseen@sso;Doe, Jo@sso;\n"));
+
+        assertThat(admin.page().select("#people").val()).isEqualTo("unseen@sso; Doe, Jo@sso");
+        assertThat(admin.page().select("main [checked]")).hasSize(2);
+        assertThat(statusAs("id-78", "Doe, Jo")).isEqualTo(401);
+    }
+
+    @Test
+    void onlyAnAdminEndsOneSessionOrAll() {
+        delete("/accounts/eve@sso/console-sessions");
+        List<Browser> tabs = List.of(signedIn("eve"), signedIn("eve"), signedIn("eve"));
+        tabs.getFirst().open("/console/accounts/sessions");
+        assertThat(tabs.getFirst().status()).isEqualTo(403);
+        Browser admin = admin();
+        admin.open("/console/accounts/sessions");
+        admin.click("eve@sso");
+
+        admin.press(admin.button("End session"), Map.of());
+        assertThat(tabs).filteredOn(tab -> tab.open(WANTED).text().contains("eve@sso")).hasSize(2);
+        admin.press(admin.button("End all sessions"), Map.of());
+        assertThat(tabs).allMatch(tab -> tab.open(WANTED).text().contains("Sign in to Roster"));
     }
 }

@@ -95,6 +95,12 @@ class ConsolePagesTest extends ServerTest {
         }
 
         assertThat(failed).isEmpty();
+        for (String page : List.of("account?name=admin", "account?name=admin@sso", "block?name=admin@sso",
+                "delete?name=admin@sso")) {
+            HttpResponse<String> shown = open(get("/console/accounts/" + page));
+            assertThat(shown.statusCode()).as(page).isEqualTo(200);
+            assertThat(flaws(shown.body())).as(page).isEmpty();
+        }
         assertThat(open(get("/console/ns/" + NAMESPACE + "/services/lasting/instances/main")).body())
                 .contains("never (persistent)");
         assertThat(open(get("/console/ns/" + NAMESPACE + "/configs/promoted/history")).body())

@@ -121,6 +121,9 @@ class EveryPageIT {
                         "/cluster/notifications", "/cluster/space",
                         "/protocols", "/agents", "/datacenters", "/audit",
                         "/users",
+                        "/accounts", "/accounts/sessions", "/accounts/blocked", "/accounts/same-person",
+                        "/accounts/account?name=orders-lead", "/accounts/block?name=cart-team@sso",
+                        "/accounts/delete?name=cart-team@sso",
                         "/users/cart-team", "/groups", "/onboarding",
                         "/groups/reviewers", "/tokens", "/account", "/api", "/api/registerInstance",
                         "/api/schemas/Instance"));

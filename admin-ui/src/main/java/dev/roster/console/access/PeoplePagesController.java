@@ -1,0 +1,189 @@
+package dev.roster.console.access;
+
+import dev.roster.api.security.Account;
+import dev.roster.api.security.Block;
+import dev.roster.api.security.BlockRequest;
+import dev.roster.api.security.ConsoleSessionInfo;
+import dev.roster.api.security.Role;
+import dev.roster.api.security.SamePersonRule;
+import dev.roster.client.ApiCall;
+import dev.roster.console.gateway.Api;
+import dev.roster.console.gateway.RefusedException;
+import dev.roster.console.layout.Address;
+import dev.roster.console.layout.Flash;
+import dev.roster.console.layout.Forms;
+import dev.roster.console.layout.Slice;
+import dev.roster.console.session.Rights;
+import jakarta.servlet.http.HttpServletResponse;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.servlet.mvc.support.RedirectAttributes;
+
+/**
+ * Accounts, their sessions and blocks. Names are in the query, because a path with encoded characters is not returned
+ * to after a sign-in.
+ */
+@Controller
+@RequestMapping(PeoplePagesController.ROOT)
+class PeoplePagesController {
+    static final String ROOT = "/console/accounts";
+
+    @ModelAttribute
+    void requireAdmin(Rights rights) {
+        rights.requireEverywhere(Role.ADMIN);
+    }
+
+    @GetMapping
+    String accounts(@RequestParam(defaultValue = "") String q, @RequestParam(required = false) @Nullable String cursor,
+            Api api, Model model) {
+        addPage(ApiCall.get("/accounts").query("search", Forms.textOrNull(q)), Account.class, cursor, api,
+                model.addAttribute("q", q));
+        return "console/access/accounts";
+    }
+
+    @GetMapping("/blocked")
+    String blocks(@RequestParam(required = false) @Nullable String cursor, Api api, Model model) {
+        addPage(ApiCall.get("/blocks"), Block.class, cursor, api, model);
+        return "console/access/blocked";
+    }
+
+    @GetMapping("/sessions")
+    String sessions(@RequestParam(required = false) @Nullable String cursor, Api api, Model model) {
+        addPage(ApiCall.get("/console-sessions"), ConsoleSessionInfo.class, cursor, api, model);
+        return "console/access/sessions";
+    }
+
+    @GetMapping("/account")
+    String account(@RequestParam String name, Api api, Model model) {
+        model.addAttribute("account", read(name, api)).addAttribute("sessions",
+                api.all(ApiCall.get("/console-sessions").query("user", name.strip()), ConsoleSessionInfo.class)
+                        .toList());
+        return "console/access/account";
+    }
+
+    @GetMapping("/block")
+    String confirmBlock(@RequestParam String name, Api api, Model model, HttpServletResponse response) {
+        try {
+            model.addAttribute("account", read(name, api));
+            return "console/access/account-block";
+        } catch (RefusedException e) {
+            model.addAttribute("flaw", Flaw.said("name", e)).addAttribute("name", name);
+            response.setStatus(e.status());
+            return blocks(null, api, model);
+        }
+    }
+
+    @PostMapping("/block")
+    String block(@RequestParam String name, @RequestParam(defaultValue = "") String reason, Api api, Model model,
+            HttpServletResponse response, RedirectAttributes redirect) {
+        try {
+            api.tell(ApiCall.put("/blocks/{account}", name).body(new BlockRequest(Forms.textOrNull(reason))));
+        } catch (RefusedException e) {
+            model.addAttribute("flaw", Flaw.said("reason", e)).addAttribute("reason", reason);
+            response.setStatus(e.status());
+            return confirmBlock(name, api, model, response);
+        }
+        Flash.done(redirect, "people.block.done", name);
+        return toAccount(name);
+    }
+
+    /** Leads to the list: the user of a block may have been deleted, and then has no page. */
+    @PostMapping("/unblock")
+    String unblock(@RequestParam String name, Api api, RedirectAttributes redirect) {
+        api.tell(ApiCall.delete("/blocks/{account}", name));
+        Flash.done(redirect, "people.unblock.done", name);
+        return "redirect:" + ROOT + "/blocked";
+    }
+
+    @GetMapping("/delete")
+    String confirmDeletion(@RequestParam String name, Api api, Model model) {
+        model.addAttribute("account", read(name, api));
+        return "console/access/account-delete";
+    }
+
+    @PostMapping("/delete")
+    String delete(@RequestParam String name, Api api, RedirectAttributes redirect) {
+        api.tell(ApiCall.delete("/accounts/{account}", name));
+        Flash.done(redirect, "people.delete.done", name);
+        return "redirect:" + ROOT;
+    }
+
+    /** @param name the account whose page has the form, empty for the list of all sessions */
+    @PostMapping("/sessions/{id}/end")
+    String endSession(@PathVariable String id, @RequestParam(defaultValue = "") String name, Api api,
+            RedirectAttributes redirect) {
+        try {
+            api.tell(ApiCall.delete("/console-sessions/{consoleSession}", id));
+        } catch (RefusedException e) {
+            if (!e.is("session-not-found")) {
+                throw e;
+            }
+        }
+        Flash.done(redirect, "people.end.done");
+        return name.isEmpty() ? "redirect:" + ROOT + "/sessions" : toAccount(name);
+    }
+
+    @PostMapping("/sessions/end")
+    String endSessions(@RequestParam String name, Api api, RedirectAttributes redirect) {
+        api.tell(ApiCall.delete("/accounts/{account}/console-sessions", name));
+        Flash.done(redirect, "people.end-all.done", name);
+        return toAccount(name);
+    }
+
+    @GetMapping("/same-person")
+    String rule(Api api, Model model) {
+        return showRule(api.ask(ApiCall.get("/same-person-rule"), SamePersonRule.class), model);
+    }
+
+    /** @param people one person a line; semicolons separate the names, which may contain commas and spaces */
+    @PostMapping(path = "/same-person", params = "do=save")
+    String setRule(@RequestParam(defaultValue = "false") boolean byName,
+            @RequestParam(defaultValue = "false") boolean byEmail,
+            @RequestParam String people, Api api, Model model, HttpServletResponse response,
+            RedirectAttributes redirect) {
+        var rule = new SamePersonRule(byName, byEmail, people.lines()
+                .map(line -> Stream.of(line.split(";")).map(String::strip).filter(name -> !name.isEmpty()).toList())
+                .filter(names -> !names.isEmpty()).toList());
+        try {
+            api.tell(ApiCall.put("/same-person-rule").body(rule));
+        } catch (RefusedException e) {
+            model.addAttribute("flaw", Flaw.said("people", e));
+            response.setStatus(e.status());
+            return showRule(rule, model);
+        }
+        Flash.done(redirect, "people.same.done");
+        return "redirect:" + ROOT + "/same-person";
+    }
+
+    private static String showRule(SamePersonRule rule, Model model) {
+        List<List<String>> people = Objects.requireNonNullElse(rule.people(), List.of());
+        model.addAttribute("rule", rule).addAttribute("people",
+                people.stream().map(names -> String.join("; ", names)).collect(Collectors.joining("\n")));
+        return "console/access/same-person";
+    }
+
+    private static Account read(String name, Api api) {
+        return api.ask(ApiCall.get("/accounts/{account}", name.strip()), Account.class);
+    }
+
+    private static void addPage(ApiCall call, Class<?> type, @Nullable String cursor, Api api, Model model) {
+        model.addAttribute("page", api.list(call.query("limit", Slice.ROWS).query("cursor", cursor), type))
+                .addAttribute("first", cursor == null);
+    }
+
+    private static String toAccount(String name) {
+        return "redirect:" + new Address(ROOT + "/account", Map.of("name", name));
+    }
+}
