@@ -160,7 +160,18 @@ public final class IdentityProvider {
             TokenResponse unscoped = ask(grant, null);
             answer = unscoped.indicatesSuccess() ? unscoped : answer;
         }
-        return tokens(issued(answer, present.refresh()), present.refresh(), present.identity());
+        OIDCTokens issued = issued(answer, present.refresh());
+        return tokens(issued, present.refresh(), signOutHint(issued).orElse(present.identity()));
+    }
+
+    /** Spring Authorization Server accepts only its newest identity token. One without a session is no better hint. */
+    private static Optional<String> signOutHint(OIDCTokens issued) {
+        try {
+            JWTClaimsSet claims = issued.getIDToken() == null ? null : issued.getIDToken().getJWTClaimsSet();
+            return claims == null || claims.getClaim("sid") == null ? Optional.empty() : Optional.of(issued.getIDTokenString());
+        } catch (java.text.ParseException e) {
+            return Optional.empty();
+        }
     }
 
     /**

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param begin when it was given
  * @param end when it ends
  * @param refresh what the next one is given for, null if there is none
- * @param identity the identity token of the sign-in, by which the provider knows whom to sign out
+ * @param identity the identity token by which the provider knows whom to sign out
  * @param paired the identity token that was issued with an opaque access token, null if the access token works alone
  */
 public record ProviderTokens(String access, Instant begin, Instant end, @Nullable String refresh, String identity,

@@ -122,6 +122,14 @@ class IdentityProviderTest {
     }
 
     @Test
+    void signsOutWithTheNewestIdentityTokenThatNamesTheSession() throws JOSEException {
+        ProviderTokens first = signIn();
+        String newest = issue("second", Map.of("sid", "s"));
+
+        assertThat(provider.signOut(provider.refresh(first), BACK).orElseThrow()).hasParameter("id_token_hint", newest);
+    }
+
+    @Test
     void keepsAnIdentityTokenWithAScopeOutOfTheUrl() throws JOSEException {
         issue("first", Map.of("nonce", attempt.nonce(), "scope", "openid"));
 

@@ -288,10 +288,6 @@ public final class TestProvider implements AutoCloseable {
             return token -> {
                 token.getClaims().claim("preferred_username", token.getPrincipal().getName()).claim("groups",
                         GROUPS.get(token.getPrincipal().getName()));
-                if (token.getPrincipal().getName().equals("many")) {
-                    // After a refresh, this provider rejects the first identity token as the hint of a sign-out.
-                    token.getClaims().expiresAt(Instant.now().plus(Duration.ofHours(1)));
-                }
                 if (token.getRegisteredClient().getClientId().equals(DESKTOP_CLIENT)) {
                     bindOpaqueAccessToken(token);
                 }
