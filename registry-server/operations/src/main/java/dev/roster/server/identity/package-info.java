@@ -2,7 +2,7 @@
  * External identities: what an identity provider, a Kubernetes cluster or a directory asserts about a caller becomes an
  * {@link dev.roster.server.security.ExternalIdentity}, through {@link dev.roster.server.security.Provider}.
  *
- * <p>Only this package knows token signatures and LDAP, through Nimbus JOSE and Spring Security. Callers can trigger
+ * <p>Only this package knows token signatures and LDAP, through Nimbus JOSE and Spring LDAP. Callers can trigger
  * key fetches only as often as {@link dev.roster.server.identity.SigningKeys} allows.
  *
  * <h2>ID tokens and opaque access tokens</h2>
@@ -33,7 +33,7 @@
  * <p>Okta leaves groups out of an identity token that comes with an access token. With {@code userinfo-uri}, name and
  * groups come from there, for the same {@code sub}.
  *
- * <p>Rejected alternatives: Introspection needs the client secret on every member and a call forevery unknown text that
+ * <p>Rejected alternatives: Introspection needs the client secret on every member and a call for every unknown text that
  * a stranger sends, and Google has none by RFC 7662. UserInfo alone does not say which client a token was issued to.
  * Exchanging the identity token for a Roster token needs a quorum, and makes the identity token a credential again.
  *
