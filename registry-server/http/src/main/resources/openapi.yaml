@@ -7042,7 +7042,7 @@ paths:
       operationId: issueApplicationToken
       tags: [access]
       summary: Issue an application token
-      description: Role admin in the namespace. The token depends on no user. Creating a renewable token requires password authentication.
+      description: Role admin in the namespace. The token depends on no user. Creating a renewable token requires a password or single sign-on.
       parameters:
         - $ref: '#/components/parameters/namespace'
         - $ref: '#/components/parameters/application'

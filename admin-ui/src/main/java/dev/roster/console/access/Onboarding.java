@@ -34,8 +34,7 @@ final class Onboarding {
     private final OnboardingForm form;
     private final Rights rights;
     private final Api api;
-    private final @Nullable Api withPassword;
-    private final boolean issuesTokens;
+    private final @Nullable Api tokenIssuer;
     private boolean serverUnavailable;
 
     enum Outcome {
@@ -57,13 +56,12 @@ final class Onboarding {
     /** What was done in a namespace, with the token if one was issued now. */
     record Result(String namespace, List<Step> steps, @Nullable IssuedToken issued) {}
 
-    /** Without {@code withPassword}, tokens are not renewable and read no secrets. */
-    Onboarding(OnboardingForm form, Rights rights, Api api, @Nullable Api withPassword, boolean issuesTokens) {
-        this.issuesTokens = issuesTokens;
+    /** Without {@code tokenIssuer}, no tokens are issued. */
+    Onboarding(OnboardingForm form, Rights rights, Api api, @Nullable Api tokenIssuer) {
         this.form = form;
         this.rights = rights;
         this.api = api;
-        this.withPassword = withPassword;
+        this.tokenIssuer = tokenIssuer;
     }
 
     /** Returns the first fault that can be found without changing anything. */
@@ -126,8 +124,8 @@ final class Onboarding {
 
     private Optional<Flaw> checkPassword() {
         try {
-            if (withPassword != null) {
-                withPassword.tell(ApiCall.get("/identity"));
+            if (tokenIssuer != null) {
+                tokenIssuer.tell(ApiCall.get("/identity"));
             }
             return Optional.empty();
         } catch (RefusedException e) {
@@ -162,15 +160,14 @@ final class Onboarding {
                     account.isDone() && groupExists, () -> grant(ns, owner)));
         }
         AtomicReference<IssuedToken> issued = new AtomicReference<>();
-        if (issuesTokens) {
-            TokenForm defaults = TokenForm.of(form.name(), form.secrets());
-            TokenForm wanted = withPassword == null ? defaults.withoutPassword() : defaults;
+        Api issuer = tokenIssuer;
+        if (issuer != null) {
             steps.add(step("token", "", account.isDone(), () -> {
                 if (ApplicationsController.tokens(api, ns, form.name()).stream()
-                        .anyMatch(token -> !wanted.secrets() || token.secretNamespaces().contains(ns))) {
+                        .anyMatch(token -> !form.secrets() || token.secretNamespaces().contains(ns))) {
                     return Outcome.KEPT;
                 }
-                issued.set(wanted.issue(withPassword == null ? api : withPassword, ns, form.name()));
+                issued.set(TokenForm.of(form.name(), form.secrets()).issue(issuer, ns, form.name()));
                 return Outcome.CREATED;
             }));
         }

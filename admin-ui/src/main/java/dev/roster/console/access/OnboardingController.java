@@ -54,8 +54,8 @@ class OnboardingController {
             ConsoleUser user, Rights rights, Api api, Model model, HttpServletResponse response) {
         OnboardingForm form = OnboardingForm.of(fields);
         show(form, rights, model);
-        Onboarding onboarding = new Onboarding(form, rights, api,
-                user.tokenId() == null ? null : gateway.api(user.name(), password), user.token() != null);
+        Api tokenIssuer = user.tokenId() == null ? api : gateway.api(user.name(), password);
+        Onboarding onboarding = new Onboarding(form, rights, api, user.token() == null ? null : tokenIssuer);
         Optional<Flaw> flaw = (form.name() + '-').startsWith("application-")
                 ? Optional.of(Flaw.of("name", "onboarding.flaw.shared"))
                 : onboarding.check();

@@ -36,11 +36,6 @@ record TokenForm(String description, Duration lifetime, boolean secrets, Duratio
         return new TokenForm(application, YEAR, secrets, YEAR.multipliedBy(3));
     }
 
-    /** Returns it without what the server allows only with a password. */
-    TokenForm withoutPassword() {
-        return new TokenForm(description, lifetime, false, Duration.ZERO);
-    }
-
     IssuedToken issue(Api issuer, String namespace, String application) {
         return issuer.ask(
                 ApiCall.post("/namespaces/{ns}/applications/{application}/tokens", namespace, application)

@@ -126,6 +126,19 @@ class OnePersonTest {
                         .contains("test user@ldap"));
     }
 
+    @Test
+    void anAdminOfEitherProviderIssuesTheTokenThatAnApplicationNeeds() throws Exception {
+        call(server.admin(), "PUT " + SHOP + "/applications/orders", "{}");
+        String issue = "POST " + SHOP + "/applications/orders/tokens";
+        String body = "{'description':'orders','secrets':true,'renewableFor':'P30D'}";
+
+        for (String admin : List.of(person("4", "user4"), EVE_IN_LDAP)) {
+            assertThat(call(admin, issue, body).at("/token/secretNamespaces/0").asString()).isEqualTo("shop");
+        }
+        String byToken = "Bearer " + call(EVE_IN_LDAP, "POST /tokens", "{'description':'mine'}").path("secret").asString();
+        assertThat(call(byToken, issue, body).path("status").asInt()).isEqualTo(403);
+    }
+
     private static String person(String subject, String name) {
         return "Bearer " + sso.token(Instant.now(), Duration.ofHours(1),
                 claims -> claims.subject(subject).claim("preferred_username", name));

@@ -140,10 +140,7 @@ class ProviderConsoleTest {
     @Test
     void refreshesTokensAndKeepsTheSessionWhileTheProviderIsDown() throws Exception {
         signIn();
-        Instant later = Instant.now().plus(LIFETIME).plusSeconds(1);
-        Awaitility.await("the first token ends").atMost(PATIENCE).until(() -> Instant.now().isAfter(later));
-
-        open(console("/console/account"));
+        refreshTokens();
         assertThat(page.uri()).isEqualTo(console("/console/account"));
 
         sso.stop();
@@ -162,6 +159,7 @@ class ProviderConsoleTest {
     @Test
     void signsOutAtTheProviderToo() throws Exception {
         signIn();
+        refreshTokens();
 
         submit(console("/console/sign-out"), "");
         assertThat(page.statusCode()).isEqualTo(200);
@@ -470,5 +468,11 @@ class ProviderConsoleTest {
         assertThat(tabs).filteredOn(tab -> tab.open(WANTED).text().contains("eve@sso")).hasSize(2);
         admin.press(admin.button("End all sessions"), Map.of());
         assertThat(tabs).allMatch(tab -> tab.open(WANTED).text().contains("Sign in to Roster"));
+    }
+
+    private void refreshTokens() throws Exception {
+        Instant later = Instant.now().plus(LIFETIME).plusSeconds(1);
+        Awaitility.await("the first token ends").atMost(PATIENCE).until(() -> Instant.now().isAfter(later));
+        open(console("/console/account"));
     }
 }

@@ -138,9 +138,9 @@ public final class Applications {
      * @param description what it is for, 1 to 200 characters without control characters
      * @param ttl 1 min to 366 days; null means 12 hours
      * @param secrets whether it may read the secrets of its namespace; the caller must have that right, or be a global
-     *     admin authenticated by password
-     * @param renewableFor how long the token can be renewed, at most 3,660 days; null for never. Requires password
-     *     authentication
+     *     admin authenticated by password or single sign-on
+     * @param renewableFor how long the token can be renewed, at most 3,660 days; null for never. Requires a password
+     *     or single sign-on
      */
     public Issued issue(Caller caller, ApplicationName name, @Nullable String description, @Nullable Duration ttl,
             boolean secrets, @Nullable Duration renewableFor) {
@@ -150,8 +150,8 @@ public final class Applications {
         if (caller.means() == Caller.Means.NONE) {
             throw new AccessConflictException("security is disabled, so no token is needed");
         }
-        if (renewableFor != null && caller.means() != Caller.Means.PASSWORD) {
-            throw ForbiddenException.ofGiving("renewable tokens must be created with name and password");
+        if (renewableFor != null && !caller.hasOwnLogin()) {
+            throw ForbiddenException.ofGiving("renewable tokens must be created with name and password, or single sign-on");
         }
         if (renewableFor != null && (!renewableFor.isPositive() || renewableFor.compareTo(MAX_RENEWABLE) > 0)) {
             throw new InvalidArgumentException("renewableFor", renewableFor,

@@ -61,6 +61,11 @@ public record Caller(String name, Rights rights, Means means, String address, @N
         return new Caller(name, rights, means, address, token, SecretsRight.NONE, userRevision, voucher);
     }
 
+    /** Returns whether it is a user with their own login, a password or a provider's token, and not a Roster token. */
+    boolean hasOwnLogin() {
+        return means == Means.PASSWORD || voucher instanceof ExternalIdentity.Person;
+    }
+
     /** Returns this caller as an external user with another name. */
     Caller as(ExternalIdentity.Person person) {
         return new Caller(person.callerName(), rights, means, address, token, secrets, userRevision, person);

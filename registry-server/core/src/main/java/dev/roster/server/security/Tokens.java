@@ -164,7 +164,7 @@ public final class Tokens {
 
     /** Denies granting a secrets right that the caller could not grant to itself. */
     static void checkSecrets(Caller caller, SecretsRight secrets) {
-        boolean givesAny = caller.may(Role.ADMIN, AccessScope.EVERYWHERE) && caller.means() == Caller.Means.PASSWORD;
+        boolean givesAny = caller.may(Role.ADMIN, AccessScope.EVERYWHERE) && caller.hasOwnLogin();
         if (!caller.secrets().includes(secrets) && !givesAny) {
             throw ForbiddenException.ofSecrets(
                     secrets.everywhere() ? "all namespaces" : secrets.namespaces().size() + " namespaces");
