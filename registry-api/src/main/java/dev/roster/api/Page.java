@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision the store revision that every page of this listing shows
  * @param items in the order of the listing, never null, possibly empty
  * @param nextCursor opaque position of the next page, null on the last one
- * @param <T> what is listed
+ * @param <T> the type of the items
  */
 public record Page<T>(long revision, List<T> items, @Nullable String nextCursor) {
     public Page {

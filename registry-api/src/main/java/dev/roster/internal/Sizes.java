@@ -2,7 +2,7 @@ package dev.roster.internal;
 
 import java.util.Locale;
 
-/** Formats numbers of bytes for people. */
+/** Formats byte counts in human-readable form. */
 public final class Sizes {
     private Sizes() {}
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param canary splits the requests that no rule has decided; null if there is none
  */
 public record RoutingRules(List<RoutingRule> rules, @Nullable CanaryPlan canary) {
-    /** What the names of items with rules begin with. */
+    /** The name prefix of items with routing rules. */
     public static final String ITEM_PREFIX = "roster.routing.";
 
     /** No rules. */

@@ -23,7 +23,7 @@ public record AgentListing(List<MemberResponse> members, int total, int inNeed, 
     /**
      * An agent.
      *
-     * @param state what its last report and the age of that mean
+     * @param state derived from its last report and that report's age
      * @param report its last report
      * @param lastSeen when that arrived
      * @param user the user or application whose token it has used

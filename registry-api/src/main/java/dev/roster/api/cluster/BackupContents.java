@@ -3,11 +3,11 @@ package dev.roster.api.cluster;
 import java.time.Instant;
 
 /**
- * What a backup holds, beside what it would replace.
+ * The contents of a backup, compared with the data that it would replace.
  *
- * @param origin whose state it is, for people: the members of the cluster that it is of
+ * @param origin a human-readable description of the source cluster: its members
  * @param backupRevision the revision that it shows
- * @param backupTime when it was made
+ * @param backupTime when it was created
  * @param inBackup what it holds
  * @param inCluster what the cluster holds now
  * @param hasCaller whether it has a user with the name of the caller

@@ -6,13 +6,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How the backups go that a cluster takes and keeps by itself.
+ * The status of a cluster's automatic backups.
  *
- * @param to where they go, a folder or {@code s3://bucket/prefix}; null if the cluster keeps none
+ * @param to the destination, a folder or {@code s3://bucket/prefix}; null if the cluster keeps none
  * @param schedule when they are taken, as it was set; null if only on request
- * @param keep how many of the newest verified ones stay; null if the cluster keeps none
- * @param keepFor how old those may be that stay as well; null if no others do
- * @param running whether one is under way, or has been asked for
+ * @param keep how many of the newest verified ones are retained; null if the cluster keeps none
+ * @param keepFor the age up to which further backups are retained; null if no others are
+ * @param running whether a backup is running or has been requested
  * @param lastVerified when the newest verified one was taken; null if there is none
  * @param nextRun when the next attempt begins; null without a schedule
  * @param overdue for how long the schedule has been waiting for a verified backup; zero if it is not

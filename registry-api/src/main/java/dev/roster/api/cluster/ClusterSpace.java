@@ -3,7 +3,7 @@ package dev.roster.api.cluster;
 import java.util.List;
 
 /**
- * What takes the space of the store, as one member counts it.
+ * The store's space usage, as one member counts it.
  *
  * @param bytes all that counts against the limit; the lists leave out leases and decoded copies
  * @param maxBytes the limit

@@ -7,10 +7,10 @@ import org.jspecify.annotations.Nullable;
  * The cluster as one member sees it.
  *
  * @param cluster random id of the cluster, null until its members have found each other
- * @param member id of the member that answers
+ * @param member id of the responding member
  * @param leader id of the leader, null while there is none
  * @param term Raft term
- * @param revision the last store revision that the answering member has applied
+ * @param revision the last store revision that the responding member has applied
  * @param members all members, ordered by id
  * @param dataVersion newest data version that all members have agreed to write; null from release d517db3
  * @param finalized false after an upgrade, until an operator finalizes it; null from older servers, and from a member
@@ -25,19 +25,19 @@ public record ClusterStatus(@Nullable String cluster, String member, @Nullable S
         members = List.copyOf(members);
     }
 
-    /** Makes a status as release 0.2.0 reports it, whose members do not compare their data. */
+    /** Creates a status as release 0.2.0 reports it, whose members do not compare their data. */
     public ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
             List<Member> members, @Nullable Integer dataVersion, @Nullable Boolean finalized) {
         this(cluster, member, leader, term, revision, members, dataVersion, finalized, null);
     }
 
-    /** Makes a status as release ad65d1c reports it, which has no upgrades to finalize. */
+    /** Creates a status as release ad65d1c reports it, which has no upgrades to finalize. */
     public ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
             List<Member> members, @Nullable Integer dataVersion) {
         this(cluster, member, leader, term, revision, members, dataVersion, null);
     }
 
-    /** Makes a status without a data version, as release d517db3 reports it. */
+    /** Creates a status without a data version, as release d517db3 reports it. */
     public ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
             List<Member> members) {
         this(cluster, member, leader, term, revision, members, null);
@@ -49,8 +49,8 @@ public record ClusterStatus(@Nullable String cluster, String member, @Nullable S
      * @param id its id
      * @param address host and port under which the other members reach it; null for one that was added and never heard from
      * @param voter whether it has a vote; a learner takes the state from the leader and has none
-     * @param reachable whether the answering member hears from it
-     * @param version version of its program, null if it does not say
+     * @param reachable whether the responding member hears from it
+     * @param version its server version, null if not reported
      * @param dataVersion newest data version that it knows; null if it is unreachable, or runs release d517db3
      * @param stalled whether it has been behind, cut off or blocked for 10 s, or has diverged; null from older servers
      * @param replica whether it is a read replica, which never gets a vote; null from older servers
@@ -60,25 +60,25 @@ public record ClusterStatus(@Nullable String cluster, String member, @Nullable S
             @Nullable String version, @Nullable Integer dataVersion, @Nullable Boolean stalled,
             @Nullable Boolean replica, @Nullable String divergence) {
 
-        /** Makes a member that has not diverged. */
+        /** Creates a member that has not diverged. */
         public Member(String id, @Nullable String address, boolean voter, boolean reachable, @Nullable String version,
                 @Nullable Integer dataVersion, @Nullable Boolean stalled, @Nullable Boolean replica) {
             this(id, address, voter, reachable, version, dataVersion, stalled, replica, null);
         }
 
-        /** Makes a member as servers without read replicas report it. */
+        /** Creates a member as servers without read replicas report it. */
         public Member(String id, @Nullable String address, boolean voter, boolean reachable, @Nullable String version,
                 @Nullable Integer dataVersion, @Nullable Boolean stalled) {
             this(id, address, voter, reachable, version, dataVersion, stalled, null);
         }
 
-        /** Makes a member as older servers report it, which do not know whether it is stalled. */
+        /** Creates a member as older servers report it, which do not know whether it is stalled. */
         public Member(String id, @Nullable String address, boolean voter, boolean reachable, @Nullable String version,
                 @Nullable Integer dataVersion) {
             this(id, address, voter, reachable, version, dataVersion, null);
         }
 
-        /** Makes a member that does not say what it knows. */
+        /** Creates a member that reports no version information. */
         public Member(String id, @Nullable String address, boolean voter, boolean reachable) {
             this(id, address, voter, reachable, null, null);
         }

@@ -3,11 +3,11 @@ package dev.roster.api.cluster;
 import java.time.Duration;
 
 /**
- * How the leader judges leases, which instances and others live by.
+ * The leader's view of the leases that keep instances and other data alive.
  *
- * @param leases leases that there are
- * @param overdue those of them that nobody has kept alive in time
- * @param heldBack whether the end of these is held back because they are so many
- * @param heldFor for how long already; zero if it is not
+ * @param leases the number of leases
+ * @param overdue how many of them were not renewed in time
+ * @param heldBack whether self-preservation suspends their expiry because so many are overdue
+ * @param heldFor how long self-preservation has been active; zero if it is not
  */
 public record LeaseStatus(int leases, int overdue, boolean heldBack, Duration heldFor) {}

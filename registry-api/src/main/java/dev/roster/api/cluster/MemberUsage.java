@@ -4,19 +4,19 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member uses, and what it may use.
+ * A member's resource usage and limits.
  *
  * @param member its id
- * @param behind revisions that the leader has applied and it has not; null if no leader has told its own. Members are asked at
- *     about the same time, so a few are usual while clients write
+ * @param behind revisions that the leader has applied and it has not; null if no leader has reported its own. Members
+ *     are asked at about the same time, so a few are usual while clients write
  * @param heapBytes heap in use, garbage included
- * @param maxHeapBytes the largest that the heap may become
- * @param diskFreeBytes room on the disk of its log
- * @param diskFull whether that is so little that it refuses new data
+ * @param maxHeapBytes the maximum heap size
+ * @param diskFreeBytes free space on the disk of its log
+ * @param diskFull whether that is so little that it rejects new data
  * @param stateBytes memory that keys, values and leases take
- * @param maxStateBytes the size of the state from which it refuses new data
+ * @param maxStateBytes the size of the state from which it rejects new data
  * @param streams open streams of changes
- * @param maxStreams the number of streams from which it refuses new ones
+ * @param maxStreams the number of streams from which it rejects new ones
  * @param missingMasterKeys ids of the master keys that stored secrets need and it lacks; null before 0.3.0
  * @param keyServiceFailure why a key management service fails for one of them, or null
  */

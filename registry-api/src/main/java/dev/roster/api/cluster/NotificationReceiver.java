@@ -4,13 +4,13 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a member has served a receiver of notifications since it started.
+ * A member's delivery statistics for a notification receiver, since the member started.
  *
- * @param name what the settings call it
- * @param waiting events that it has not taken yet
- * @param sent events that it has taken
- * @param dropped events that were given up
- * @param lastSentAt when it took a message last, null if it never did
+ * @param name its configured name
+ * @param waiting events not yet delivered
+ * @param sent events delivered
+ * @param dropped events dropped
+ * @param lastSentAt when it last accepted a message, null if it never did
  * @param failure why the last attempt failed, null if it did not
  * @param failingSince since when every attempt has failed, null if the last did not
  */

@@ -3,9 +3,9 @@ package dev.roster.api.cluster;
 import java.util.List;
 
 /**
- * How the receivers of notifications stand.
+ * The status of the notification receivers.
  *
- * @param member who says so: the leader, which sends, unless it cannot be asked
+ * @param member the reporting member: the leader, which sends the notifications, unless it is unreachable
  * @param receivers ordered by name; empty if none is set up
  */
 public record NotificationStatus(String member, List<NotificationReceiver> receivers) {

@@ -3,9 +3,9 @@ package dev.roster.api.cluster;
 import java.util.List;
 
 /**
- * What came of test messages.
+ * The result of test messages.
  *
- * @param member who has sent them
+ * @param member the member that sent them
  * @param results one for each receiver, ordered by name
  */
 public record NotificationTest(String member, List<NotificationTestResult> results) {

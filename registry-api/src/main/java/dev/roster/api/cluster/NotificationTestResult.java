@@ -3,10 +3,10 @@ package dev.roster.api.cluster;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of a test message.
+ * The result of a test message.
  *
- * @param receiver what the settings call it
- * @param taken whether it has answered with success
+ * @param receiver its configured name
+ * @param taken whether it has responded with success
  * @param failure why not, null if it has
  */
 public record NotificationTestResult(String receiver, boolean taken, @Nullable String failure) {}

@@ -5,9 +5,9 @@ import java.time.Instant;
 /**
  * What was restored.
  *
- * @param origin whose state it was, for people: the members of the cluster that the backup is of
+ * @param origin a human-readable description of the backup's source cluster: its members
  * @param backupRevision the revision that the backup showed
- * @param backupTime when it was made
+ * @param backupTime when it was created
  * @param revision the revision of the store now, greater than any before
  */
 public record RestoreResult(String origin, long backupRevision, Instant backupTime, long revision) {}

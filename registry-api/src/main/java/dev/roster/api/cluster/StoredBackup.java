@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision the revision that it shows
  * @param bytes its size
  * @param state {@code verified}; {@code unverified} if its verification has not ended; {@code damaged} if it has failed a later one
- * @param checked when it was last found to be so; null if it is unverified
+ * @param checked when it was last checked; null if it is unverified
  */
 public record StoredBackup(String name, Instant time, long revision, long bytes, String state,
         @Nullable Instant checked) {}

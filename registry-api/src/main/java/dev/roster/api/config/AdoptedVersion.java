@@ -3,13 +3,13 @@ package dev.roster.api.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What applications make of a version.
+ * The adoption of one version by applications.
  *
  * @param version the version, 0 for none
- * @param clients how many run with it
- * @param fetched of how many it is the version that they have fetched last
+ * @param clients how many use it
+ * @param fetched for how many it is the last fetched version
  * @param failed how many of these report errors
- * @param unhealthy how many of those that run with it are not well, by their own word or as the registry knows
+ * @param unhealthy how many of those that use it are unhealthy, according to their own reports or the registry
  * @param applied how many of those that use it report no errors, do not wait for a restart, and override no property
  *     that it changed; null from an older server
  * @param states the states of those that use it without errors; null in a timeline and from an older server

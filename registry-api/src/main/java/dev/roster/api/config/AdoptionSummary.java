@@ -5,20 +5,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An item among others: what it is, and what applications make of it.
+ * A list entry for an item, with its adoption by applications.
  *
  * @param namespace namespace of the item
  * @param name name of the item
- * @param format how the content is written
+ * @param format the format of the content
  * @param version the current version
- * @param comment why it was published, null if not said
+ * @param comment why it was published, null if not specified
  * @param publishedAt when it was published
  * @param publishedBy who published it
- * @param grayVersion the version that a gray release has for some, null if none runs
- * @param owner who answers for the item, null if not said
+ * @param grayVersion the version that a gray release serves to selected clients, null if none runs
+ * @param owner the responsible owner, null if not specified
  * @param labels its labels by key
- * @param status what is to be said of it first
- * @param clients how many applications follow it
+ * @param status its overall status
+ * @param clients how many applications watch it
  * @param applied how many of them have applied the current version or that of the gray release, as {@link ConfigAdoption} counts
  * @param failed how many report errors
  * @param example one that reports errors, null if none does
@@ -43,9 +43,9 @@ public record AdoptionSummary(String namespace, String name, ConfigFormat format
     }
 
     /**
-     * What is to be said of an item first; on the wire in lower case. {@code FAILED}: an application reports errors. {@code CHANGING}: a
-     * gray release runs, or an application has not applied the current version yet. {@code APPLIED}: all that follow it run with
-     * it. {@code UNUSED}: none follows it.
+     * The overall status of an item; on the wire in lower case. {@code FAILED}: an application reports errors.
+     * {@code CHANGING}: a gray release runs, or an application has not applied the current version yet.
+     * {@code APPLIED}: all that watch it have applied it. {@code UNUSED}: none watches it.
      */
     public enum Status {
         FAILED, CHANGING, APPLIED, UNUSED

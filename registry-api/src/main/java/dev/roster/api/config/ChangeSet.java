@@ -9,18 +9,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespace where its items are
  * @param id 1 for the first change set of the namespace
- * @param number 1 when it was made, one more for each change of it; its entity tag
+ * @param number starts at 1, incremented on each change; its entity tag
  * @param title what it is about
- * @param description what else there is to say, null if nothing
- * @param status how far it is
- * @param author who made it
- * @param createdAt when it was made
+ * @param description further details, null if nothing
+ * @param status its workflow status
+ * @param author who created it
+ * @param createdAt when it was created
  * @param updatedBy who changed it last
  * @param updatedAt when that was
  * @param drafts what is to be published, ordered by name, without documents
- * @param verdicts what reviewers say of it, in the order of time
- * @param publishAt when it is published by itself, null if it is not; in review, only if it is approved before
- * @param scheduledBy who has said so, null if it is not
+ * @param verdicts the reviewers' verdicts, in chronological order
+ * @param publishAt when it is published automatically, null if it is not; in review, only if it is approved before
+ * @param scheduledBy who scheduled it, null if it is not scheduled
  * @param failure why it could not be published when it was due, null if that did not happen since it was changed
  * @param published what was published of it
  */
@@ -35,7 +35,7 @@ public record ChangeSet(String namespace, long id, long number, String title, @N
         published = List.copyOf(published);
     }
 
-    /** How far a change set is; on the wire in lower case. */
+    /** The workflow status of a change set; on the wire in lower case. */
     public enum Status {
         OPEN, IN_REVIEW, APPROVED, REJECTED, SCHEDULED, PUBLISHED, ABANDONED
     }

@@ -5,20 +5,20 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a change set a step further.
+ * Moves a change set to another workflow status.
  *
  * @param action the step
- * @param comment why, to 500 characters; for {@code approve} and {@code reject}
+ * @param comment why, up to 500 characters; for {@code approve} and {@code reject}
  * @param publishAt when to publish, in the future and at most 366 days ahead; for {@code schedule}, and for
  *     {@code request_review} if it is to be scheduled once it is approved
  * @param items which items to publish, null for all; for {@code publish}
- * @param emergency why it cannot wait for the review that the namespace asks for, in one line of 1 to 200 characters; for
- *     {@code publish} by admins of the namespace. Null if it can
+ * @param emergency why it cannot wait for the review that the namespace requires, in one line of 1 to 200 characters;
+ *     for {@code publish} by admins of the namespace. Null if it can
  */
 public record ChangeSetActionRequest(@Nullable Action action, @Nullable String comment, @Nullable Instant publishAt,
         @Nullable List<String> items, @Nullable String emergency) {
 
-    /** Makes one that waits for review where that is asked for. */
+    /** Creates a request without an emergency reason, so any required review applies. */
     public ChangeSetActionRequest(@Nullable Action action, @Nullable String comment, @Nullable Instant publishAt,
             @Nullable List<String> items) {
         this(action, comment, publishAt, items, null);

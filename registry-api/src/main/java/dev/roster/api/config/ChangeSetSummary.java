@@ -9,16 +9,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespace where its items are
  * @param id 1 for the first change set of the namespace
- * @param number 1 when it was made, one more for each change of it; its entity tag
+ * @param number starts at 1, incremented on each change; its entity tag
  * @param title what it is about
- * @param status how far it is
- * @param author who made it
+ * @param status its workflow status
+ * @param author who created it
  * @param updatedAt when it was changed last
  * @param drafts how many items are to be changed
- * @param publishAt when it is published by itself, null if it is not; in review, only if it is approved before
- * @param items names of the items that it is to change or has changed; null in answers of older members
- * @param approvals how many reviewers agree; null in answers of older members
- * @param failure why it was not published at its time, null if that did not happen since it was changed
+ * @param publishAt when it is published automatically, null if it is not; in review, only if it is approved before
+ * @param items names of the items that it is to change or has changed; null in responses from older members
+ * @param approvals how many reviewers have approved; null in responses from older members
+ * @param failure why it was not published at its scheduled time, null if that did not happen since it was changed
  */
 public record ChangeSetSummary(String namespace, long id, long number, String title, ChangeSet.Status status,
         String author, Instant updatedAt, int drafts, @Nullable Instant publishAt, @Nullable List<String> items,
@@ -27,7 +27,7 @@ public record ChangeSetSummary(String namespace, long id, long number, String ti
         items = items == null ? null : List.copyOf(items);
     }
 
-    /** Makes one that tells neither items nor what became of its review. */
+    /** Creates a summary without items and review results. */
     public ChangeSetSummary(String namespace, long id, long number, String title, ChangeSet.Status status,
             String author, Instant updatedAt, int drafts, @Nullable Instant publishAt) {
         this(namespace, id, number, title, status, author, updatedAt, drafts, publishAt, null, null, null);

@@ -4,11 +4,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a reviewer says of a change set.
+ * A reviewer's verdict on a change set.
  *
  * @param reviewer name of the user
- * @param approved whether they agree
- * @param comment why, null if not said
+ * @param approved whether they approve
+ * @param comment why, null if not specified
  * @param at when
  * @param held why the approval of a pending change set does not count: the reviewer is {@code deleted} or
  *     {@code blocked}, or the {@code same_person} as an author or an earlier approver; otherwise null

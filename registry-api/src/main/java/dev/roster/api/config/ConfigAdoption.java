@@ -4,16 +4,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the current version of an item has come, as applications say, whichever member they talk to.
+ * The adoption of an item's current version, as reported by applications to any member.
  *
  * @param namespace namespace of the item
  * @param name name of the item
  * @param version its current version
- * @param clients how many applications follow the item
+ * @param clients how many applications watch the item
  * @param fetched how many of them have fetched the current version
  * @param applied how many use it without errors, do not wait for a restart, and override no property that it changed
  * @param failed how many have fetched it and report errors
- * @param versions what they make of each version that one of them runs with or has fetched, the newest version first
+ * @param versions the adoption of each version that one of them uses or has fetched, the newest version first
  * @param pending those that have not applied it, at most 100: by state, the most urgent first, then by id
  * @param states the states of those that use it without errors, null from an older server
  */

@@ -3,7 +3,7 @@ package dev.roster.api.config;
 import java.util.List;
 
 /**
- * What came of changes that were made together.
+ * The result of changes that were made together.
  *
  * @param revision the store revision of all of them
  * @param changes one for each change, in the order of the request

@@ -4,15 +4,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes of items of one namespace that are made together, at one revision, or not at all.
+ * Changes to items of one namespace that are applied atomically, at one revision.
  *
- * @param changes 1 to 200, each of another item, with content of 1.5 MiB together
- * @param emergency why they cannot wait for the review that the namespace asks for, in one line of 1 to 200 characters; for its
- *     admins. Null if they can
+ * @param changes 1 to 200, each for a different item, with up to 1.5 MiB of content in total
+ * @param emergency why they cannot wait for the review that the namespace requires, in one line of 1 to 200 characters;
+ *     for its admins. Null if they can
  */
 public record ConfigChangesRequest(@Nullable List<ConfigChangeRequest> changes, @Nullable String emergency) {
 
-    /** Makes one that waits for review where that is asked for. */
+    /** Creates a request without an emergency reason, so any required review applies. */
     public ConfigChangesRequest(@Nullable List<ConfigChangeRequest> changes) {
         this(changes, null);
     }

@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is to be said of a document before it is published.
+ * The result of validating a document before it is published.
  *
- * @param publishable whether it would be taken
- * @param findings what does not fit, by the schema of the item and by what its application says of its properties
- * @param hints what Spring applications take otherwise than it looks
+ * @param publishable whether it would be accepted
+ * @param findings violations of the item's schema and of its application's property metadata
+ * @param hints content that Spring applications interpret unexpectedly
  * @param comparison the properties of the current version against those of the document, with secrets masked; null if they were
  *     not compared
  * @param overrides the changed properties that applications which read the item would not get
@@ -42,12 +42,12 @@ public record ConfigCheck(boolean publishable, List<ConfigFinding> findings, Lis
         this(publishable, findings, hints, comparison, List.of(), List.of(), List.of());
     }
 
-    /** Makes one without hints. */
+    /** Creates one without hints. */
     public ConfigCheck(boolean publishable, List<ConfigFinding> findings) {
         this(publishable, findings, List.of());
     }
 
-    /** Makes one without a comparison. */
+    /** Creates one without a comparison. */
     public ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints) {
         this(publishable, findings, hints, null);
     }

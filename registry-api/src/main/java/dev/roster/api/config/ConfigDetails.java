@@ -4,12 +4,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What people say of an item, beside its versions.
+ * Descriptive details of an item, kept separately from its versions.
  *
  * @param labels by key
- * @param owner who answers for it, null if not said
- * @param description what it is for, null if not said
- * @param number one more for each time that it was set; 0 if it never was
+ * @param owner the responsible owner, null if not specified
+ * @param description what it is for, null if not specified
+ * @param number incremented on each update; 0 if it was never set
  */
 public record ConfigDetails(Map<String, String> labels, @Nullable String owner, @Nullable String description,
         long number) {

@@ -4,11 +4,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says something of an item; what is left out is not said any more.
+ * Replaces the details of an item; omitted fields are cleared.
  *
  * @param labels at most 32, by key; null for none
- * @param owner who answers for it, to 200 characters
- * @param description what it is for, to 2,000 characters
+ * @param owner the responsible owner, up to 200 characters
+ * @param description what it is for, up to 2,000 characters
  * @param emergency why a change of the labels {@code apollo/*} or {@code nacos/*} cannot wait for review; for admins
  */
 public record ConfigDetailsRequest(@Nullable Map<String, String> labels, @Nullable String owner,

@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something about a property that its application, or the schema of the item, would not have so.
+ * A problem with a property, according to its application or the item's schema.
  *
  * @param kind what it is
  * @param line line of the property, from 1
@@ -38,7 +38,7 @@ public record ConfigFinding(Kind kind, int line, int column, String path, String
         this(kind, line, column, path, problem, expected, null, null);
     }
 
-    /** What a finding is; on the wire in lower case. */
+    /** The kind of finding; on the wire in lower case. */
     public enum Kind {
         UNKNOWN, WRONG_TYPE, DEPRECATED, REMOVED, SCHEMA
     }

@@ -1,11 +1,11 @@
 package dev.roster.api.config;
 
 /**
- * Something in a document that Spring applications take otherwise than it looks. It can be published all the same.
+ * A warning about content that Spring applications interpret unexpectedly. It does not prevent publishing.
  *
  * @param line where it is, from 1
  * @param column column within the line, from 1
  * @param problem what is surprising
- * @param expected how it would be written to mean what it looks like
+ * @param expected how to write it so that it has its apparent meaning
  */
 public record ConfigHint(int line, int column, String problem, String expected) {}

@@ -3,7 +3,7 @@ package dev.roster.api.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that a search has found in the current version of an item.
+ * A search hit in the current version of an item.
  *
  * @param namespace namespace of the item
  * @param name name of the item

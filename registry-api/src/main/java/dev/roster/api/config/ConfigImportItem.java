@@ -3,14 +3,14 @@ package dev.roster.api.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What becomes of one entry of an import.
+ * The outcome of one entry of an import.
  *
  * @param entry where it was found: a path of the archive, a key, or an item of another namespace
  * @param name name of the item, null if it has none
- * @param outcome what becomes of it, or would
+ * @param outcome its outcome, or the expected one in a preview
  * @param format its format, null if it is not imported
  * @param encoding what its bytes were read as, such as {@code UTF-8}; null likewise, or if there were none
- * @param takenFor what it was taken for, or why it is ignored, in words for people; null if it is malformed
+ * @param takenFor how it was interpreted, or why it is ignored, as human-readable text; null if it is malformed
  * @param version the version that is current then; null if there is none
  * @param problem why it is malformed, otherwise null
  * @param expected what would be accepted instead, null likewise
@@ -32,14 +32,14 @@ public record ConfigImportItem(String entry, @Nullable String name, Outcome outc
         this(entry, name, outcome, format, encoding, takenFor, version, problem, expected, line, column, null, null);
     }
 
-    /** As it was before imports told what they take an entry for. */
+    /** Creates an entry in the older form, which does not report how it was interpreted. */
     public ConfigImportItem(String entry, @Nullable String name, Outcome outcome, @Nullable ConfigFormat format,
             @Nullable Long version, @Nullable String problem, @Nullable String expected, @Nullable Integer line,
             @Nullable Integer column) {
         this(entry, name, outcome, format, null, null, version, problem, expected, line, column);
     }
 
-    /** What becomes of an entry; on the wire in lower case. */
+    /** The outcome of an entry; on the wire in lower case. */
     public enum Outcome {
         CREATED, CHANGED, UNCHANGED, SKIPPED, CONFLICT, MALFORMED, IGNORED
     }

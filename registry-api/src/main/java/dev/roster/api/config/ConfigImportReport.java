@@ -4,22 +4,22 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What came of an import or a copy, or would.
+ * The result of an import or a copy, or of its preview.
  *
- * @param namespace where to
+ * @param namespace the target namespace
  * @param source what the archive was read as; {@code roster} for a copy
- * @param recognizedBy how that is known, in words for people; null from members that do not tell
- * @param outerFolder the folder around everything, which was left out of the names; null if there is none
- * @param preview whether nothing was done
- * @param revision store revision of all changes; of what was looked at if there are none
+ * @param recognizedBy how the source was detected, as human-readable text; null from members that do not report it
+ * @param outerFolder the common top-level folder, which was left out of the names; null if there is none
+ * @param preview whether this is a preview, which changes nothing
+ * @param revision store revision of all changes; the revision that was read if there are none
  * @param created how many items are new
  * @param changed how many items get another version
- * @param unchanged how many items are there with this content already
- * @param skipped how many items are there with other content and stay
- * @param conflicting how many items are there with other content, for which it was not said what to do
+ * @param unchanged how many items already have this content
+ * @param skipped how many items exist with different content and stay
+ * @param conflicting how many items exist with different content, for which no resolution was specified
  * @param malformed how many entries cannot be imported
- * @param ignored how many entries are no configuration
- * @param items what becomes of each entry: items by name, then the rest in the order of the archive
+ * @param ignored how many entries are not configuration
+ * @param items the outcome of each entry: items by name, then the rest in the order of the archive
  * @param changeSet id of the change set that has the changes as drafts, null if none was made
  * @param rejections the running clients that will reject a document; null if none is known
  */
@@ -41,7 +41,7 @@ public record ConfigImportReport(String namespace, Source source, @Nullable Stri
         items = List.copyOf(items);
     }
 
-    /** Makes one of an import that made no change set. */
+    /** Creates one of an import that made no change set. */
     public ConfigImportReport(String namespace, Source source, @Nullable String recognizedBy,
             @Nullable String outerFolder,
             boolean preview, long revision, int created, int changed, int unchanged, int skipped, int conflicting,
@@ -50,14 +50,14 @@ public record ConfigImportReport(String namespace, Source source, @Nullable Stri
                 conflicting, malformed, ignored, items, null);
     }
 
-    /** As it was before imports told how they know what an archive is. */
+    /** Creates a report in the older form, which does not state how the source was detected. */
     public ConfigImportReport(String namespace, Source source, boolean preview, long revision, int created, int changed,
             int unchanged, int skipped, int conflicting, int malformed, int ignored, List<ConfigImportItem> items) {
         this(namespace, source, null, null, preview, revision, created, changed, unchanged, skipped, conflicting,
                 malformed, ignored, items);
     }
 
-    /** What an archive is an export of; on the wire in lower case. */
+    /** The system that an archive was exported from; on the wire in lower case. */
     public enum Source {
         ROSTER, NACOS, APOLLO, CONSUL, FILES
     }

@@ -8,12 +8,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespace namespace of the item
  * @param name name of the item
- * @param format how the content is written
+ * @param format the format of the content
  * @param content the whole document
- * @param version 1 for the first publication, one more for each later change, never used twice
+ * @param version 1 for the first publication, incremented on each change, never reused
  * @param contentHash SHA-256 of the UTF-8 content, in lower-case hexadecimal
- * @param comment why it was published, null if not said
- * @param publishedAt when, by the clock of the member that took the request
+ * @param comment why it was published, null if not specified
+ * @param publishedAt when, by the clock of the member that received the request
  * @param publishedBy name of the user or token owner
  * @param revision store revision of this version
  */

@@ -3,7 +3,7 @@ package dev.roster.api.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known of the properties of an application.
+ * The property metadata of an application.
  *
  * @param application its name
  * @param number one more for each upload; 0 if no metadata is uploaded

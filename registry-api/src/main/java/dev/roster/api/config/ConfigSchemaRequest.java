@@ -5,6 +5,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sets the schema of an item.
  *
- * @param schema the JSON Schema, to 262,144 characters; empty for none; needed
+ * @param schema the JSON Schema, up to 262,144 characters; empty for none; required
  */
 public record ConfigSchemaRequest(@Nullable String schema) {}

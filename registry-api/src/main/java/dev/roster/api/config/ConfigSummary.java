@@ -7,7 +7,7 @@ import java.time.Instant;
  *
  * @param namespace namespace of the item
  * @param name name of the item
- * @param format how the content is written
+ * @param format the format of the content
  * @param version the current version
  * @param contentHash SHA-256 of the UTF-8 content, in lower-case hexadecimal
  * @param publishedAt when the current version was published

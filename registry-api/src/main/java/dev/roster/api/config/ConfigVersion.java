@@ -7,28 +7,28 @@ import org.jspecify.annotations.Nullable;
  * One entry of an item's history, without the content.
  *
  * @param version number of the version
- * @param action what made it
- * @param format how the content is written
- * @param contentHash SHA-256 of the UTF-8 content, in lower-case hexadecimal; of nothing for a deletion
+ * @param action the action that created it
+ * @param format the format of the content
+ * @param contentHash SHA-256 of the UTF-8 content, in lower-case hexadecimal; of empty content for a deletion
  * @param restoredVersion the version that a rollback or the end of a gray release published again, null for other actions
- * @param comment why, null if not said
+ * @param comment why, null if not specified
  * @param publishedAt when
  * @param publishedBy who
  * @param revision store revision of this version
- * @param emergency why it was published without review, and who has looked at it since; null if it was not
+ * @param emergency why it was published without review, and who has reviewed it since; null if it was not
  */
 public record ConfigVersion(long version, Action action, ConfigFormat format, String contentHash,
         @Nullable Long restoredVersion, @Nullable String comment, Instant publishedAt, String publishedBy,
         long revision, @Nullable EmergencyPublication emergency) {
 
-    /** Makes one that was not published without a review that it needed. */
+    /** Creates a version that is not an emergency publication. */
     public ConfigVersion(long version, Action action, ConfigFormat format, String contentHash,
             @Nullable Long restoredVersion, @Nullable String comment, Instant publishedAt, String publishedBy,
             long revision) {
         this(version, action, format, contentHash, restoredVersion, comment, publishedAt, publishedBy, revision, null);
     }
 
-    /** What made a version; on the wire in lower case. */
+    /** The action that created a version; on the wire in lower case. */
     public enum Action {
         PUBLISHED, ROLLED_BACK, DELETED, STAGED, PROMOTED
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an application says of all items of a namespace that it follows.
+ * An application's report on all items that it watches in a namespace.
  *
- * @param application its name, to 128 characters, null if not said
- * @param healthy whether the application is well, null if it cannot tell, which counts as well
+ * @param application its name, up to 128 characters, null if not specified
+ * @param healthy whether the application is healthy; null if unknown, which counts as healthy
  * @param items 1 to 100, each once
  * @param service the service that it is registered as in this namespace, null if none
  * @param instance its id in that service, null if it is not registered

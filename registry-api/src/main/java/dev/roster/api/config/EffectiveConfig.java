@@ -3,7 +3,7 @@ package dev.roster.api.config;
 import java.util.List;
 
 /**
- * The configuration that an application ends up with.
+ * The effective configuration of an application.
  *
  * @param namespace where it is
  * @param application name of the application
@@ -13,8 +13,9 @@ import java.util.List;
  * @param properties ordered by name, at most 20,000
  * @param complete whether these are all of them
  * @param springBoot version of Spring Boot by whose rules this was decided, that of the server
- * @param otherSpringBoot other versions, but for patches, that registered instances of the application have: their rules may differ
- * @param documents those documents of the items that do not count, or that only the application can decide on
+ * @param otherSpringBoot other versions, ignoring patch levels, that registered instances of the application have:
+ *     their rules may differ
+ * @param documents those documents of the items that are inactive, or that only the application can evaluate
  */
 public record EffectiveConfig(String namespace, String application, List<String> profiles, long revision,
         List<EffectiveItem> items, List<EffectiveProperty> properties, boolean complete, String springBoot,
@@ -27,7 +28,7 @@ public record EffectiveConfig(String namespace, String application, List<String>
         documents = documents == null ? List.of() : List.copyOf(documents);
     }
 
-    /** Makes one of which nothing more is known. */
+    /** Creates one without further details. */
     public EffectiveConfig(String namespace, String application, List<String> profiles, long revision,
             List<EffectiveItem> items, List<EffectiveProperty> properties, boolean complete) {
         this(namespace, application, profiles, revision, items, properties, complete, "", List.of(), List.of());

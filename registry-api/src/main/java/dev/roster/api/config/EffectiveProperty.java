@@ -3,11 +3,11 @@ package dev.roster.api.config;
 import java.util.List;
 
 /**
- * A property that an application ends up with.
+ * A property of an application's effective configuration.
  *
  * @param name its name
  * @param chosen the value that wins, with its origin
- * @param overridden what it wins over, the nearest first
+ * @param overridden the values that it overrides, the nearest first
  * @param open names of placeholders that the value leads to and only the application can resolve
  */
 public record EffectiveProperty(String name, PropertyOrigin chosen, List<PropertyOrigin> overridden,
@@ -17,7 +17,7 @@ public record EffectiveProperty(String name, PropertyOrigin chosen, List<Propert
         open = open == null ? List.of() : List.copyOf(open);
     }
 
-    /** Makes one whose value is settled. */
+    /** Creates one whose value is fully resolved. */
     public EffectiveProperty(String name, PropertyOrigin chosen, List<PropertyOrigin> overridden) {
         this(name, chosen, overridden, List.of());
     }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version that was published without the review that its namespace asks for.
+ * A version that was published without the review that its namespace requires.
  *
  * @param namespace where the item is
  * @param name name of the item
@@ -13,9 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param publishedBy who published it
  * @param publishedAt when
  * @param changeSet id of the change set that it is from, null if it is from none
- * @param reviewedBy who has looked at it afterwards, null while it waits for that
+ * @param reviewedBy who reviewed it afterwards, null while the review is pending
  * @param reviewedAt when, null while it waits
- * @param comment what they say of it, null if nothing
+ * @param comment the reviewer's comment, null if none
  */
 public record EmergencyPublication(String namespace, String name, long version, String reason, String publishedBy,
         Instant publishedAt, @Nullable Long changeSet, @Nullable String reviewedBy, @Nullable Instant reviewedAt,

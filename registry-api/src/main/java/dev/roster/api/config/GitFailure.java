@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cause which kind of reason it is
  * @param commit what was fetched, null if nothing was
- * @param reason for a person
+ * @param reason a human-readable explanation
  * @param faults the first 100 files or items that it is about
  */
 public record GitFailure(Cause cause, @Nullable GitCommit commit, String reason, List<GitRemark> faults) {

@@ -6,27 +6,28 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a namespace follows, and how far it has come. Who may read only some of its items is told nothing of files, authors and messages.
+ * A namespace's Git source and its synchronization status. Files, authors and messages are hidden from callers who may
+ * read only some of its items.
  *
  * @param url of the repository
- * @param branch which is followed
- * @param folder what is taken as the top, empty for that of the repository
+ * @param branch the tracked branch
+ * @param folder the root folder, empty for that of the repository
  * @param searchPaths as Config server's {@code search-paths}
  * @param pollInterval from one fetch to the next when no webhook calls
- * @param edits what becomes of changes that are made in Roster
+ * @param edits how changes made in Roster are handled
  * @param username for HTTPS, possibly empty
  * @param hasPassword whether a password or token is stored
  * @param publicKey of the deploy key, null without SSH
- * @param hostKeys fingerprints of the keys that the host may show
+ * @param hostKeys fingerprints of the keys that the host may present
  * @param hasWebhook whether the webhook has a secret
- * @param number one more for each time that all this is set; what {@code If-Match} names
- * @param commit the one that the items are of, null before the first
+ * @param number incremented on each update of these settings; what {@code If-Match} names
+ * @param commit the commit that the items come from, null before the first
  * @param publishedAt when that was published
  * @param files how many of its files are items
  * @param notes the first 100 warnings about files
  * @param fetchedAt when the last fetch ended, null before the first
  * @param pending whether a fetch was asked for since then
- * @param failure why the last fetch has not published everything, null if the namespace had what the branch had
+ * @param failure why the last fetch has not published everything, null if the namespace matched the branch
  * @param include patterns of the files to read, empty for all
  * @param exclude patterns of the files to leave out
  * @param allOrNothing whether any broken file rejects its whole commit
@@ -75,9 +76,9 @@ public record GitStatus(String url, String branch, String folder, List<String> s
         tagsAndCommits = tagsAndCommits != null && tagsAndCommits;
     }
 
-    /** What becomes of changes that are made in Roster. */
+    /** How changes made in Roster are handled. */
     public enum Edits {
-        /** They are refused. */
+        /** They are rejected. */
         REFUSE,
         /** They are pushed to the branch, and then published. */
         COMMIT

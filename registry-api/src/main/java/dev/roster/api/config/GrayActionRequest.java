@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * Moves or ends a gray release.
  *
  * @param action what to do
- * @param comment why, to 500 characters, null if not said
+ * @param comment why, up to 500 characters, null if not specified
  */
 public record GrayActionRequest(@Nullable Action action, @Nullable String comment) {
 

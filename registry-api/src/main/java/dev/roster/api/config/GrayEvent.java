@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param by who, {@code (automatic)} for the server itself
  * @param kind what
  * @param step number of the step that it was at then
- * @param detail why, null if not said
- * @param adoption what applications made of the version by then
+ * @param detail why, null if not specified
+ * @param adoption the adoption of the version at that time
  */
 public record GrayEvent(Instant at, String by, Kind kind, int step, @Nullable String detail, AdoptedVersion adoption) {
 

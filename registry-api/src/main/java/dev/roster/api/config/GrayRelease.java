@@ -6,25 +6,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A version of an item that is live for some, or was.
+ * A gray (canary) release: a version of an item that is, or was, served to selected clients only.
  *
  * @param namespace namespace of the item
  * @param name name of the item
  * @param version the version, which is also the name of the gray release
- * @param baseVersion the version that everybody else has
+ * @param baseVersion the version that all other clients have
  * @param number 1 at first, one more for each event
- * @param status how it stands
- * @param startedBy who began it
+ * @param status its status
+ * @param startedBy who started it
  * @param startedAt when
  * @param step how many steps have been made, 1 at first
- * @param stepSince since when it bakes
+ * @param stepSince when the step's bake time began
  * @param steps all steps
- * @param automatic whether steps are made without being asked for
- * @param minClients how many must run with it before that
- * @param maxErrorPercentage how many of a hundred may report errors
- * @param maxUnhealthyPercentage how many of a hundred may be not well
- * @param adoption what applications make of the version now
- * @param timeline what happened, the first first
+ * @param automatic whether it advances automatically
+ * @param minClients how many clients must apply it before it advances automatically
+ * @param maxErrorPercentage the percentage of clients that may report errors
+ * @param maxUnhealthyPercentage the percentage of clients that may be unhealthy
+ * @param adoption the current adoption of the version
+ * @param timeline its events, oldest first
  * @param warnings reasons to doubt that it tests its version; empty once it has ended, null from an older server
  * @param analysis what the served requests show; null once it has ended, in an overview, and from an older server
  * @param together the other items whose releases advance and end with this one; null if there are none, and in an overview
@@ -35,7 +35,7 @@ public record GrayRelease(String namespace, String name, long version, long base
         List<GrayEvent> timeline, @Nullable List<GrayWarning> warnings, @Nullable RolloutAnalysis analysis,
         @Nullable List<String> together) {
 
-    /** How a gray release stands; on the wire in lower case. */
+    /** The status of a gray release; on the wire in lower case. */
     public enum Status {
         RUNNING, PAUSED, PROMOTED, ABORTED, ROLLED_BACK
     }

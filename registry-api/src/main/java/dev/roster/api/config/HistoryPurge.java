@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Versions to delete for good. The preview of a purge is also its request, and the result has the same form.
+ * Versions to delete permanently. The preview of a purge is also its request, and the result has the same form.
  *
  * @param deletedItems whether deleted items lose all their documents, so that they cannot be undeleted
  * @param items the largest first; required in a request

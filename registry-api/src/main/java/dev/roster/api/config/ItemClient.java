@@ -5,15 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application that follows an item, and what it says of it.
+ * An application that watches an item, with its report on that item.
  *
- * @param client which one
- * @param application its name, null if not said
+ * @param client identifies the client
+ * @param application its name, null if not specified
  * @param fetchedVersion the version that it has fetched last, 0 for none
- * @param appliedVersion the version that it runs with, 0 for none
- * @param errors what it could not make use of
- * @param reportedAt since when it says so
- * @param profiles its profiles by name, as far as the items that it follows tell; null outside the list of an item's clients
+ * @param appliedVersion the version that it has applied, 0 for none
+ * @param errors its binding errors
+ * @param reportedAt since when it has reported this state
+ * @param profiles its profiles by name, as far as they can be inferred from the items that it watches; null outside the
+ *     list of an item's clients
  * @param service the service that it is registered as in this namespace, null if not reported
  * @param instance its id in the registry, null if not reported
  * @param state the most urgent state of its properties, null from an older server

@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What has become of an item in an application.
+ * The state of an item in an application.
  *
  * @param name name of the item
  * @param fetchedVersion the version that it has fetched last, 0 or null if the item does not exist for it
- * @param appliedVersion the version that it runs with, 0 or null for none
+ * @param appliedVersion the version that it has applied, 0 or null for none
  * @param errors why the fetched version was not applied, or not by all of the application; at most 20
  * @param properties the properties that have changed since the application started, and those that are overridden; at
  *     most 100, the most urgent first; null if the application does not report on properties
@@ -24,7 +24,7 @@ public record ItemDeliveryRequest(@Nullable String name, @Nullable Long fetchedV
         this(name, fetchedVersion, appliedVersion, errors, properties, null);
     }
 
-    /** Creates a report that says nothing about properties. */
+    /** Creates a report without property states. */
     public ItemDeliveryRequest(@Nullable String name, @Nullable Long fetchedVersion, @Nullable Long appliedVersion,
             @Nullable List<BindingError> errors) {
         this(name, fetchedVersion, appliedVersion, errors, null);

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the base version
  * @param currentVersion the current version of the item; 0 if it is deleted
- * @param format how the content is written
+ * @param format the format of the content
  * @param conditions for each document its activation condition, such as a profile; empty if it has none
  * @param total how many properties there are
  * @param matching how many of them match the filter

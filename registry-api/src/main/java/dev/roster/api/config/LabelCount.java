@@ -3,7 +3,7 @@ package dev.roster.api.config;
 /**
  * A label of items.
  *
- * @param key what it says
+ * @param key its key
  * @param value its value
  * @param items how many items have it
  */

@@ -5,14 +5,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An application that does not run with the current version of an item yet, or not well.
+ * An application that has not yet applied the current version of an item, or has problems with it.
  *
- * @param client which one
- * @param application its name, null if not said
+ * @param client identifies the client
+ * @param application its name, null if not specified
  * @param fetchedVersion the version that it has fetched, 0 for none
- * @param appliedVersion the version that it runs with, 0 for none
- * @param errors what it could not make use of
- * @param reportedAt when it said so
+ * @param appliedVersion the version that it has applied, 0 for none
+ * @param errors its binding errors
+ * @param reportedAt when it reported this
  * @param service the service that it is registered as in this namespace, null if not reported
  * @param instance its id in the registry, null if not reported
  * @param state the most urgent state of its properties, null from an older server

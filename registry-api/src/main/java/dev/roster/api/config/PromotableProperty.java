@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param from its value in the source; null if it is not set, so that promoting removes it
  * @param to its value in the target, null if it is not set
  * @param items the target's items that promoting it changes
- * @param obstacle why the caller cannot promote it, null if nothing is known against it
+ * @param obstacle why the caller cannot promote it, null if no obstacle is known
  * @param marks the marks that make it environment-specific
  */
 public record PromotableProperty(String name, @Nullable PropertyOrigin from, @Nullable PropertyOrigin to,

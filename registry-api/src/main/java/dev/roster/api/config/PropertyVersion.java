@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A version in which the value of a property changed. Secrets are masked, and count as changed whenever they were
- * encrypted anew.
+ * re-encrypted.
  *
  * @param version the version of the item
  * @param change what happened; null in the oldest version that is kept, where it is not known

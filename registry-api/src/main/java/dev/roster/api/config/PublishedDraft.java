@@ -1,9 +1,9 @@
 package dev.roster.api.config;
 
 /**
- * What came of a draft.
+ * The result of a draft.
  *
  * @param name name of the item
- * @param version the version that was made
+ * @param version the version that was created
  */
 public record PublishedDraft(String name, long version) {}

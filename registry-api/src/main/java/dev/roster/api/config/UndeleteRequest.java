@@ -3,8 +3,8 @@ package dev.roster.api.config;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks to publish the content again that a deleted item had last.
+ * Republishes the last content of a deleted item.
  *
- * @param comment why, to 500 characters; null if not said
+ * @param comment why, up to 500 characters; null if not specified
  */
 public record UndeleteRequest(@Nullable String comment) {}

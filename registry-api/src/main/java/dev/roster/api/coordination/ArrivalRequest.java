@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Arrives at a barrier.
  *
- * @param session id of the session that is to stand at it; needed
- * @param parties how many have to arrive, 1 to 1,000, by which the barrier is made if it is not there; one that is there has to be for
- *     just as many; needed
+ * @param session id of the session that the arrival belongs to; required
+ * @param parties the number of parties, 1 to 1,000, with which a new barrier is created; must match that of an existing
+ *     one; required
  */
 public record ArrivalRequest(@Nullable String session, @Nullable Integer parties) {}

@@ -3,13 +3,13 @@ package dev.roster.api.coordination;
 import java.util.List;
 
 /**
- * A barrier, and who stands at it.
+ * A barrier and the parties at it.
  *
  * @param namespace its namespace
  * @param name its name
- * @param phase what has become of it
- * @param parties how many have to arrive
- * @param arrivals those who have arrived and not gone since, in the order in which they came
+ * @param phase its phase
+ * @param parties the number of parties
+ * @param arrivals the parties that have arrived and not left, in order of arrival
  * @param revision store revision that this shows
  */
 public record Barrier(String namespace, String name, BarrierPhase phase, int parties, List<BarrierArrival> arrivals,

@@ -1,11 +1,11 @@
 package dev.roster.api.coordination;
 
-/** What has become of a barrier. The first turns into one of the others, which are for good. */
+/** The phase of a barrier. The first changes into one of the others, which are final. */
 public enum BarrierPhase {
     /** Not all parties have arrived yet. */
     WAITING,
-    /** All have arrived: whoever comes passes. */
+    /** All parties have arrived; later arrivals pass. */
     OPEN,
-    /** One has gone before all had arrived: nobody passes. */
+    /** A party left before all had arrived; no party passes. */
     BROKEN
 }

@@ -3,10 +3,11 @@ package dev.roster.api.coordination;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks for a lock or an office.
+ * Requests a lock or the leadership of an election.
  *
- * @param session id of the session that is to hold it; needed
- * @param queue whether to stand in the queue when others hold it; null means that it is
- * @param value what others are shown, of an elected leader usually its address: at most 4,096 characters; null means none
+ * @param session id of the session that is to hold it; required
+ * @param queue whether to queue if another client holds it; null means true
+ * @param value the value visible to other clients, for an elected leader usually its address: at most 4,096 characters;
+ *     null means none
  */
 public record ClaimRequest(@Nullable String session, @Nullable Boolean queue, @Nullable String value) {}

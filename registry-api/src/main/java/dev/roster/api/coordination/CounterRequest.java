@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Sets a counter.
  *
- * @param value its new value; needed
- * @param expected its value before, without which nothing is set; null means any
+ * @param value its new value; required
+ * @param expected the value that it must have for the update to succeed; null means any
  */
 public record CounterRequest(@Nullable Long value, @Nullable Long expected) {}

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record QueueState(String namespace, String name, int size, int taken, int capacity, long revision,
         @Nullable Instant oldestOfferedAt) {
-    /** Makes one that does not tell of its oldest item. */
+    /** Creates a state without the time of the oldest item. */
     public QueueState(String namespace, String name, int size, int taken, int capacity, long revision) {
         this(namespace, name, size, taken, capacity, revision, null);
     }

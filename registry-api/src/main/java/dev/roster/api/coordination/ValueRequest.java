@@ -3,8 +3,8 @@ package dev.roster.api.coordination;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Replaces what others are shown of a claim.
+ * Replaces the published value of a claim.
  *
- * @param value at most 4,096 characters; needed
+ * @param value at most 4,096 characters; required
  */
 public record ValueRequest(@Nullable String value) {}

@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the configuration of another data center has come into a namespace.
+ * The progress of copying another data center's configuration into a namespace.
  *
  * @param from the namespace there
  * @param namespace the namespace here

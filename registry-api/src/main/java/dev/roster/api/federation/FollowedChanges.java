@@ -4,12 +4,13 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * One answer to a follower: what has changed since its position, or a part of a snapshot. Each instance and item is named once.
+ * One response to a follower: what has changed since its position, or a part of a snapshot. Each instance and item is
+ * named once.
  *
- * @param datacenter name of the data center that answers
- * @param position what to ask with next
+ * @param datacenter name of the data center that responds
+ * @param position the position for the next request
  * @param snapshot whether it is a part of a snapshot; what no part of that revision names is gone
- * @param current whether nothing is left to tell of what was acknowledged when the wait ended
+ * @param current whether all changes that were acknowledged when the wait ended have been sent
  * @param waited for how long the request waited for a change
  * @param instances instances as they are at the position
  * @param items items as they are at the position

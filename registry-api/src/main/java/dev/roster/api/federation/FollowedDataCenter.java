@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A data center that is followed.
  *
- * @param link how the link to it is
+ * @param link the status of the link to it
  * @param revision its revision that is stored here, null while there is none or a snapshot is being taken
  * @param services the namespace here for each of its namespaces whose services are followed
  * @param instances how many of its healthy instances are known here

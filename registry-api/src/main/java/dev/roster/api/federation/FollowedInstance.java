@@ -8,6 +8,6 @@ import org.jspecify.annotations.Nullable;
  * @param namespace namespace of its service there
  * @param service name of its service
  * @param id its id there
- * @param offer how it is called, null if it is gone or not healthy
+ * @param offer how to call it, null if it is gone or not healthy
  */
 public record FollowedInstance(String namespace, String service, String id, @Nullable InstanceOffer offer) {}

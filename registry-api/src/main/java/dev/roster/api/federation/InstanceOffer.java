@@ -5,7 +5,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What callers need of a healthy instance, with what operators have decided about it.
+ * The data that callers need of a healthy instance, with operator overrides applied.
  *
  * @param host IP address or DNS name
  * @param port main TCP port
@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param warning whether its status is {@code warning} rather than {@code up}
  * @param zone failure domain, null if there is none
  * @param cluster group of instances within the service, null if there is none
- * @param version what it runs, null if it does not say
- * @param tags free words
- * @param weight share of the traffic beside the others'
- * @param metadata free text by name
+ * @param version its application version, null if not reported
+ * @param tags free-form labels
+ * @param weight relative share of the traffic
+ * @param metadata free-form key-value pairs
  * @param allTags the tags that the client of another registry sent, null if they equal {@code tags}
  * @param longMetadata the entries that do not fit {@code metadata}, null if there are none
  */

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
  * What a revision did to a key.
  *
  * @param namespace namespace of the key
- * @param key as {@link KeyText} spells it
+ * @param key in {@link KeyText} encoding
  * @param revision the revision
  * @param entry the key as it was then, null if it was deleted
  */

@@ -3,11 +3,11 @@ package dev.roster.api.kv;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares one thing about a key: its value, its version or one of its revisions. The numbers of a key that does not exist are 0,
- * and no comparison of its value holds.
+ * Compares one attribute of a key: its value, its version or one of its revisions. The numbers of a key that does not
+ * exist are 0, and no comparison of its value holds.
  *
- * @param key as {@link KeyText} spells it; needed
- * @param is how what the key has must relate to what is given; null means equal
+ * @param key in {@link KeyText} encoding; required
+ * @param is the required relation between the key's attribute and the given value; null means equal
  * @param value a value as text
  * @param valueBase64 a value of any bytes
  * @param version how often it was written

@@ -1,9 +1,9 @@
 package dev.roster.api.kv;
 
 /**
- * All keys of a listing that are alike up to the next delimiter.
+ * All keys of a listing that share a prefix up to the next delimiter.
  *
- * @param prefix what they begin with, the delimiter included
+ * @param prefix the common prefix, the delimiter included
  * @param count how many they are, at any depth
  * @param modRevision the last revision that wrote one of them
  */

@@ -6,23 +6,23 @@ import org.jspecify.annotations.Nullable;
 /**
  * A key with its value.
  *
- * @param key as {@link KeyText} spells it
- * @param value the value, if it is text; only its beginning where the caller has asked for no more
+ * @param key in {@link KeyText} encoding
+ * @param value the value, if it is text; truncated if the caller requested that
  * @param valueBase64 the same if it is not text
  * @param size bytes of the whole value
  * @param version how often it was written since it was created, from 1
  * @param createRevision the revision that created it
  * @param modRevision the revision that wrote it last: its entity tag
  * @param lease the lease with which it is deleted, 16 hexadecimal digits; null if it has none
- * @param ttl what that lease was granted for, or a node of etcd v2 was given; told where the key is read or listed
- * @param flags the number that a client of Consul has given it, 64 bits without a sign; null for 0; told like {@code ttl}
- * @param session the session of Consul that has locked it, null if none has; told like {@code ttl}
+ * @param ttl the time to live of that lease, or of an etcd v2 node; returned when the key is read or listed
+ * @param flags the number that a client of Consul has given it, unsigned 64-bit; null for 0; returned like {@code ttl}
+ * @param session the session of Consul that has locked it, null if none has; returned like {@code ttl}
  */
 public record KeyEntry(String key, @Nullable String value, @Nullable String valueBase64, int size, long version,
         long createRevision, long modRevision, @Nullable String lease, @Nullable Duration ttl, @Nullable String flags,
         @Nullable String session) {
 
-    /** Returns the same with other flags and another session. */
+    /** Returns a copy with other flags and another session. */
     public KeyEntry with(@Nullable String otherFlags, @Nullable String otherSession) {
         return new KeyEntry(key, value, valueBase64, size, version, createRevision, modRevision, lease, ttl, otherFlags,
                 otherSession);

@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One step of a transaction. It sees what the steps before it did.
  *
- * @param action what is done; needed
- * @param key to which key, as {@link KeyText} spells it
- * @param prefix in place of {@code key}: all keys that begin so are read or deleted
+ * @param action what is done; required
+ * @param key to which key, in {@link KeyText} encoding
+ * @param prefix in place of {@code key}: all keys with the prefix are read or deleted
  * @param value what is put, as text
  * @param valueBase64 in place of {@code value}: any bytes
  * @param lease the lease of what is put; null means none
@@ -25,7 +25,7 @@ public record KeyOperation(@Nullable Action action, @Nullable String key, @Nulla
         return new KeyOperation(Action.GET, key, null, null, null, null);
     }
 
-    /** Reads all keys that begin so. */
+    /** Reads all keys with the prefix. */
     public static KeyOperation getAll(String prefix) {
         return new KeyOperation(Action.GET, null, prefix, null, null, null);
     }
@@ -45,7 +45,7 @@ public record KeyOperation(@Nullable Action action, @Nullable String key, @Nulla
         return new KeyOperation(Action.DELETE, key, null, null, null, null);
     }
 
-    /** Deletes all keys that begin so. */
+    /** Deletes all keys with the prefix. */
     public static KeyOperation deleteAll(String prefix) {
         return new KeyOperation(Action.DELETE, null, prefix, null, null, null);
     }

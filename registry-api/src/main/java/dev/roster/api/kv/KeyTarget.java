@@ -3,10 +3,10 @@ package dev.roster.api.kv;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names what is watched: one key, or all that begin alike, whether or not they exist yet.
+ * Names what is watched: one key, or all keys with a prefix, whether or not they exist yet.
  *
  * @param namespace namespace; null means {@code default}
- * @param key as {@link KeyText} spells it
+ * @param key in {@link KeyText} encoding
  * @param prefix in place of {@code key}; empty for all keys
  * @param tree such as {@code consul} or {@code etcd-v2}; null for Roster's own
  */

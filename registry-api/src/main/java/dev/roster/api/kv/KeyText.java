@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How the API spells keys and prefixes, which are bytes: as their UTF-8, in which {@code \xNN} stands for the byte with these two
- * hexadecimal digits. Any other backslash is itself, so nearly every key is spelled as it is.
+ * How the API encodes keys and prefixes, which are bytes: as their UTF-8, in which {@code \xNN} stands for the byte
+ * with these two hexadecimal digits. Any other backslash is literal, so nearly every key is unchanged.
  */
 public final class KeyText {
     private static final Pattern ESCAPE = Pattern.compile("\\\\x(\\p{XDigit}{2})");
@@ -23,7 +23,7 @@ public final class KeyText {
 
     private KeyText() {}
 
-    /** Spells a key, so that {@link #bytes} gives it back. */
+    /** Encodes a key, so that {@link #bytes} decodes it. */
     public static String of(byte[] key) {
         StringBuilder text = new StringBuilder(key.length);
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
@@ -40,7 +40,7 @@ public final class KeyText {
         return text.toString();
     }
 
-    /** Returns the key that a text spells. */
+    /** Decodes a text into the bytes of its key. */
     public static byte[] bytes(String text) {
         ByteArrayOutputStream key = new ByteArrayOutputStream(text.length());
         int end = 0;

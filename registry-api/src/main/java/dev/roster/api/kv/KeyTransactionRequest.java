@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Operations on keys that are carried out together, at one revision, or not at all.
+ * Operations on keys that are executed atomically, at one revision.
  *
- * @param when what has to hold, all of it, before any operation; null means nothing
- * @param then what is done if it holds, in order; null means nothing
- * @param otherwise what is done if it does not; null means nothing
+ * @param when the conditions, which must all hold before any operation; null means none
+ * @param then the operations to execute if they hold, in order; null means none
+ * @param otherwise the operations to execute if they do not; null means none
  */
 public record KeyTransactionRequest(@Nullable List<KeyCondition> when, @Nullable List<KeyOperation> then,
         @Nullable List<KeyOperation> otherwise) {}

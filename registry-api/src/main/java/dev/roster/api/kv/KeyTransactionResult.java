@@ -3,11 +3,11 @@ package dev.roster.api.kv;
 import java.util.List;
 
 /**
- * What came of a transaction.
+ * The result of a transaction.
  *
  * @param revision the revision of its changes; if it made none, the one that it saw
  * @param succeeded whether all conditions held
- * @param results one for each operation that was carried out, in order
+ * @param results one for each operation that was executed, in order
  */
 public record KeyTransactionResult(long revision, boolean succeeded, List<KeyOperationResult> results) {
     public KeyTransactionResult {
@@ -15,7 +15,7 @@ public record KeyTransactionResult(long revision, boolean succeeded, List<KeyOpe
     }
 
     /**
-     * What came of one operation.
+     * The result of one operation.
      *
      * @param count how many keys it read, put or deleted
      * @param items the keys that it read, in their order

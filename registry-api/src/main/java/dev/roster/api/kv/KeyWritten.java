@@ -3,9 +3,9 @@ package dev.roster.api.kv;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says that a key was written.
+ * The result of writing a key.
  *
- * @param key as {@link KeyText} spells it
+ * @param key in {@link KeyText} encoding
  * @param revision the revision that wrote it, which is now its entity tag
  * @param version how often it has been written; 1 if it is new
  * @param lease the lease with which it is deleted, null if it has none

@@ -1,7 +1,7 @@
 package dev.roster.api.kv;
 
 /**
- * Says that keys were deleted.
+ * The result of deleting keys.
  *
  * @param revision a revision at which they are gone
  * @param deleted how many there were

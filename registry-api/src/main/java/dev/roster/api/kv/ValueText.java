@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class ValueText {
     private ValueText() {}
 
-    /** Returns a value as text; null if it is no UTF-8, or has control characters other than tabs and line ends. */
+    /** Returns a value as text; null if it is not UTF-8, or has control characters other than tabs and line ends. */
     public static @Nullable String of(byte[] value) {
         for (byte one : value) {
             if (one >= 0 && one < ' ' && one != '\t' && one != '\n' && one != '\r') {

@@ -9,8 +9,8 @@ import java.util.List;
  * @param unchanged how many declared objects already match
  * @param unowned how many declared objects are not part of the set, and so would never be pruned
  * @param obsolete the objects of the set that are no longer declared, and stay because pruning was not requested
- * @param undeclared the access to the declared namespaces that the files do not declare and that stays, as text for people; empty from
- *     servers before 0.3.0
+ * @param undeclared the access to the declared namespaces that the files do not declare and that stays, as
+ *     human-readable text; empty from servers before 0.3.0
  */
 public record ApplyResult(List<ManifestChange> changes, int unchanged, int unowned, List<String> obsolete,
         List<String> undeclared) {

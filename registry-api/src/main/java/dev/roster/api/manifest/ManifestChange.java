@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param action what happens to it
  * @param object its kind and name, such as {@code application shop/orders}
- * @param details the differences and consequences, as text for people; never a secret
+ * @param details the differences and consequences, as human-readable text; never a secret
  */
 public record ManifestChange(ManifestAction action, String object, List<String> details) {
 

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A page of the timeline.
  *
- * @param revision the store revision that this shows at least
+ * @param revision the minimum store revision that this reflects
  * @param instancesSince since when the responding member knows of deployments, instances and log levels
  * @param entries the newest first
  * @param nextCursor for older entries; null if there are none

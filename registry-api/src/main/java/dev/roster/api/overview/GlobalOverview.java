@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What needs attention in all namespaces. It lists and counts only what the caller may read.
  *
- * @param revision the store revision that this shows at least
+ * @param revision the minimum store revision that this reflects
  * @param total how many namespaces match the query, listed or not
  * @param inNeed how many of them have a finding
  * @param counts the sums of all that match

@@ -1,12 +1,12 @@
 package dev.roster.api.overview;
 
 /**
- * How much a search has found in a namespace.
+ * The number of search hits in a namespace.
  *
  * @param namespace the namespace
  * @param services how many services
  * @param instances how many instances
  * @param items how many items
- * @param properties how many properties and lines, in the documents that were read for this answer
+ * @param properties how many properties and lines, in the documents that were read for this response
  */
 public record HitCount(String namespace, int services, int instances, int items, int properties) {}

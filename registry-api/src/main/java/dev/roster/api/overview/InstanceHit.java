@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param namespace its namespace
  * @param service its service
  * @param id its id
- * @param status the status that counts
- * @param host where it is called
+ * @param status the effective status
+ * @param host its host
  * @param port its main port
  * @param originalName the service's name in another protocol, null unless it differs
  */

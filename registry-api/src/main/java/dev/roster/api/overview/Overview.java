@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * What needs attention in a namespace, and what is under way. Each list is cut to the limit that was asked for.
  *
  * @param namespace the namespace
- * @param revision the store revision that this shows at least
+ * @param revision the minimum store revision that this reflects
  * @param counts how many there are of everything, listed or not
  * @param services those that need attention, the worst first
  * @param items those that a client could not apply, the worst first
@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param approvals how many approvals end a review in this namespace; 0 for callers who may read no items
  * @param grayReleases those that run or are paused, by item
  * @param locks those that were claimed over 15 minutes ago by their holder while others wait, the oldest first
- * @param maintenance hosts that are being worked on, by host
- * @param owners who answers for how much of what needs attention, whichever owner was asked for
+ * @param maintenance hosts in maintenance, by host
+ * @param owners how much needs attention per owner, regardless of the owner filter
  * @param ineffectiveItems items without errors of which a client reports a property that is not known to be in effect,
  *     first the {@link OverviewCounts#untriedItems}; null from an older server
  * @param regressions publications after which requests began to fail, the newest first; null from an older server

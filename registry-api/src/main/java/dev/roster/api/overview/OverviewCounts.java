@@ -1,20 +1,20 @@
 package dev.roster.api.overview;
 
 /**
- * How much a namespace has of what the caller may read, and of the owner that was asked for.
+ * The counts of a namespace, limited to what the caller may read and to the requested owner.
  *
  * @param services all services
  * @param servicesInNeed services that need attention
  * @param instances all instances
  * @param healthyInstances instances that take traffic
- * @param items all items, to 20,000
+ * @param items all items, up to 20,000
  * @param failedItems items that a client could not apply
  * @param failedChangeSets change sets that were not published at their time
  * @param waitingChangeSets other change sets that are in review, approved or scheduled
  * @param grayReleases gray releases that run or are paused
  * @param longHeldLocks locks that are held for long while others wait
  * @param emergencies versions that were published without review and still wait for one
- * @param hostsInMaintenance hosts that are being worked on, whichever owner was asked for
+ * @param hostsInMaintenance hosts in maintenance, regardless of the owner filter
  * @param ineffectiveItems items without errors of which a client reports a property that is not known to be in effect
  * @param untriedItems those of them for which a client waits for a restart, or overrides a property that the version
  *     changed
@@ -52,7 +52,7 @@ public record OverviewCounts(int services, int servicesInNeed, int instances, in
                 + failingServices + rollbacks + expiringTokens + failingStores;
     }
 
-    /** Returns how many change sets and gray releases are on their way to everybody. */
+    /** Returns how many change sets and gray releases are in progress. */
     public int underWay() {
         return waitingChangeSets + grayReleases;
     }

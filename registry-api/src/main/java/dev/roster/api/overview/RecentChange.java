@@ -8,7 +8,7 @@ import dev.roster.api.registry.InstanceChange;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 /**
- * Something that has changed. Of the last five components it has the one of its kind.
+ * A recent change. Of the last five components, only the one for its kind is set.
  *
  * @param at when
  * @param kind what has changed

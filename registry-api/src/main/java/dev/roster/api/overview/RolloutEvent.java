@@ -4,7 +4,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a gray release or a canary stands.
+ * The status of a gray release or a canary.
  *
  * @param kind {@code gray_release} or {@code canary}
  * @param name of the item or the service

@@ -5,15 +5,15 @@ import dev.roster.api.config.ConfigSummary;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 /**
- * Where a text was found.
+ * The results of a text search.
  *
- * @param revision the store revision that this shows at least
+ * @param revision the minimum store revision that this reflects
  * @param counts how many hits there are, those that are not listed included; by namespace, without those that have none
- * @param services whose name has the text; first those that are called so, then those that begin so
+ * @param services those whose name contains the text; exact matches first, then prefix matches
  * @param instances whose id or {@code host:port} has it, by namespace, service and id
  * @param items whose name has it, ordered as services are
  * @param properties whose path or value has it, and lines of documents without properties; by namespace, item and line
- * @param searchedItems how many documents were read for this answer
+ * @param searchedItems how many documents were read for this response
  * @param nextCursor leads to the properties of the documents that were not read yet, null if all were
  */
 public record SearchResult(long revision, List<HitCount> counts, List<ServiceHit> services, List<InstanceHit> instances,

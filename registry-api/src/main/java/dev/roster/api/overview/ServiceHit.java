@@ -8,10 +8,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespace its namespace
  * @param name its name
- * @param need whether it needs somebody
+ * @param need whether it needs attention
  * @param instances how many instances are registered
  * @param healthy how many of them take traffic
- * @param owner who answers for it, null if that was not said
+ * @param owner the responsible owner, null if not specified
  * @param originalName the service's name in another protocol, null unless it differs
  */
 public record ServiceHit(String namespace, String name, ServiceNeed need, int instances, int healthy,

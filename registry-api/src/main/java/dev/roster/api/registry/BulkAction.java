@@ -1,13 +1,13 @@
 package dev.roster.api.registry;
 
-/** What is done to many instances at once. */
+/** An action on many instances at once. */
 public enum BulkAction {
-    /** Has a status, a weight or metadata count in place of what they say. */
+    /** Overrides the status, weight or metadata that the instances report. */
     OVERRIDE,
-    /** The same, beside whatever else an operator has said: who sets a weight does not bring back what is drained. */
+    /** Merges into an existing override, so that setting a weight does not bring back a drained instance. */
     AMEND,
-    /** Takes such a word back. */
+    /** Removes the override. */
     RELEASE,
-    /** Removes them. */
+    /** Removes the instances. */
     REMOVE
 }

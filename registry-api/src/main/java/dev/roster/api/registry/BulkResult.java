@@ -4,11 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was done to instances, or would be.
+ * The result of a bulk action or its preview.
  *
- * @param revision the store revision that shows it, or that a preview looked at
- * @param preview whether nothing was done
- * @param changes ordered by service and id; instances that are so already are not among them
+ * @param revision the store revision that shows it, or that a preview read
+ * @param preview whether this is a preview, which changes nothing
+ * @param changes ordered by service and id; instances that need no change are omitted
  */
 public record BulkResult(long revision, boolean preview, List<Change> changes) {
     public BulkResult {

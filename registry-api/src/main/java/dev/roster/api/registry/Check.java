@@ -5,19 +5,19 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A check of an instance and what came of it last.
+ * A health check of an instance, with its last result.
  *
  * @param id unique within the instance
- * @param ttl for how long a report of the instance holds, null if it does not report
- * @param tcp where a member connects to, null if it does not
- * @param http what a member asks for, null if it does not
- * @param grpc which service a member asks for by gRPC, null if it does not
- * @param interval how often a member calls, null if it does not
- * @param timeout how long a call may take, null if there are none
- * @param successes how many calls in a row must succeed, null if there are none
- * @param failures how many calls in a row must fail, null if there are none
- * @param deregisterAfter how long it may be critical before the instance is removed, null for ever
- * @param status what came of it
+ * @param ttl how long a report from the instance is valid, null if it does not report
+ * @param tcp the TCP probe, null if there is none
+ * @param http the HTTP probe, null if there is none
+ * @param grpc the gRPC probe, null if there is none
+ * @param interval how often a member probes the instance, null if it does not
+ * @param timeout the timeout of a probe, null if there are none
+ * @param successes how many consecutive probes must succeed, null if there are none
+ * @param failures how many consecutive probes must fail, null if there are none
+ * @param deregisterAfter how long it may be critical before the instance is removed, null for no limit
+ * @param status the last result
  * @param output why it has this status; empty only when it passes
  * @param since since when, by the clock of the member that noted it
  */

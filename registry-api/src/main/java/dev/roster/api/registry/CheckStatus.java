@@ -1,10 +1,10 @@
 package dev.roster.api.registry;
 
-/** What came of a check. */
+/** The result of a check. */
 public enum CheckStatus {
-    /** All is well. */
+    /** The check passes. */
     PASSING,
-    /** The instance can be called, but something is not as it should be. */
+    /** The instance can be called, but is degraded. */
     WARNING,
     /** The instance cannot do its work. */
     CRITICAL

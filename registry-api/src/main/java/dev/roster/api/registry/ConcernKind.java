@@ -1,27 +1,27 @@
 package dev.roster.api.registry;
 
-/** What is not simply well about a service; the earlier, the worse. */
+/** The ways in which a service is not fully healthy, most severe first. */
 public enum ConcernKind {
     /** Instances are meant to serve, and none is able to. */
     NONE_UP,
-    /** So few are healthy that callers are given those that failed, too. */
+    /** So few are healthy that callers also get the failed instances. */
     PROTECTED,
-    /** Some are not able to do their work. */
+    /** Some instances are down. */
     DOWN,
-    /** Some change so often that they stay out until they are steady. */
+    /** Some instances change status so often that they get no traffic until they are stable. */
     FLAPPING,
     /** None serves yet; some are starting. */
     STARTING,
-    /** Some are ready, but something is not as it should be. */
+    /** Some instances are ready, but degraded. */
     WARNING,
     /** It has no instance, but is defined, is called or has had one. */
     NO_INSTANCE,
-    /** Some are on a host that is being worked on. */
+    /** Some instances are on a host in maintenance. */
     MAINTENANCE,
-    /** Some were taken out of use. */
+    /** Some instances were taken out of service. */
     OUT_OF_SERVICE,
-    /** Some are about to leave. */
+    /** Some instances are draining. */
     DRAINING,
-    /** Of some an operator has set the weight, or that they are healthy. */
+    /** An operator has overridden the weight of some instances, or marked them as healthy. */
     OVERRIDDEN
 }

@@ -3,16 +3,16 @@ package dev.roster.api.registry;
 import java.util.List;
 
 /**
- * What came of draining an instance. It is draining in either case.
+ * The result of draining an instance. It is draining regardless of the outcome.
  *
- * @param revision the store revision since which it is
- * @param outcome which of the two happened first
+ * @param revision the store revision since which it is draining
+ * @param outcome how the wait ended
  * @param instance the instance since then
- * @param subscribers how many streams follow the service and acknowledge
- * @param silent how many follow it and do not acknowledge, which were not waited for
+ * @param subscribers how many streams watch the service and acknowledge
+ * @param silent how many watch it and do not acknowledge, which were not waited for
  * @param lagging how many have not acknowledged the revision
- * @param pending who they are, first those that are furthest behind; at most 100
- * @param unheardMembers members that did not answer: who follows the service by them is not known
+ * @param pending the lagging subscribers, furthest behind first; at most 100
+ * @param unheardMembers members that did not respond, whose subscribers are unknown
  */
 public record DrainResult(long revision, Outcome outcome, Instance instance, int subscribers, int silent, int lagging,
         List<Subscriber> pending, List<String> unheardMembers) {
@@ -23,9 +23,9 @@ public record DrainResult(long revision, Outcome outcome, Instance instance, int
 
     /** How a drain ends. */
     public enum Outcome {
-        /** Everybody who follows the service and acknowledges knows that nothing is to be sent to the instance any more. */
+        /** All acknowledging subscribers of the service know that the instance must get no more requests. */
         ACKNOWLEDGED,
-        /** The time was over before. */
+        /** The wait timed out first. */
         DEADLINE
     }
 }

@@ -3,9 +3,9 @@ package dev.roster.api.registry;
 import java.util.List;
 
 /**
- * What came of the signs of life of many instances.
+ * The result of a batch of heartbeats.
  *
- * @param missing those that are not registered, or not any more, in the order asked: they have to register again
+ * @param missing those that are not registered, or not any more, in request order: they have to register again
  */
 public record HeartbeatResult(List<InstanceName> missing) {
     public HeartbeatResult {

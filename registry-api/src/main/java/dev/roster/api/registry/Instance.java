@@ -17,23 +17,23 @@ import org.jspecify.annotations.Nullable;
  * @param secure whether consumers use TLS on the main port
  * @param ports further ports by name, possibly none
  * @param ttl how long it lives without a heartbeat, null for a persistent instance, which lives until it is removed
- * @param status the status that counts
- * @param statusSource who says so
+ * @param status the effective status
+ * @param statusSource the source of that status
  * @param statusSince since when, by the clock of the member that noted the change
- * @param flapping whether it stays out because it changes too often, until it is steady
+ * @param flapping whether it is excluded until it is stable, because its status changes too often
  * @param statusChanges how often it became healthy or ceased to be within the window that ended with the last change
  * @param zone failure domain, null if none was given
  * @param cluster group of instances within the service, null if none was given
- * @param version what it runs, null if it does not say
- * @param tags free words, ordered, possibly none
- * @param weight share of the traffic beside the others', 0 to 10,000, that counts; 0 means none
- * @param metadata free text by name that counts, possibly empty
- * @param checks its checks with what came of them, possibly none
- * @param override what an operator says of it, null if nothing
- * @param maintenance set while its host is being worked on, otherwise null
- * @param registeredAt when this registration was written, by the clock of the member that took the request
+ * @param version its application version, null if not reported
+ * @param tags free-form labels, ordered, possibly none
+ * @param weight its effective relative share of the traffic, 0 to 10,000; 0 means none
+ * @param metadata its effective free-form key-value pairs, possibly empty
+ * @param checks its checks with their results, possibly none
+ * @param override an operator's override, null if there is none
+ * @param maintenance set while its host is in maintenance, otherwise null
+ * @param registeredAt when this registration was written, by the clock of the member that received the request
  * @param revision store revision of the last change of this record
- * @param origin what the client of another registry said of it, null if it was registered by this API
+ * @param origin the original data from another registry's client, null if it was registered by this API
  * @param failing the health indicators that it reports as failing, in which case it gets no traffic; otherwise null
  */
 public record Instance(String namespace, String service, String id, String host, int port, boolean secure,
@@ -58,7 +58,7 @@ public record Instance(String namespace, String service, String id, String host,
         failing = failing == null ? null : List.copyOf(failing);
     }
 
-    /** Makes an instance without failing indicators. */
+    /** Creates an instance without failing indicators. */
     public Instance(String namespace, String service, String id, String host, int port, boolean secure,
             Map<String, Integer> ports, @Nullable Duration ttl, InstanceStatus status, StatusSource statusSource,
             Instant statusSince, boolean flapping, int statusChanges, @Nullable String zone, @Nullable String cluster,
@@ -70,7 +70,7 @@ public record Instance(String namespace, String service, String id, String host,
                 registeredAt, revision, origin, null);
     }
 
-    /** Makes an instance without an origin. */
+    /** Creates an instance without an origin. */
     public Instance(String namespace, String service, String id, String host, int port, boolean secure,
             Map<String, Integer> ports, @Nullable Duration ttl, InstanceStatus status, StatusSource statusSource,
             Instant statusSince, boolean flapping, int statusChanges, @Nullable String zone, @Nullable String cluster,
@@ -82,7 +82,7 @@ public record Instance(String namespace, String service, String id, String host,
                 registeredAt, revision, null);
     }
 
-    /** Makes an instance that is up and says little of itself. */
+    /** Creates an instance that is up and has only the basic attributes. */
     public Instance(String namespace, String service, String id, String host, int port, boolean secure, Duration ttl,
             @Nullable String zone, Map<String, String> metadata, Instant registeredAt, long revision) {
         this(namespace, service, id, host, port, secure, Map.of(), ttl, InstanceStatus.UP, StatusSource.REGISTERED,

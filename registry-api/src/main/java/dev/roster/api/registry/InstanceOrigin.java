@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What the client of another registry said of an instance, in its own spelling.
+ * The original data of an instance, as another registry's client sent it.
  *
  * @param protocol by which it registered, such as {@code eureka} or {@code consul}
  * @param service name of the service
@@ -13,7 +13,7 @@ import java.util.Map;
  * @param port its port, 0 if it has none
  * @param tags all its tags, in the client's order
  * @param metadata the entries that do not fit the metadata of an instance
- * @param details what else the protocol keeps; for people, since the names may change
+ * @param details what else the protocol keeps; for display only, since the names may change
  */
 public record InstanceOrigin(String protocol, String service, String id, String host, int port, List<String> tags,
         Map<String, String> metadata, Map<String, String> details) {

@@ -4,18 +4,18 @@ package dev.roster.api.registry;
 public enum InstanceStatus {
     /** Ready for its share of the traffic. */
     UP,
-    /** Ready, but something about it is not as it should be. */
+    /** Ready, but degraded. */
     WARNING,
     /** Not ready yet. */
     STARTING,
-    /** About to leave: finishes what it has, and is to be given nothing new. */
+    /** About to stop: finishes requests in progress, and must get no new ones. */
     DRAINING,
-    /** Taken out of use on purpose. */
+    /** Deliberately taken out of service. */
     OUT_OF_SERVICE,
-    /** Unable to do its work. */
+    /** Unable to serve requests. */
     DOWN;
 
-    /** Tells whether callers may be sent to it. */
+    /** Returns whether callers may be sent to it. */
     public boolean isHealthy() {
         return this == UP || this == WARNING;
     }

@@ -4,15 +4,15 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whether so many instances of a service have failed at once that callers are given those that failed, too. Instances that
+ * Whether so many instances of a service have failed at once that callers also get the failed instances. Instances that
  * are starting, draining or out of service do not count.
  *
- * @param active whether it is so
- * @param threshold share of healthy instances below which it is so, 0 to 1; 0 means never
+ * @param active whether protection is active
+ * @param threshold share of healthy instances below which it is active, 0 to 1; 0 means never
  * @param healthy how many instances are healthy
  * @param serving how many are meant to serve, healthy or not
- * @param expiryHeld whether very many instances of all services fell silent at once and are therefore kept; null where that
- *     is not told
+ * @param expiryHeld whether self-preservation keeps instances because very many, across all services, stopped sending
+ *     heartbeats at once; null where that is not reported
  */
 public record Protection(boolean active, double threshold, int healthy, int serving, @Nullable Boolean expiryHeld) {
 

@@ -5,16 +5,15 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Why a service is not simply well: the worst that is to be said of it, as values for those who say it in their own words, and as
- * a sentence.
+ * The most severe reason why a service is not fully healthy, both as structured values and as a sentence.
  *
  * @param kind what it is
- * @param instances how many instances it is about
+ * @param instances how many instances are affected
  * @param total how many the service has
- * @param check the check that most of these do not pass, null if it is no check
- * @param detail what most of them give as the reason: what a check or an operator said; possibly empty
- * @param by name of the operator who has decided so, null if nobody has
- * @param since since when the first of them is so, null if that is not known
+ * @param check the check that most of these do not pass, null if no check is the cause
+ * @param detail the most common reason among them, from a check or an operator; possibly empty
+ * @param by name of the operator who caused it, null if none did
+ * @param since since when the first of them has been affected, null if that is not known
  * @param shared what all of these have in common and no other instance has, possibly nothing: it may be the cause
  * @param text the same as a sentence in English
  * @param lost true if the kind is {@link ConcernKind#NO_INSTANCE} and the service has had instances, otherwise null
@@ -36,7 +35,7 @@ public record ServiceConcern(ConcernKind kind, int instances, int total, @Nullab
         this(kind, instances, total, check, detail, by, since, shared, text, lost, null);
     }
 
-    /** Makes the concern of a service that is not lost. */
+    /** Creates the concern of a service that is not lost. */
     public ServiceConcern(ConcernKind kind, int instances, int total, @Nullable String check, String detail,
             @Nullable String by, @Nullable Instant since, List<SharedTrait> shared, String text) {
         this(kind, instances, total, check, detail, by, since, shared, text, null);

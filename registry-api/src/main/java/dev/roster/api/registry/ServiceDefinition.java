@@ -6,20 +6,20 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What was said of a service as a whole.
+ * The settings of a service as a whole.
  *
  * @param namespace namespace of the service
  * @param service name of the service
  * @param protectionThreshold share of healthy instances, 0 to 1, below which callers are given all of them; 0 means never
- * @param owner who answers for it, null if that was not said
+ * @param owner the responsible owner, null if not specified
  * @param persistent whether it stays when it has no instance
- * @param metadata free text by name, possibly empty
+ * @param metadata free-form key-value pairs, possibly empty
  * @param selectors filters by name, for consumers that ask for a selection by its name, possibly none
- * @param slowStart within which an instance that has become healthy comes to its whole share of the traffic; zero gives it at
- *     once
- * @param flapping when its instances are taken to flap; says nothing where the server does not tell it
- * @param definedBy name of the user who said so
- * @param definedAt when, by the clock of the member that took the request
+ * @param slowStart the period in which a newly healthy instance ramps up to its full share of the traffic; zero gives
+ *     it at once
+ * @param flapping when its instances count as flapping; has no values where the server does not report it
+ * @param definedBy name of the user who defined it
+ * @param definedAt when, by the clock of the member that received the request
  * @param revision store revision of the definition
  */
 public record ServiceDefinition(String namespace, String service, double protectionThreshold, @Nullable String owner,

@@ -3,15 +3,16 @@ package dev.roster.api.registry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Somebody who follows a service.
+ * A subscriber's dependency on a service.
  *
- * @param follower a service of the same namespace, or else the caller whose credentials the streams were begun with
- * @param registered whether the follower is a service
- * @param service the service that is followed
+ * @param follower the subscriber: a service of the same namespace, or else the caller whose credentials the streams
+ *     were opened with
+ * @param registered whether the subscriber is a service
+ * @param service the service that is watched
  * @param streams by how many streams and protocol clients
- * @param followerOriginalName the follower's name in another protocol, null unless it differs
+ * @param followerOriginalName the subscriber's name in another protocol, null unless it differs
  * @param serviceOriginalName the service's name in another protocol, null unless it differs
- * @param callsPerMinute the calls that the follower has reported in the last minute; null if none are known
+ * @param callsPerMinute the calls that the subscriber has reported in the last minute; null if none are known
  * @param errorsPerMinute how many of them failed; null likewise
  */
 public record ServiceDependency(String follower, boolean registered, String service, int streams,

@@ -1,11 +1,11 @@
 package dev.roster.api.registry;
 
-/** Whether a service needs somebody; the earlier, the more. */
+/** Whether a service needs attention, most urgent first. */
 public enum ServiceNeed {
-    /** Somebody should look. */
+    /** An operator should investigate. */
     ATTENTION,
-    /** Not everything serves, because somebody wanted it so. */
+    /** Not all instances serve, but that is intentional. */
     ON_PURPOSE,
-    /** Nothing is to be done. */
+    /** No action is needed. */
     WELL
 }

@@ -4,17 +4,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which services of a namespace need somebody, and why.
+ * Which services of a namespace need attention, and why.
  *
  * @param namespace the namespace
  * @param revision the store revision that this shows
- * @param total how many services are as asked for
- * @param before how many of them stand on the pages before this one
+ * @param total how many services match the query
+ * @param before how many of them are on earlier pages
  * @param services those of this page
- * @param needs how many would be shown for each need, whichever was asked for; those without any are left out
- * @param owners how many would be shown for each owner, whichever was asked for
- * @param similar up to five names that are nearly what was looked for, when nothing contains it
- * @param unheardMembers members that did not answer: who follows services by them is not known
+ * @param needs how many would be shown for each need, regardless of that filter; those without any are left out
+ * @param owners how many would be shown for each owner, regardless of that filter
+ * @param similar up to five names similar to the search text, when nothing contains it
+ * @param unheardMembers members that did not respond, whose subscribers are unknown
  * @param nextCursor position of the next page, null on the last one
  */
 public record ServiceReport(String namespace, long revision, int total, int before, List<ServiceHealth> services,
@@ -28,14 +28,14 @@ public record ServiceReport(String namespace, long revision, int total, int befo
     }
 
     /**
-     * How many services need somebody so much.
+     * The number of services at one level of need.
      *
-     * @param need how much
+     * @param need the level
      * @param services how many
      */
     public record NeedCount(ServiceNeed need, int services) {}
 
-    /** Returns how many services need somebody so much. */
+    /** Returns the number of services at a level of need. */
     public int count(ServiceNeed need) {
         return needs.stream().filter(one -> one.need() == need).mapToInt(NeedCount::services).findFirst().orElse(0);
     }

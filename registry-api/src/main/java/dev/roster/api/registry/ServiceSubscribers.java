@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespace namespace of the service
  * @param service name of the service
- * @param revision a store revision that the member that was asked shows, to compare with
+ * @param revision a store revision of the responding member, for comparison
  * @param acknowledging how many of them acknowledge
  * @param silent how many do not
- * @param subscribers who they are, first those that are furthest behind; possibly not all
- * @param unheardMembers members that did not answer: who follows the service by them is not known
+ * @param subscribers the subscribers, furthest behind first; possibly not all
+ * @param unheardMembers members that did not respond, whose subscribers are unknown
  * @param incomplete true if a member may have left protocol clients out for lack of room, otherwise null
  */
 public record ServiceSubscribers(String namespace, String service, long revision, int acknowledging, int silent,

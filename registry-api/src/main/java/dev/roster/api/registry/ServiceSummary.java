@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param name name of the service
  * @param instances how many instances are registered
  * @param healthy how many of them are healthy
- * @param protectionActive whether so many have failed at once that callers are given those that failed, too
- * @param owner who answers for it, null if that was not said
+ * @param protectionActive whether so many have failed at once that callers also get the failed instances
+ * @param owner the responsible owner, null if not specified
  * @param originalName the service's name in another protocol, null unless it differs
  */
 public record ServiceSummary(String namespace, String name, int instances, int healthy, boolean protectionActive,
@@ -22,7 +22,7 @@ public record ServiceSummary(String namespace, String name, int instances, int h
         this(namespace, name, instances, healthy, protectionActive, owner, null);
     }
 
-    /** Makes a service of healthy instances, for which nobody answers. */
+    /** Creates the summary of a service with only healthy instances and no owner. */
     public ServiceSummary(String namespace, String name, int instances) {
         this(namespace, name, instances, instances, false, null);
     }

@@ -1,9 +1,9 @@
 package dev.roster.api.registry;
 
 /**
- * Something that instances have in common.
+ * An attribute that instances have in common.
  *
- * @param kind in what they are alike
+ * @param kind which attribute
  * @param value the value
  */
 public record SharedTrait(TraitKind kind, String value) {}

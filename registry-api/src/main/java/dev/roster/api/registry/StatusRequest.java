@@ -3,8 +3,8 @@ package dev.roster.api.registry;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an instance says of its status, in place of what it said when it registered.
+ * Replaces the status that an instance reported when it registered.
  *
- * @param status the status; needed
+ * @param status the status; required
  */
 public record StatusRequest(@Nullable InstanceStatus status) {}

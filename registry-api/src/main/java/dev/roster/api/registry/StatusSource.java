@@ -1,6 +1,6 @@
 package dev.roster.api.registry;
 
-/** Who says which status an instance has. */
+/** The source of an instance's status. */
 public enum StatusSource {
     /** The instance itself. */
     REGISTERED,
@@ -10,6 +10,6 @@ public enum StatusSource {
     OVERRIDDEN,
     /** The maintenance of its host. */
     MAINTENANCE,
-    /** It is well, but has changed so often that it stays out until it is steady. */
+    /** It is healthy, but its status has changed so often that it is excluded until it is stable. */
     FLAPPING
 }

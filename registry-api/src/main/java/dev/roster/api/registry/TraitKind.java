@@ -1,8 +1,8 @@
 package dev.roster.api.registry;
 
-/** In what instances may be alike. */
+/** The attributes that instances may have in common. */
 public enum TraitKind {
-    /** What they run. */
+    /** Their application version. */
     VERSION,
     /** Their failure domain. */
     ZONE,

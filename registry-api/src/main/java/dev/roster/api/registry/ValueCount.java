@@ -1,7 +1,7 @@
 package dev.roster.api.registry;
 
 /**
- * How many have a value.
+ * The number of occurrences of a value.
  *
  * @param value the value
  * @param count how many

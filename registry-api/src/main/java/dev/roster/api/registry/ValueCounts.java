@@ -3,7 +3,7 @@ package dev.roster.api.registry;
 import java.util.List;
 
 /**
- * In what some things differ, and how many have which value.
+ * The distribution of an attribute's values.
  *
  * @param values how many values there are
  * @param most the ten most frequent ones, or all if there are no more

@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may do something at a place.
+ * The holders that have a given access to a resource.
  *
- * @param namespace where
- * @param role what they may do at least
- * @param kind to which things, null for the whole namespace
- * @param name to which of them, null for all
+ * @param namespace the namespace
+ * @param role the minimum role
+ * @param kind the kind of resource, null for the whole namespace
+ * @param name the name of the resource, null for all
  * @param holders users, groups and applications; the members of a group are not named one by one
  * @param more whether there are others
  */
@@ -21,10 +21,10 @@ public record AccessReport(String namespace, Role role, @Nullable Kind kind, @Nu
     }
 
     /**
-     * Somebody who may.
+     * A holder that has the access.
      *
      * @param holder who: {@code user:eve}, {@code group:payments} or {@code application:shop:orders}
-     * @param by what it follows from, for people
+     * @param by a human-readable description of where the access comes from
      */
     public record Holder(String holder, String by) {}
 }

@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * An application that calls by itself, and depends on no user.
+ * An application with its own identity, independent of any user.
  *
  * @param namespace where its service is
  * @param name that of its service and its configuration
  * @param profiles under which it runs
- * @param createdBy who has made it
+ * @param createdBy who created it
  * @param createdAt when
  * @param revision store revision of its last change
  */

@@ -4,8 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes or changes an application.
+ * Creates or updates an application.
  *
- * @param profiles under which it runs, at most 20: it reads the items that are named after them; null keeps the present ones
+ * @param profiles under which it runs, at most 20: it reads the items that are named after them; null keeps the current
+ *     ones
  */
 public record ApplicationRequest(@Nullable List<String> profiles) {}

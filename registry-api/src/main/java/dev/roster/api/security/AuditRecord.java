@@ -10,18 +10,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number 1 for the first, one more for each later one
  * @param revision store revision of the change, or at which the entry was stored
- * @param at when, by the clock of the member that was asked
- * @param member the member that was asked
- * @param caller name of the user; what was claimed, if that was refused
- * @param known whether the caller was who they said
+ * @param at when, by the clock of the member that received the request
+ * @param member the member that received the request
+ * @param caller name of the user; the claimed name if authentication failed
+ * @param known whether the caller was authenticated
  * @param role role of the caller, null if they are not known
  * @param token id of the token that was used, null if none was
  * @param address address that the request came from
  * @param requestId id of the request, null outside of one
  * @param action object and verb, such as {@code config.publish}
- * @param target what it was done to, by name
+ * @param target the name of the affected resource
  * @param outcome {@code done}, or the code of the problem
- * @param changes what became of what
+ * @param changes the changes, with their states before and after
  * @param previousHash hash of the entry before
  * @param hash hash of this entry
  * @param allowedBy the role or grant by which the caller was allowed to do it, such as {@code editor items/orders-* in shop}; null if it
@@ -36,7 +36,7 @@ public record AuditRecord(long number, long revision, Instant at, String member,
         changes = List.copyOf(changes);
     }
 
-    /** Makes one that does not say by what it was allowed. */
+    /** Creates a record without the role or grant that allowed the action. */
     public AuditRecord(long number, long revision, Instant at, String member, String caller, boolean known,
             @Nullable String role, @Nullable String token, String address, @Nullable String requestId, String action,
             Map<String, String> target, String outcome, List<AuditRecordChange> changes, String previousHash,

@@ -1,10 +1,10 @@
 package dev.roster.api.security;
 
 /**
- * What became of a thing.
+ * One change in an audit record.
  *
- * @param what the thing, by name
- * @param before how it was, in a few words
- * @param after how it is then
+ * @param what the name of what changed
+ * @param before a short description of its previous state
+ * @param after its new state
  */
 public record AuditRecordChange(String what, String before, String after) {}

@@ -7,15 +7,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A role in a namespace, on all that is in it or on some of it.
+ * A role in a namespace, on all or some of its resources.
  *
  * @param role what is allowed; {@link Role#ADMIN} on a whole namespace only
- * @param kind on which things; null for the whole namespace
- * @param name on which of them: a name, or the beginning of names and {@code *}, such as {@code orders-*}; null for all
+ * @param kind the kind of resource; null for the whole namespace
+ * @param name which resources: a name, or a prefix followed by {@code *}, such as {@code orders-*}; null for all
  */
 public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
 
-    /** Makes a grant on a whole namespace. */
+    /** Creates a grant on a whole namespace. */
     public Grant(Role role) {
         this(role, null, null);
     }
@@ -41,7 +41,7 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
         return EnumSet.range(Kind.SERVICES, Kind.KV).stream().map(each -> new Grant(role, each, name));
     }
 
-    /** What there is in a namespace. */
+    /** The kinds of resource in a namespace. */
     public enum Kind {
         /** Services with their instances. */
         SERVICES,

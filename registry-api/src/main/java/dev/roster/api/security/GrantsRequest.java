@@ -4,10 +4,10 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says what somebody is granted in a namespace, instead of what it was.
+ * Replaces a holder's grants in a namespace.
  *
  * @param grants all of them, 1 to 200
- * @param revision that of the grants that the caller has seen, 0 if there were none: others are not replaced then; null replaces whatever
- *     there is
+ * @param revision the expected revision of the grants, 0 if there were none; they are not replaced if it differs. Null
+ *     replaces them unconditionally
  */
 public record GrantsRequest(@Nullable List<Grant> grants, @Nullable Long revision) {}

@@ -5,12 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Users who may do the same.
+ * A group of users with shared permissions.
  *
- * @param name unique, of the form that users have
- * @param role what its members may do everywhere, null for nothing but what the group is granted
+ * @param name unique, in the same format as user names
+ * @param role its members' global role, null if the group has only its grants
  * @param members names of users
- * @param createdAt when it was made
+ * @param createdAt when it was created
  * @param revision store revision of its last change
  */
 public record Group(String name, @Nullable Role role, List<String> members, Instant createdAt, long revision) {

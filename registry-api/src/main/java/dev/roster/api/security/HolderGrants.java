@@ -4,14 +4,14 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What somebody was granted in a namespace.
+ * A holder's grants in a namespace.
  *
  * @param holder who: {@code user:eve}, {@code group:payments} or {@code application:shop:orders}
- * @param namespace where
- * @param grants what
- * @param grantedBy who has decided it last
+ * @param namespace the namespace
+ * @param grants the grants
+ * @param grantedBy who last changed them
  * @param grantedAt when
- * @param revision store revision of that
+ * @param revision store revision of that change
  */
 public record HolderGrants(String holder, String namespace, List<Grant> grants, String grantedBy, Instant grantedAt,
         long revision) {

@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * Grants in one namespace.
  *
- * @param namespace where
- * @param grants what
+ * @param namespace the namespace
+ * @param grants the grants
  */
 public record NamespaceGrants(String namespace, List<Grant> grants) {
     public NamespaceGrants {

@@ -3,19 +3,19 @@ package dev.roster.api.security;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How much a namespace may have; null is no limit of its own. What there is beyond a new limit stays.
+ * The quota of a namespace; null means no limit of its own. Existing data above a new limit is kept.
  *
- * @param instances most instances of all its services together, counted now and then
- * @param items most items of configuration
- * @param streams most streams that follow something in it, at each member
- * @param requests most requests for something in it that are worked on at the same time, at each member
- * @param keys most keys of all its trees together
- * @param keyBytes most bytes of these keys and their values
+ * @param instances maximum number of instances of all its services together, counted periodically
+ * @param items maximum number of configuration items
+ * @param streams maximum number of streams that watch something in it, at each member
+ * @param requests maximum number of concurrent requests for its resources, at each member
+ * @param keys maximum number of keys of all its trees together
+ * @param keyBytes maximum bytes of these keys and their values
  */
 public record Quota(@Nullable Integer instances, @Nullable Integer items, @Nullable Integer streams,
         @Nullable Integer requests, @Nullable Integer keys, @Nullable Long keyBytes) {
 
-    /** Makes a quota that does not limit keys. */
+    /** Creates a quota that does not limit keys. */
     public Quota(@Nullable Integer instances, @Nullable Integer items, @Nullable Integer streams,
             @Nullable Integer requests) {
         this(instances, items, streams, requests, null, null);

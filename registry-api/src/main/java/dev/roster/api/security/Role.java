@@ -1,8 +1,8 @@
 package dev.roster.api.security;
 
-/** What a user or token may do; each role may do all that the one before may. On the wire in lower case. */
+/** What a user or token may do; each role includes the permissions of the previous one. On the wire in lower case. */
 public enum Role {
-    /** Nothing but what was granted in namespaces. Said in requests; answers leave such a role out. */
+    /** No permissions except grants in namespaces. Used in requests; responses omit this role. */
     NONE,
     /** Reads services and configuration. */
     READER,

@@ -10,15 +10,15 @@ import org.jspecify.annotations.Nullable;
  * @param description what it is for, 1 to 200 characters
  * @param role what it may do, at most what the caller may; null means the caller's role
  * @param ttl how long it is valid, 1 min to 366 days; null means 12 hours
- * @param secrets whether it may read the secrets of configuration of all namespaces; the caller must have that right or be an
- *     admin; null means no
+ * @param secrets whether it may read the configuration secrets of all namespaces; the caller must have that right or be
+ *     an admin; null means no
  * @param secretNamespaces of which namespaces it may read them, if not of all; null means none
- * @param grants where it may do something, and what, at most; null for wherever the caller may
+ * @param grants the grants that limit its access; null for wherever the caller has access
  */
 public record TokenRequest(@Nullable String description, @Nullable Role role, @Nullable Duration ttl,
         @Nullable Boolean secrets, @Nullable List<String> secretNamespaces, @Nullable List<NamespaceGrants> grants) {
 
-    /** Asks for a token that is valid wherever the caller may do something. */
+    /** Asks for a token that is valid wherever the caller has access. */
     public TokenRequest(@Nullable String description, @Nullable Role role, @Nullable Duration ttl,
             @Nullable Boolean secrets, @Nullable List<String> secretNamespaces) {
         this(description, role, ttl, secrets, secretNamespaces, null);

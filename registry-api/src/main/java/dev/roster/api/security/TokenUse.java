@@ -7,12 +7,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a token was used for.
  *
- * @param last when it was shown last, to the hour if it was shown to another member
- * @param address IP address that it was shown from then
+ * @param last when it was last presented, to the hour if it was presented to another member
+ * @param address the IP address of that use
  * @param role the highest role that was needed, null if none was
  * @param everywhere whether it was used for something that belongs to no namespace, or in very many of them
  * @param namespaces in which it was used otherwise
- * @param mayMore whether it may do more than that, so that it can be narrowed
+ * @param mayMore whether it has more permissions than it has used, so that it can be narrowed
  */
 public record TokenUse(Instant last, String address, @Nullable Role role, boolean everywhere, List<String> namespaces,
         boolean mayMore) {

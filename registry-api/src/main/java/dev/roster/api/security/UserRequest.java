@@ -4,18 +4,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes or changes a user.
+ * Creates or updates a user.
  *
- * @param role what the user may do everywhere; null keeps the present one
- * @param password 12 to 200 characters; null keeps the present one; required for a new user
- * @param secrets whether the user may read the secrets of configuration of all namespaces; with both this and the namespaces null
- *     what is stays, which is none for a new user
+ * @param role the user's global role; null keeps the current one
+ * @param password 12 to 200 characters; null keeps the current one; required for a new user
+ * @param secrets whether the user may read the configuration secrets of all namespaces; if both this and the namespaces
+ *     are null, the current access is kept, which is none for a new user
  * @param secretNamespaces of which namespaces the user may read them, if not of all
  */
 public record UserRequest(@Nullable Role role, @Nullable String password, @Nullable Boolean secrets,
         @Nullable List<String> secretNamespaces) {
 
-    /** Makes or changes a user without a word on secrets. */
+    /** Creates a request that leaves the access to secrets unchanged. */
     public UserRequest(@Nullable Role role, @Nullable String password) {
         this(role, password, null, null);
     }

@@ -3,8 +3,8 @@ package dev.roster.api.watch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says that the reader of a stream has taken in everything up to a revision, and acts by it.
+ * Acknowledges that the client of a stream has received and applied all changes up to a revision.
  *
- * @param revision the revision of an event of the stream; needed
+ * @param revision the revision of an event of the stream; required
  */
 public record AcknowledgementRequest(@Nullable Long revision) {}

@@ -7,14 +7,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Everything watched that one revision changed, at once.
+ * All changes that one revision made to the watched resources.
  *
  * @param revision the revision, greater than that of every event before
  * @param services services whose definition changed, in the order of the change
  * @param instances changed instances, in the order of the change
  * @param configs changed items, in the order of the change
  * @param keys changed keys, in the order of the change
- * @param keysOmitted how many keys changed, if they are too many to be told and have to be read anew; else null
+ * @param keysOmitted how many keys changed, if they are too many to send and must be read again; else null
  */
 public record WatchChange(long revision, List<ServiceChange> services, List<InstanceChange> instances,
         List<ConfigState> configs, List<KeyChange> keys, @Nullable Integer keysOmitted) {
@@ -25,13 +25,13 @@ public record WatchChange(long revision, List<ServiceChange> services, List<Inst
         keys = keys == null ? List.of() : List.copyOf(keys);
     }
 
-    /** Makes a change of no keys. */
+    /** Creates a change without keys. */
     public WatchChange(long revision, List<ServiceChange> services, List<InstanceChange> instances,
             List<ConfigState> configs) {
         this(revision, services, instances, configs, List.of(), null);
     }
 
-    /** Makes a change of no definition. */
+    /** Creates a change without service definitions. */
     public WatchChange(long revision, List<InstanceChange> instances, List<ConfigState> configs) {
         this(revision, List.of(), instances, configs);
     }

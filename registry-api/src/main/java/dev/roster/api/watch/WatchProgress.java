@@ -1,7 +1,7 @@
 package dev.roster.api.watch;
 
 /**
- * Says that everything up to a revision has been sent, so that a caller may resume from it.
+ * Reports that everything up to a revision has been sent, so that a caller may resume from it.
  *
  * @param revision the revision
  */

@@ -6,17 +6,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a process wants to follow.
+ * The resources that a client subscribes to.
  *
- * @param services services whose instances are wanted, at most 1,000; null means none
- * @param configs configuration items that are wanted, whether or not they exist yet, at most 1,000; null means none
- * @param since the last revision that the caller has seen: only later changes are sent and no snapshot; null asks for
- *     a snapshot. When the server no longer has the changes since then it answers 410.
- * @param client who asks, for gray releases; null means nobody that they choose
- * @param subscriber what the reader calls itself, unique among the processes that follow: 1 to 128 letters, digits, dots,
- *     colons, hyphens and underscores. Whoever gives it acknowledges the events, and is waited for when an instance is
- *     drained; null means that the reader does not acknowledge.
- * @param keys keys and prefixes of keys that are wanted, at most 1,000; null means none
+ * @param services the services to watch, at most 1,000; null means none
+ * @param configs configuration items to watch, whether or not they exist yet, at most 1,000; null means none
+ * @param since the last revision that the caller has seen: only later changes are sent and no snapshot; null asks for a
+ *     snapshot. When the server no longer has the changes since then it responds with 410.
+ * @param client the client's identity for gray releases; null means that they do not select it
+ * @param subscriber the client's name, unique among the subscribing processes: 1 to 128 letters, digits, dots, colons,
+ *     hyphens and underscores. A client that sets it acknowledges the events, and is waited for when an instance is
+ *     drained; null means that the client does not acknowledge.
+ * @param keys keys and prefixes of keys to watch, at most 1,000; null means none
  */
 public record WatchRequest(@Nullable List<Target> services, @Nullable List<Target> configs, @Nullable Long since,
         @Nullable ConfigClient client, @Nullable String subscriber, @Nullable List<KeyTarget> keys) {
@@ -27,13 +27,13 @@ public record WatchRequest(@Nullable List<Target> services, @Nullable List<Targe
      */
     public static final String INSTANCE_HEADER = "Roster-Instance";
 
-    /** Makes a request for no keys. */
+    /** Creates a request without keys. */
     public WatchRequest(@Nullable List<Target> services, @Nullable List<Target> configs, @Nullable Long since,
             @Nullable ConfigClient client, @Nullable String subscriber) {
         this(services, configs, since, client, subscriber, null);
     }
 
-    /** Makes a request of a reader that does not acknowledge. */
+    /** Creates a request for a client that does not acknowledge. */
     public WatchRequest(@Nullable List<Target> services, @Nullable List<Target> configs, @Nullable Long since,
             @Nullable ConfigClient client) {
         this(services, configs, since, client, null);

@@ -8,9 +8,9 @@ import java.util.List;
  * The state of everything watched at one revision.
  *
  * @param revision the revision; changes after it follow
- * @param services each watched service, in the order asked for
- * @param configs each watched item, in the order asked for
- * @param keys each watched key or prefix, in the order asked for
+ * @param services each watched service, in the requested order
+ * @param configs each watched item, in the requested order
+ * @param keys each watched key or prefix, in the requested order
  */
 public record WatchSnapshot(long revision, List<ServiceInstances> services, List<ConfigState> configs,
         List<KeyState> keys) {
@@ -20,7 +20,7 @@ public record WatchSnapshot(long revision, List<ServiceInstances> services, List
         keys = keys == null ? List.of() : List.copyOf(keys);
     }
 
-    /** Makes a snapshot of no keys. */
+    /** Creates a snapshot without keys. */
     public WatchSnapshot(long revision, List<ServiceInstances> services, List<ConfigState> configs) {
         this(revision, services, configs, List.of());
     }
