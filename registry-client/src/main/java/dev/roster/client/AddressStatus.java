@@ -5,11 +5,11 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How an address of the server is doing, as far as a client knows.
+ * The status of a server address, as seen by a client.
  *
  * @param address the address
  * @param inUse whether the next call goes there, if it can
- * @param failures how many attempts have failed there, one after another; 0 after a success
- * @param restsUntil until when others are asked instead, null if it does not rest
+ * @param failures the number of consecutive failed attempts; 0 after a success
+ * @param restsUntil the end of the backoff, during which other addresses are used; null if there is no backoff
  */
 public record AddressStatus(URI address, boolean inUse, int failures, @Nullable Instant restsUntil) {}

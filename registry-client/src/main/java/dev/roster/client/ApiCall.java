@@ -22,9 +22,9 @@ public final class ApiCall {
     }
 
     /**
-     * Reads something.
+     * Creates a GET call.
      *
-     * @param path below {@code /api/v1}, as the API document has it, with variables in braces
+     * @param path below {@code /api/v1}, as in the OpenAPI document, with variables in braces
      * @param values of the variables, in order, as plain text
      * @throws RosterRejectedException with {@code invalid-argument} if no path can carry a value
      */
@@ -32,17 +32,19 @@ public final class ApiCall {
         return new ApiCall(Call.read(path(path, values)));
     }
 
-    /** Puts something in its place, which may be repeated; parameters as for {@link #get}. */
+    /** Creates a PUT call, which may be retried; parameters as for {@link #get}. */
     public static ApiCall put(String path, Object... values) {
         return new ApiCall(Call.idempotent("PUT", path(path, values), null));
     }
 
-    /** Deletes something, which may be repeated; parameters as for {@link #get}. */
+    /** Creates a DELETE call, which may be retried; parameters as for {@link #get}. */
     public static ApiCall delete(String path, Object... values) {
         return new ApiCall(Call.idempotent("DELETE", path(path, values), null));
     }
 
-    /** Does something that is never done twice, even if no answer comes; parameters as for {@link #get}. */
+    /**
+     * Creates a POST call, which is never executed twice, even if no response arrives; parameters as for {@link #get}.
+     */
     public static ApiCall post(String path, Object... values) {
         return new ApiCall(Call.unrepeatable("POST", path(path, values), null));
     }
@@ -66,7 +68,7 @@ public final class ApiCall {
         return path.literal(template.substring(end));
     }
 
-    /** Returns this call with a query parameter; without a change if the value is null. */
+    /** Returns this call with a query parameter; unchanged if the value is null. */
     public ApiCall query(String name, @Nullable Object value) {
         return value == null ? this : new ApiCall(call.withQuery(name, value.toString()));
     }
@@ -82,18 +84,19 @@ public final class ApiCall {
     }
 
     /**
-     * Returns this call with what is sent: bytes as they are, what a {@link java.net.http.HttpRequest.BodyPublisher} gives (such
-     * as a file of any size) as it comes, all else as JSON.
+     * Returns this call with a request body. Bytes are sent unchanged, a
+     * {@link java.net.http.HttpRequest.BodyPublisher} (such as a file of any size) is streamed, and anything else is
+     * sent as JSON.
      */
     public ApiCall body(Object body) {
         return new ApiCall(call.withBody(body));
     }
 
     /**
-     * Returns this call with the version that is to be changed ({@code If-Match}); the server refuses it with
-     * {@code version-mismatch} if there is another one.
+     * Returns this call with the expected version ({@code If-Match}); the server rejects it with
+     * {@code version-mismatch} if the current version differs.
      *
-     * @param version 0 if there must be none yet
+     * @param version 0 if the resource must not exist yet
      */
     public ApiCall replacing(long version) {
         return new ApiCall(version == 0
@@ -101,7 +104,7 @@ public final class ApiCall {
                 : call.withHeader("If-Match", "\"" + version + "\""));
     }
 
-    /** Returns this change as one that is never sent again when it may have been carried out, such as the put of a key. */
+    /** Returns this call as a write that is never retried if it may have been executed, such as the put of a key. */
     public ApiCall once() {
         return new ApiCall(call.with(Call.Repeat.UNREPEATABLE));
     }
@@ -111,7 +114,7 @@ public final class ApiCall {
         return new ApiCall(call.with(Call.Repeat.READ));
     }
 
-    /** Returns this call for a server that needs more time for it than for others. */
+    /** Returns this call with extra time for the server to respond. */
     public ApiCall patient(Duration time) {
         return new ApiCall(call.withPatience(time));
     }

@@ -5,22 +5,23 @@ import java.io.IOException;
 import java.io.OutputStream;
 
 /**
- * Every operation of the HTTP API by its path, also those without a method of their own in this client: with its addresses,
- * credentials and repetitions. Answers are read into the records of {@code dev.roster.api}. Methods throw {@link RosterException}.
+ * Calls any operation of the HTTP API by its path, including those without a dedicated method, using this client's
+ * addresses, credentials and retries. Responses are read into the records of {@code dev.roster.api}. Methods throw
+ * {@link RosterException}.
  */
 public interface ApiOperations {
 
-    /** Returns what a call is answered with. */
+    /** Sends a call and returns its response body. */
     <T> T ask(ApiCall call, Class<T> type);
 
     /** Returns a page of a list. */
     <T> Page<T> list(ApiCall call, Class<T> type);
 
-    /** Makes a call whose answer does not matter. */
+    /** Sends a call and discards its response body. */
     void tell(ApiCall call);
 
     /**
-     * Copies an answer of any size as it comes. It is not repeated once something was copied.
+     * Streams a response of any size. The call is not retried once data has been copied.
      *
      * @throws IOException if {@code out} fails
      */

@@ -4,17 +4,17 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Is told of each call to the server, once, however often it is repeated. The stream of changes, and what acknowledges them, are no
- * calls. Called by the threads that call, so it must not block; what it throws is thrown at the caller.
+ * Observes each call to the server once, however often it is retried. The watch stream and its acknowledgements do not
+ * count as calls. Runs on the calling thread, so it must not block; its exceptions propagate to the caller.
  */
 @FunctionalInterface
 public interface CallObserver {
 
     /**
-     * Says that a call begins.
+     * Called when a call begins.
      *
      * @param headers takes names and values of headers that are sent with each attempt, such as those of a trace
-     * @return who is told what becomes of it
+     * @return the callback for the call's retries and outcome
      */
     Observed begin(ObservedCall call, BiConsumer<String, String> headers);
 
@@ -27,21 +27,21 @@ public interface CallObserver {
      */
     record ObservedCall(String method, String route) {}
 
-    /** A call that is under way. */
+    /** A call in progress. */
     interface Observed {
 
-        /** Says that an attempt failed and the call is tried again. */
+        /** Called when an attempt has failed and the call is retried. */
         void repeated(String reason);
 
         /**
-         * Says that the call is over.
+         * Called when the call has ended.
          *
-         * @param failure what the caller gets instead of an answer, null if that is an answer
+         * @param failure the exception that the caller gets, null on success
          */
         void ended(@Nullable RuntimeException failure);
     }
 
-    /** Returns one that does nothing. */
+    /** Returns an observer that does nothing. */
     static CallObserver none() {
         return (call, headers) -> Unobserved.CALL;
     }

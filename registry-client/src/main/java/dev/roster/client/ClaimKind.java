@@ -1,12 +1,12 @@
 package dev.roster.client;
 
-/** What can be claimed. Names of different kinds have nothing to do with each other. */
+/** The kinds of resource that can be claimed. Names of different kinds are independent. */
 public enum ClaimKind {
     /** Held by one session at a time. */
     LOCK("locks"),
-    /** Likewise; who holds it says something to all others. */
+    /** Held by one session at a time, which publishes a value to all others. */
     ELECTION("elections"),
-    /** Held by as many as it has permits. */
+    /** Held by as many holders as its permits allow. */
     SEMAPHORE("semaphores");
 
     private final String path;

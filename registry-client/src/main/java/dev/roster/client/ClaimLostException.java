@@ -3,13 +3,14 @@ package dev.roster.client;
 import java.util.ConcurrentModificationException;
 
 /**
- * What was held is held no longer: its session was lost, or somebody took it away. Others may have held it since, so what was done
- * under it may have met with what they did. It is the exception that lock registries of Spring Integration tell this by.
+ * Thrown when a claim is no longer held, because its session was lost or the claim was revoked. Other clients may have
+ * held it since, so work done under it may have overlapped with theirs. Spring Integration's lock registries report
+ * this case with the same kind of exception.
  */
 public final class ClaimLostException extends ConcurrentModificationException {
     private static final long serialVersionUID = 1L;
 
-    /** Makes the exception. */
+    /** Creates the exception. */
     public ClaimLostException(String message) {
         super(message);
     }

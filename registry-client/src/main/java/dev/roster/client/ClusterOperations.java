@@ -4,12 +4,12 @@ import dev.roster.api.Page;
 import dev.roster.api.cluster.ClusterStatus;
 
 /**
- * The cluster as a whole. Every method asks the server, blocks until the answer is there, may be called by any thread, and
- * throws a {@link RosterException}.
+ * The cluster as a whole. Thread-safe. Every method calls the server, blocks until it responds, and throws a
+ * {@link RosterException} on failure.
  */
 public interface ClusterOperations {
 
-    /** Returns the cluster as the answering member sees it. */
+    /** Returns the cluster as the responding member sees it. */
     ClusterStatus status();
 
     /** Returns the namespaces in use, by name. */

@@ -21,12 +21,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Configuration items of one namespace. Every method asks the server, blocks until the answer is there, may be called by any
- * thread, and throws a {@link RosterException}.
+ * Configuration items of one namespace. Thread-safe. Every method calls the server, blocks until it responds, and
+ * throws a {@link RosterException} on failure.
  *
- * <p>Changes name the version that they are based on, and are refused with {@code version-mismatch} (the problem says the
- * current version) if somebody else was faster. They are not repeated when the answer is lost: that is a
- * {@link RosterOutcomeUnknownException}.
+ * <p>Changes name the version that they are based on, and are rejected with {@code version-mismatch} (the problem
+ * contains the current version) if another client changed the item first. They are not retried if the response is lost,
+ * but throw a {@link RosterOutcomeUnknownException}.
  */
 public interface ConfigOperations {
 
@@ -34,7 +34,7 @@ public interface ConfigOperations {
      * Publishes the first version of an item, or the first one after its deletion.
      *
      * @throws RosterRejectedException with {@code version-mismatch} if the item exists; {@code invalid-document} if the
-     *     content does not parse (the violation says line and column)
+     *     content does not parse (the violation gives line and column)
      */
     ConfigItem create(String name, PublishRequest request);
 
@@ -54,27 +54,27 @@ public interface ConfigOperations {
     ConfigItem get(String name);
 
     /**
-     * Returns the current version of an item with its secrets encrypted, so that its document can be changed and published by
-     * somebody who may not read them.
+     * Returns the current version of an item with its secrets encrypted, so that its document can be changed and
+     * published by a user who may not read them.
      *
      * @throws RosterRejectedException with {@code config-not-found}
      */
     ConfigItem getForEditing(String name);
 
     /**
-     * Tells what is to be said of a document without publishing it.
+     * Validates a document without publishing it, and returns the findings.
      *
-     * @throws RosterRejectedException with {@code invalid-document} if its format does not allow it
+     * @throws RosterRejectedException with {@code invalid-document} if it is not valid in its format
      */
     default ConfigCheck check(String name, PublishRequest request) {
         throw new UnsupportedOperationException("checks are not supported by " + getClass().getName());
     }
 
     /**
-     * Returns the configuration that an application ends up with.
+     * Returns the effective configuration of an application.
      *
      * @param profiles its active profiles
-     * @param prefix what names of properties begin with, empty for all
+     * @param prefix prefix of the property names, empty for all
      */
     default EffectiveConfig effective(String application, List<String> profiles, String prefix) {
         throw new UnsupportedOperationException("effective configuration is not supported by " + getClass().getName());
@@ -118,21 +118,21 @@ public interface ConfigOperations {
      */
     void delete(String name, long expectedVersion);
 
-    /** Returns what the namespace asks of whoever publishes in it. */
+    /** Returns the namespace's publishing policy. */
     default PublishRules publishRules() {
         throw new UnsupportedOperationException("rules are not supported by " + getClass().getName());
     }
 
-    /** Returns what was published without the review that the namespace asks for, and waits for somebody who looks at it. */
+    /** Returns the versions that were published without the review that the namespace requires, and still await one. */
     default List<EmergencyPublication> emergencyPublications() {
         throw new UnsupportedOperationException("reviews are not supported by " + getClass().getName());
     }
 
     /**
-     * Says that the caller has looked at a version that was published without review.
+     * Records that the caller has reviewed a version that was published without review.
      *
-     * @throws RosterRejectedException with {@code conflict} if it does not wait for that, {@code review-required} if the caller has
-     *     published it
+     * @throws RosterRejectedException with {@code conflict} if it is not awaiting review, {@code review-required} if
+     *     the caller has published it
      */
     default EmergencyPublication review(String name, long version, ReviewRequest request) {
         throw new UnsupportedOperationException("reviews are not supported by " + getClass().getName());
@@ -150,11 +150,11 @@ public interface ConfigOperations {
         throw new UnsupportedOperationException("metadata is not supported by " + getClass().getName());
     }
 
-    /** Tells how far the current version of an item has come in the applications that follow it. */
+    /** Returns the adoption of an item's current version among the applications that watch it. */
     ConfigAdoption adoption(String name);
 
     /**
-     * Makes a document the next version of an item, live for some first.
+     * Starts a gray (canary) release: the document becomes the item's next version, at first for selected clients only.
      *
      * @param expectedVersion the version that is current as far as the caller knows
      * @throws RosterRejectedException with {@code version-mismatch}, {@code invalid-document}, {@code gray-release-running}
@@ -169,23 +169,24 @@ public interface ConfigOperations {
      */
     GrayRelease grayRelease(String name, long version);
 
-    /** Returns the gray release of an item that runs and the last ones that have ended, the newest first. */
+    /** Returns an item's running gray release and the most recently ended ones, newest first. */
     List<GrayRelease> grayReleases(String name);
 
     /**
      * Moves or ends a gray release.
      *
-     * @param expectedNumber the number that it has as far as the caller knows
-     * @throws RosterRejectedException with {@code version-mismatch} if it has another one, {@code conflict} if it cannot do that
+     * @param expectedNumber the release's current number as far as the caller knows
+     * @throws RosterRejectedException with {@code version-mismatch} if the number differs, {@code conflict} if the
+     *     action is not possible
      */
     GrayRelease actOnGrayRelease(String name, long version, long expectedNumber, GrayActionRequest request);
 
     /**
-     * Imports an archive: what Roster, Nacos, Apollo or Consul have exported, or a zip of documents. All of it is imported, or nothing.
+     * Imports an archive atomically: an export of Roster, Nacos, Apollo or Consul, or a zip of documents.
      *
-     * @param parameters what is said of the archive and what is done with it, by the names that the API has for them, such as
-     *     {@code preview}, {@code conflict}, {@code source}, {@code encoding}
-     * @return what became of each entry, and what it was taken for
+     * @param parameters import options, by their names in the API, such as {@code preview}, {@code conflict},
+     *     {@code source}, {@code encoding}
+     * @return the outcome of each entry, and how it was interpreted
      * @throws RosterRejectedException with {@code invalid-document}, {@code conflict}, {@code invalid-argument}
      */
     default ConfigImportReport importArchive(byte[] archive, Map<String, String> parameters) {

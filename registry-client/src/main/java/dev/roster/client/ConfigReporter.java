@@ -20,22 +20,21 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the server which configuration this program has fetched, which it runs with, and what did not fit. What is to be told
- * is asked for when a report is due, so however often something {@linkplain #changed() changes}, it is told once, and nothing
- * waits. A report is due within a second of a change (at random, so that thousands of programs do not report at once), when
- * health has changed, which is looked at every ten seconds, when the stream of changes comes from another member, and every
- * minute. While the server is away the next one is tried
- * at the next of these times. May be used by any thread; no method waits.
+ * Reports to the server which configuration this application has fetched, applied and rejected. The state is collected
+ * when a report is due, so several {@linkplain #changed() changes} result in one report. A report is due within a
+ * second of a change (with jitter, so that thousands of applications do not report at once), when health has changed
+ * (checked every ten seconds), when the watch stream moves to another member, and every minute. While the server is
+ * unreachable, it is tried again whenever a report is due. Thread-safe; no method blocks.
  *
  * <p>An older server rejects fields that it does not know. It gets the report again without them, and the full form
  * is tried again with another member or after ten minutes.
  */
 public final class ConfigReporter implements AutoCloseable {
 
-    /** Most time from a change to its report. */
+    /** Maximum delay between a change and its report. */
     static final Duration LONGEST_DELAY = Duration.ofSeconds(1);
 
-    /** How often the program's health is looked at. */
+    /** How often the application's health is checked. */
     static final Duration LOOK = Duration.ofSeconds(10);
 
     /** How often a report is repeated: the server forgets those that are three minutes old. */
@@ -65,11 +64,13 @@ public final class ConfigReporter implements AutoCloseable {
     private volatile boolean moved;
     private volatile boolean closed;
 
-    /** Says what is to be reported. Asked by one thread at a time; may block for some seconds. */
+    /** Supplies the content of reports. Called by one thread at a time; may block for a few seconds. */
     @FunctionalInterface
     public interface Source {
 
-        /** Returns what is to be reported of each namespace, by its name. Of more than 100 items the server takes none. */
+        /**
+         * Returns the report for each namespace, by name. The server rejects a report of more than 100 items entirely.
+         */
         Map<String, DeliveryReportRequest> reports();
     }
 
@@ -91,7 +92,7 @@ public final class ConfigReporter implements AutoCloseable {
                 LOOK.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Says that something else is to be reported than before. */
+    /** Signals that the state to report has changed. */
     public void changed() {
         if (closed || !waiting.compareAndSet(false, true)) {
             return;
@@ -105,13 +106,13 @@ public final class ConfigReporter implements AutoCloseable {
         }
     }
 
-    /** Reports everything anew soon: another member of the server may know nothing of it. */
+    /** Schedules a full report, since a different cluster member may not have the earlier ones. */
     void moved() {
         moved = true;
         changed();
     }
 
-    /** Reports no longer. The server forgets this program within minutes. */
+    /** Stops reporting. The server forgets this program within minutes. */
     @Override
     public void close() {
         closed = true;

@@ -1,12 +1,12 @@
 package dev.roster.client;
 
-/** How fresh an answer must be. */
+/** The consistency level of reads. */
 public enum Consistency {
     /**
-     * What the answering member has, without asking the others, but never older than anything that this client has been
-     * answered before.
+     * Reads the responding member's local state without contacting the others. Never older than any earlier response to
+     * this client.
      */
     LOCAL,
-    /** Every change that was acknowledged to anybody before the call. */
+    /** Reflects every change that was acknowledged to any client before the call. */
     LINEARIZABLE
 }

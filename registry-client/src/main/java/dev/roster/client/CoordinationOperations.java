@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Sessions of one namespace, and what is held by them. Every method asks the server, blocks until the answer is there, may be
- * called by any thread, and throws a {@link RosterException}. Programs that hold something rather use
- * {@link RosterClient#keepSession}, which keeps a session alive and tells when it is lost.
+ * Sessions of one namespace, and their claims. Thread-safe. Every method calls the server, blocks until it responds,
+ * and throws a {@link RosterException} on failure. To hold a claim, prefer {@link RosterClient#keepSession}, which
+ * keeps a session alive and reports its loss.
  */
 public interface CoordinationOperations {
 
@@ -25,19 +25,19 @@ public interface CoordinationOperations {
      * Opens a session.
      *
      * @param ttl how long it lives without being kept alive, 1 s to 1 h
-     * @param name what people are shown, possibly empty
+     * @param name display name, possibly empty
      */
     CoordinationSession openSession(Duration ttl, String name);
 
     /**
-     * Gives a session its full time to live again, counted from when this is called at the earliest.
+     * Resets a session's time to live, counted from no earlier than this call.
      *
      * @throws RosterRejectedException with {@code session-not-found} if it has ended
      */
     void keepSessionAlive(String session);
 
     /**
-     * Ends a session, and everything that is held by it.
+     * Ends a session and releases everything that it holds.
      *
      * @throws RosterRejectedException with {@code session-not-found} if it has ended
      */
@@ -47,40 +47,40 @@ public interface CoordinationOperations {
     Page<CoordinationSession> sessions(PageRequest page);
 
     /**
-     * Claims something, and waits until it is held or the time is over. The claim keeps its place in the queue then, and the same
-     * call asks on: a claim that is made again is the same one.
+     * Claims a resource, and waits until it is acquired or the wait times out. After a timeout the claim keeps its
+     * place in the queue. The call is idempotent: repeat it to continue waiting.
      *
-     * @param claim name of the claim, best drawn at random
-     * @param session by which it is to be held
-     * @param queue whether to stand in the queue when others hold it
+     * @param claim name of the claim, preferably random
+     * @param session the session that will hold the claim
+     * @param queue whether to queue if another client holds the resource
      * @param wait at most 25 s
-     * @throws RosterRejectedException with {@code already-held} if others hold it, and there is to be no waiting; with
-     *     {@code session-not-found} or {@code claim-not-found} if these ended meanwhile
+     * @throws RosterRejectedException with {@code already-held} if another client holds it and the claim does not
+     *     queue; with {@code session-not-found} or {@code claim-not-found} if these ended meanwhile
      */
     Claim claim(ClaimSpec wanted, String claim, String session, boolean queue, Duration wait);
 
     /**
-     * Ends a claim, whether it holds or waits.
+     * Ends a claim, whether it is held or waiting.
      *
      * @throws RosterRejectedException with {@code claim-not-found} if it has ended
      */
     void endClaim(ClaimKind kind, String name, String claim);
 
     /**
-     * Replaces what others are shown of the leader of an election.
+     * Replaces the value that the leader of an election publishes.
      *
-     * @throws RosterRejectedException with {@code claim-not-found} or {@code conflict} if the claim does not hold
+     * @throws RosterRejectedException with {@code claim-not-found} or {@code conflict} if the claim is not held
      */
     Claim proclaim(String election, String claim, String value);
 
-    /** Returns who holds something, and who waits for it. */
+    /** Returns the holders and waiters of a resource. */
     ClaimQueue claims(ClaimKind kind, String name);
 
-    /** Returns a page of what is claimed, by name. */
+    /** Returns a page of the claimed resources, by name. */
     Page<ClaimSummary> claimed(ClaimKind kind, PageRequest page);
 
     /**
-     * Says how many permits a semaphore has.
+     * Sets how many permits a semaphore has.
      *
      * @throws RosterRejectedException with {@code conflict} if more are held or waited for
      */
@@ -94,15 +94,16 @@ public interface CoordinationOperations {
     void removeSemaphore(String name);
 
     /**
-     * Arrives at a barrier, and waits until it opens or the time is over. The arrival stands on then, and the same call waits on: an
-     * arrival that is made again is the same one. Programs rather use {@link SessionKeeper#awaitBarrier}.
+     * Arrives at a barrier, and waits until it opens or the wait times out. The arrival remains after a timeout. The
+     * call is idempotent: repeat it to continue waiting. Applications should prefer {@link SessionKeeper#awaitBarrier}.
      *
-     * @param arrival name of the arrival, best drawn at random
-     * @param session by which it is to stand
-     * @param parties how many have to arrive, 1 to 1,000
+     * @param arrival name of the arrival, preferably random
+     * @param session the session that the arrival belongs to
+     * @param parties the number of parties, 1 to 1,000
      * @param wait at most 25 s
-     * @throws RosterRejectedException with {@code barrier-broken} if one has gone before all had arrived, {@code parties-mismatch} if
-     *     others say another number, {@code session-not-found} if the session has ended
+     * @throws RosterRejectedException with {@code barrier-broken} if a party left before all had arrived,
+     *     {@code parties-mismatch} if other parties specify a different number, {@code session-not-found} if the
+     *     session has ended
      */
     BarrierState arrive(String barrier, String arrival, String session, int parties, Duration wait);
 
@@ -114,25 +115,25 @@ public interface CoordinationOperations {
      */
     BarrierState leaveBarrier(String barrier, String arrival);
 
-    /** Returns a barrier, and who stands at it. */
+    /** Returns a barrier and the parties at it. */
     Optional<Barrier> barrier(String name);
 
     /** Returns a page of the barriers, by name. */
     Page<BarrierState> barriers(PageRequest page);
 
     /**
-     * Removes a barrier, so that its name serves again.
+     * Removes a barrier, so that its name can be reused.
      *
-     * @return false if it is not there
-     * @throws RosterRejectedException with {@code conflict} while somebody stands at it
+     * @return false if it does not exist
+     * @throws RosterRejectedException with {@code conflict} while a party is at the barrier
      */
     boolean removeBarrier(String name);
 
-    /** Returns a counter; one that nobody has changed is 0. */
+    /** Returns a counter; one that was never changed is 0. */
     Counter counter(String name);
 
     /**
-     * Adds to a counter. Not repeated when the answer is lost.
+     * Adds to a counter. Not retried if the response is lost.
      *
      * @throws RosterRejectedException with {@code conflict} if the sum does not fit into 64 bits
      */
@@ -142,23 +143,23 @@ public interface CoordinationOperations {
     Counter setCounter(String name, long value);
 
     /**
-     * Sets a counter if it says what is expected. Not repeated when the answer is lost.
+     * Sets a counter if it has the expected value. Not retried if the response is lost.
      *
-     * @return empty if it was set, otherwise what it says
+     * @return empty if it was set, otherwise its current value
      */
     OptionalLong compareAndSetCounter(String name, long expected, long value);
 
     /**
-     * Puts an item at the end of a queue. Not repeated when the answer is lost.
+     * Puts an item at the end of a queue. Not retried if the response is lost.
      *
-     * @param capacity how many items the queue may hold if it is not there yet, 1 to 10,000
+     * @param capacity the capacity of the queue if it does not exist yet, 1 to 10,000
      * @return empty if the queue is full
      */
     Optional<QueueItem> offer(String queue, String value, int capacity);
 
     /**
-     * Takes the first item of a queue that nobody has taken, until it is acknowledged or the session ends. When the answer is lost it
-     * stays taken for as long as the session lives.
+     * Takes the first available item of a queue, and reserves it until it is acknowledged or the session ends. If the
+     * response is lost, it stays taken for as long as the session lives.
      *
      * @param wait at most 25 s
      * @return empty if there was none
@@ -166,7 +167,7 @@ public interface CoordinationOperations {
     Optional<QueueItem> take(String queue, String session, Duration wait);
 
     /**
-     * Takes the first item out of a queue. When the answer is lost, so is the item.
+     * Removes and returns the first item of a queue. If the response is lost, so is the item.
      *
      * @param wait at most 25 s
      * @return empty if there was none
@@ -176,7 +177,7 @@ public interface CoordinationOperations {
     /** Removes an item that was taken; false if the session does not have it any more. */
     boolean acknowledge(String queue, long id, String session);
 
-    /** Gives an item back that was taken, to its place; false if the session does not have it any more. */
+    /** Puts a taken item back in its original position; false if the session no longer holds it. */
     boolean giveBack(String queue, long id, String session);
 
     /** Returns how full a queue is. */

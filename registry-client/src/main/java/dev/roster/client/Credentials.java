@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.Optional;
 
-/** What a caller shows the server to say who it is. Secrets never appear in {@code toString}. */
+/** The credentials with which a caller authenticates. Secrets never appear in {@code toString}. */
 public sealed interface Credentials {
 
-    /** Returns credentials that are none: for a server without security, on loopback. */
+    /** Returns empty credentials, for a server without security, on loopback. */
     static Credentials none() {
         return new None();
     }

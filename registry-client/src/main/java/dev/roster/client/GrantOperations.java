@@ -17,77 +17,84 @@ import dev.roster.api.security.Token;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who may do what: groups, applications and grants. Every method asks the server, blocks until the answer is there, may be called by any
- * thread, and throws a {@link RosterException}. Those that take a namespace need the role admin in it, the others everywhere.
+ * Access control: groups, applications and grants. Thread-safe. Every method calls the server, blocks until it
+ * responds, and throws a {@link RosterException} on failure. Methods that take a namespace need the role admin in it,
+ * the others in all namespaces.
  */
 public interface GrantOperations {
 
     /** Returns a page of the groups, by name. */
     Page<Group> groups(PageRequest page);
 
-    /** Makes a group or changes it. */
+    /** Creates or updates a group. */
     Group putGroup(String name, GroupRequest request);
 
-    /** Deletes a group with all that it was granted. */
+    /** Deletes a group and all its grants. */
     void deleteGroup(String name);
 
-    /** Returns a page of those who were granted something in a namespace. */
+    /** Returns a page of the grant holders in a namespace. */
     Page<HolderGrants> grants(String namespace, PageRequest page);
 
-    /** Returns what somebody was granted in a namespace; refused with {@code holder-not-found} if that is nothing. */
+    /** Returns a holder's grants in a namespace; fails with {@code holder-not-found} if there are none. */
     HolderGrants getGrants(String namespace, String holder);
 
-    /** Returns a page of what somebody was granted in all namespaces; of a user, that of the groups too. Needs role admin everywhere. */
+    /**
+     * Returns a page of a holder's grants in all namespaces, including those of a user's groups. Needs the role admin
+     * in all namespaces.
+     */
     Page<HolderGrants> grantsOf(String holder, PageRequest page);
 
     /**
-     * Says what somebody may do in a namespace, instead of what was granted before.
+     * Replaces a holder's grants in a namespace.
      *
      * @param holder {@code user:NAME}, {@code group:NAME} or {@code application:NAMESPACE:NAME}
      */
     HolderGrants putGrants(String namespace, String holder, GrantsRequest request);
 
-    /** Takes away what somebody was granted in a namespace, whatever it is. */
+    /** Revokes a holder's grants in a namespace unconditionally. */
     default void deleteGrants(String namespace, String holder) {
         deleteGrants(namespace, holder, null);
     }
 
     /**
-     * Takes away what somebody was granted in a namespace.
+     * Revokes a holder's grants in a namespace.
      *
-     * @param revision that of the grants that the caller has seen, others stay; null for whatever there is
+     * @param revision the expected revision of the grants, which are kept if it differs; null for any
      */
     void deleteGrants(String namespace, String holder, @Nullable Long revision);
 
     /**
-     * Returns who may do something.
+     * Returns who has access to a resource.
      *
-     * @param kind to which things, null for the whole namespace
-     * @param name to which of them, null for all
+     * @param kind the kind of resource, null for the whole namespace
+     * @param name the name of the resource, null for all
      */
     AccessReport whoMay(String namespace, Role role, Grant.@Nullable Kind kind, @Nullable String name);
 
-    /** Returns how much a namespace may have. */
+    /** Returns the quota of a namespace. */
     Quota quota(String namespace);
 
-    /** Sets how much a namespace may have. What there is beyond it stays. */
+    /** Sets the quota of a namespace. Existing data above the quota is kept. */
     Quota putQuota(String namespace, Quota quota);
 
     /** Returns a page of the applications of a namespace, by name. */
     Page<Application> applications(String namespace, PageRequest page);
 
-    /** Makes an application or changes it. */
+    /** Creates or updates an application. */
     Application putApplication(String namespace, String name, ApplicationRequest request);
 
     /** Deletes an application with its tokens and grants; its instances and configuration stay. */
     void deleteApplication(String namespace, String name);
 
-    /** Makes a token of an application. Not repeated when the answer is lost. */
+    /** Issues a token for an application. Not retried if the response is lost. */
     IssuedToken issueToken(String namespace, String application, ApplicationTokenRequest request);
 
-    /** Takes away from a token what it was not used for, as {@link Token#use} says. */
+    /** Removes the permissions that a token has not used, according to {@link Token#use}. */
     Token narrowToken(String id);
 
-    /** Makes the successor of the token that this client uses, which is one of an application. Not repeated when the answer is lost. */
+    /**
+     * Issues the successor of this client's token, which must be an application token. Not retried if the response is
+     * lost.
+     */
     IssuedToken renewToken();
 }

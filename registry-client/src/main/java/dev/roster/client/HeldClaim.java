@@ -6,12 +6,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Something that this program holds: a lock, an office, or permits. Safe for use by several threads.
+ * A claim that this application holds: a lock, leadership, or permits. Thread-safe.
  *
- * <p>{@link #isHeld} can be true while the server has given it to others only when somebody took it away by hand; otherwise it is
- * false before that happens, as long as the clocks of this machine and of the server run equally fast. But between asking and acting
- * anything may happen, such as a pause of the program that is longer than the time to live: what must never be done twice has to check
- * the {@link #fencingToken} where it is done.
+ * <p>{@link #isHeld} becomes false before the server grants the resource to another client, provided that the clocks of
+ * this machine and the server run at the same rate. The only exception is a claim that is revoked manually. However,
+ * the claim can be lost between the check and the action, for example during a process pause longer than the time to
+ * live. If an action must never happen twice, the protected resource has to check the {@link #fencingToken}.
  */
 public final class HeldClaim implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeldClaim.class);
@@ -38,7 +38,7 @@ public final class HeldClaim implements AutoCloseable {
         return spec;
     }
 
-    /** Returns a number that is greater than those of all who held it before. */
+    /** Returns a number that is greater than those of all previous holders. */
     public long fencingToken() {
         return fencingToken;
     }
@@ -53,15 +53,15 @@ public final class HeldClaim implements AutoCloseable {
         return session.id();
     }
 
-    /** Tells whether it is held: neither released nor lost. Asks nobody. */
+    /** Returns whether it is held: neither released nor lost. Does not call the server. */
     public boolean isHeld() {
         return !released && session.isAlive();
     }
 
     /**
-     * Asks the server whether it is still held, which also finds out that somebody took it away. Nothing is claimed anew.
+     * Checks with the server whether the claim is still held, which also detects a revocation. Does not claim it again.
      *
-     * @throws RosterException if the server cannot be asked; {@link #isHeld} says what is known
+     * @throws RosterException if the server is unreachable; {@link #isHeld} returns the last known state
      */
     public boolean verify() {
         return isHeld() && operations.claims(spec.kind(), spec.name()).claims().stream()
@@ -69,7 +69,10 @@ public final class HeldClaim implements AutoCloseable {
                         && standing.held());
     }
 
-    /** Calls somebody, on a thread of the client, when the session is lost while this is held; at once if it is already. */
+    /**
+     * Registers a callback that runs on a client thread when the session is lost while this claim is held, or
+     * immediately if it is already lost.
+     */
     public void onLoss(Runnable listener) {
         Runnable unlessReleased = () -> {
             if (!released) {
@@ -81,7 +84,8 @@ public final class HeldClaim implements AutoCloseable {
     }
 
     /**
-     * Gives it up. When the server is away, it is told as soon as it is back, or it ends with the session.
+     * Releases the claim. If the server is unreachable, the release is sent as soon as it is back, or the claim expires
+     * with the session.
      *
      * @throws ClaimLostException if it was lost before
      */
@@ -114,7 +118,7 @@ public final class HeldClaim implements AutoCloseable {
                 + " others may have held it since");
     }
 
-    /** Gives it up, as {@link #release} does. */
+    /** Releases the claim, as {@link #release} does. */
     @Override
     public void close() {
         release();

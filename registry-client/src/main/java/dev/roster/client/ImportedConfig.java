@@ -4,8 +4,8 @@ import dev.roster.api.watch.ConfigState;
 import java.util.Optional;
 
 /**
- * A watched configuration item whose versions the program tries before they count. A version becomes the last good copy
- * when it is {@linkplain #accept accepted}, not when it is received. May be used by any thread; no method but
+ * A watched configuration item whose versions the application validates before accepting them. A version becomes the
+ * last good copy when it is {@linkplain #accept accepted}, not when it is received. Thread-safe; no method but
  * {@link #await} blocks.
  */
 public interface ImportedConfig extends Watched<ConfigState> {

@@ -22,10 +22,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one instance registered: registers it, sends heartbeats at a third of its time to live (a tenth of that shorter or
- * not, at random), registers it again when the server no longer has it or has not been heard for the whole time to live, and
- * takes it away when closed. Goes on for ever while the server is away, says so once in the log, and again when it is back.
- * Further instances of the same client {@linkplain LeasedInstance share a lease}.
+ * Keeps one instance registered: registers it, sends heartbeats at a third of its time to live (shortened by random
+ * jitter of up to a tenth), registers it again when the server no longer has it or has not responded for the whole time
+ * to live, and deregisters it when closed. Retries indefinitely while the server is unreachable, and logs the outage
+ * and the recovery once each. Further instances of the same client {@linkplain LeasedInstance share a lease}.
  */
 public final class InstanceKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(InstanceKeeper.class);
@@ -69,7 +69,7 @@ public final class InstanceKeeper implements AutoCloseable {
     private volatile State state = State.STARTING;
     private volatile @Nullable RosterException failure;
 
-    /** How a registration is doing. */
+    /** The state of a registration. */
     public enum State {
         /** Not registered yet, no attempt has ended. */
         STARTING,
@@ -77,7 +77,7 @@ public final class InstanceKeeper implements AutoCloseable {
         REGISTERED,
         /** The last attempt failed, another one follows. */
         FAILING,
-        /** Taken away. */
+        /** Deregistered. */
         CLOSED
     }
 
@@ -115,7 +115,7 @@ public final class InstanceKeeper implements AutoCloseable {
         return id;
     }
 
-    /** Returns how the registration is doing. */
+    /** Returns the state of the registration. */
     public State state() {
         return state;
     }
@@ -131,7 +131,7 @@ public final class InstanceKeeper implements AutoCloseable {
     }
 
     /**
-     * Registers other metadata or traits in place of the next heartbeat, without taking the instance out of the traffic.
+     * Registers new metadata or attributes in place of the next heartbeat, without interrupting the instance's traffic.
      *
      * @param changed with the same time to live
      */
@@ -250,12 +250,12 @@ public final class InstanceKeeper implements AutoCloseable {
     }
 
     /**
-     * Takes the instance out of the traffic, and waits until everybody who follows its service and acknowledges knows. Until this
-     * is closed heartbeats go on, so that the instance may finish what it has; it is not registered again. When the server is
-     * known to be away, or refuses connections, this returns within a second or a few.
+     * Drains the instance, and waits until all acknowledging subscribers of its service have seen the change.
+     * Heartbeats continue until this keeper is closed, so that the instance can finish its work; it is not registered
+     * again. If the server is known to be unreachable, or refuses connections, this returns within a few seconds.
      *
      * @param wait how long to wait for acknowledgements at most, 0 to 25 s
-     * @return what came of it; empty if the instance is not registered, or if nobody could be told
+     * @return the result; empty if the instance is not registered, or the server could not be notified
      */
     public Optional<DrainResult> drain(Duration wait) {
         leaving = true;
@@ -297,8 +297,8 @@ public final class InstanceKeeper implements AutoCloseable {
     }
 
     /**
-     * Takes the instance away. Waits for the answer, a few seconds at most; if none comes, the instance ends with its time to
-     * live.
+     * Deregisters the instance. Waits a few seconds at most for the response; without one, the instance expires after
+     * its time to live.
      */
     @Override
     public void close() {

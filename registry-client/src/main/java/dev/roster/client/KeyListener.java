@@ -5,20 +5,23 @@ import dev.roster.api.kv.KeyEntry;
 import java.util.List;
 
 /**
- * Is told what a {@link KeyWatch} sees, by the watch's own thread. A listener that is slow delays only its watch; one that throws is
- * logged, and is called again with what comes next.
+ * Receives the events of a {@link KeyWatch}, on the watch's own thread. A slow listener delays only its watch. If it
+ * throws, the exception is logged and it still gets the next event.
  */
 public interface KeyListener {
 
     /**
-     * Called with all watched keys, which replace whatever was known: at the beginning of a watch without a revision, and whenever
-     * changes that were not told are no longer kept, or are too many for one event.
+     * Called with all watched keys, which replace whatever was known: at the beginning of a watch without a revision,
+     * and whenever undelivered changes are no longer retained, or are too many for one event.
      */
     void onSnapshot(long revision, List<KeyEntry> keys);
 
-    /** Called once for each later revision that changed watched keys, in order, with all that it did to them. */
+    /** Called once for each later revision that changed watched keys, in order, with all its changes to them. */
     void onChange(long revision, List<KeyChange> changes);
 
-    /** Called when the server begins to refuse the watch, for lack of a grant for example. It is asked again until the watch is closed. */
+    /**
+     * Called when the server begins to reject the watch, for lack of a grant for example. The watch is retried until it
+     * is closed.
+     */
     default void onRefused(RosterRejectedException reason) {}
 }

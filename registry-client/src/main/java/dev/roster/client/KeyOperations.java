@@ -18,11 +18,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys of a namespace: the same that clients of etcd v3 see. Keys and prefixes are spelled as
- * {@link dev.roster.api.kv.KeyText} says; pass those that others choose through {@code KeyText.of}.
+ * The keys of a namespace: the same that clients of etcd v3 see. Keys and prefixes are encoded as
+ * {@link dev.roster.api.kv.KeyText} describes; pass externally supplied ones through {@code KeyText.of}.
  *
- * <p>A write that may have been carried out is never sent again, since it could undo what another has written meanwhile, or fail by
- * its own success. It ends with a {@link RosterOutcomeUnknownException}; read the key to find out. May be used by any thread.
+ * <p>A write that may have been executed is never retried, since it could overwrite another client's later write, or
+ * fail because the first attempt succeeded. It throws a {@link RosterOutcomeUnknownException}; read the key to find
+ * out. Thread-safe.
  */
 public interface KeyOperations {
 
@@ -46,16 +47,16 @@ public interface KeyOperations {
         return list(page, Sort.KEY, false);
     }
 
-    /** Returns such a page in another order. */
+    /** Returns a page of the same keys in the given order. */
     KeyListing list(PageRequest page, Sort sort, boolean descending);
 
     /** Returns a page in which keys with a further slash after the prefix are gathered in directories. */
     KeyListing listDirectory(PageRequest page);
 
-    /** Returns a page of what happened to a key, newest first, as far as it is kept. */
+    /** Returns a page of a key's retained history, newest first. */
     Page<KeyChange> history(String key, PageRequest page);
 
-    /** Sets a key to a text, whatever it was. It has no lease afterwards. */
+    /** Sets a key to a text value unconditionally. It has no lease afterwards. */
     default KeyWritten put(String key, String value) {
         return put(key, value, PutOptions.none());
     }
@@ -73,20 +74,20 @@ public interface KeyOperations {
      */
     KeyWritten put(String key, byte[] value, PutOptions options);
 
-    /** Sets a key, without a lease, if it has the expected text, and tells whether it had. */
+    /** Sets a key, without a lease, if it has the expected text, and returns whether it had. */
     default boolean compareAndSet(String key, String expected, String value) {
         return transact(List.of(KeyCondition.hasValue(key, expected)), List.of(KeyOperation.put(key, value)), List.of())
                 .succeeded();
     }
 
     /**
-     * Makes a key in a directory that sorts after all that were made there in this way.
+     * Creates a sequential key in a directory, which sorts after all keys appended there before.
      *
      * @param ttl when it is deleted unless its lease is renewed, in whole seconds; null for never
      */
     KeyWritten append(String directory, byte[] value, @Nullable Duration ttl);
 
-    /** Deletes a key, and tells whether there was one. */
+    /** Deletes a key, and returns whether there was one. */
     boolean delete(String key);
 
     /**
@@ -97,35 +98,35 @@ public interface KeyOperations {
     void delete(String key, long modRevision);
 
     /**
-     * Deletes all keys that begin alike, at one revision.
+     * Deletes all keys with a prefix, at one revision.
      *
      * @param prefix not empty
      */
     KeysDeleted deleteAll(String prefix);
 
-    /** Carries out the first operations if all conditions hold, and else the others, at one revision. */
+    /** Executes the first list of operations if all conditions hold, otherwise the second, at one revision. */
     KeyTransactionResult transact(List<KeyCondition> when, List<KeyOperation> then, List<KeyOperation> otherwise);
 
-    /** Makes a lease of whole seconds that several keys can share. */
+    /** Creates a lease of whole seconds that several keys can share. */
     KeyLease grantLease(Duration ttl);
 
     /** Returns a lease, empty if it has ended. */
     Optional<KeyLease> findLease(String id);
 
-    /** Gives a lease its whole time again; empty if it has ended, and its keys are gone. */
+    /** Resets a lease's time to live; empty if it has ended, and its keys are gone. */
     Optional<KeyLease> renewLease(String id);
 
-    /** Ends a lease and deletes its keys, and tells whether there was one. */
+    /** Revokes a lease and deletes its keys, and returns whether there was one. */
     boolean revokeLease(String id);
 
     /**
-     * Follows a key, whether or not it exists yet. Returns at once.
+     * Watches a key, whether or not it exists yet. Returns immediately.
      *
      * @param since the last revision that the caller has seen; null to begin with a snapshot
      */
     KeyWatch watch(String key, @Nullable Long since, KeyListener listener);
 
-    /** Follows all keys that begin alike, as {@link #watch} does one. */
+    /** Watches all keys with a prefix, as {@link #watch} does for one key. */
     KeyWatch watchAll(String prefix, @Nullable Long since, KeyListener listener);
 
     /** Watches a key or prefix of any namespace and tree, such as Consul's. Older servers reject a target with a tree. */

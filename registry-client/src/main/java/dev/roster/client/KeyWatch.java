@@ -1,17 +1,18 @@
 package dev.roster.client;
 
 /**
- * Keys that are being followed. When its stream breaks, it resumes at any member after the last revision that it has told.
+ * A watch on keys. When its stream breaks, it resumes at any member after the last revision that it has delivered.
  *
- * <p>It has a connection and a thread of its own, so follow a prefix rather than many keys. The stream of {@link WatchOperations}
- * would not do: that one skips to a new snapshot whenever more is followed, and discovery must not stop because keys are refused.
+ * <p>It has a connection and a thread of its own, so watch a prefix rather than many keys. The stream of
+ * {@link WatchOperations} is not used: it skips to a new snapshot whenever a subscription is added, and discovery must
+ * not stop because access to keys is denied.
  */
 public interface KeyWatch extends AutoCloseable {
 
-    /** Returns how its stream is doing. A later watch that begins at the status's revision misses nothing. */
+    /** Returns the status of its stream. A later watch that begins at the status's revision misses nothing. */
     WatchStatus status();
 
-    /** Stops following, as closing the client does. A listener that is running on another thread is interrupted. */
+    /** Stops watching, as closing the client does. A listener that is running on another thread is interrupted. */
     @Override
     void close();
 }

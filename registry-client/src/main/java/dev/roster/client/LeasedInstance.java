@@ -82,7 +82,9 @@ public final class LeasedInstance {
         mayBeShared = false;
     }
 
-    /** Stops keeping the instance alive, without a request. Unless it is deregistered, it ends after about its TTL. */
+    /**
+     * Stops keeping the instance alive, without a request. Unless it is deregistered, it expires after about its TTL.
+     */
     public void release() {
         LeaseGroup joined = group;
         if (joined != null) {

@@ -52,7 +52,7 @@ public final class LogLevelReceiver implements AutoCloseable {
         return instance;
     }
 
-    /** Takes an event of the stream. Never blocks. */
+    /** Handles an event of the stream. Never blocks. */
     synchronized void receive(InstanceLogLevels event) {
         if (closed || (schedule == null && event.levels().isEmpty())) {
             return;

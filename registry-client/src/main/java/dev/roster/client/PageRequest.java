@@ -3,11 +3,11 @@ package dev.roster.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which page of a list is wanted.
+ * Selects a page of a list.
  *
- * @param prefix only names that begin so; null for all. Lists that have no prefix ignore it.
- * @param limit most entries of the page, 1 to 1,000
- * @param cursor {@code nextCursor} of the page before, null for the first page
+ * @param prefix only names with this prefix; null for all. Lists that have no prefix ignore it.
+ * @param limit maximum page size, 1 to 1,000
+ * @param cursor {@code nextCursor} of the previous page, null for the first page
  */
 public record PageRequest(@Nullable String prefix, int limit, @Nullable String cursor) {
     private static final int DEFAULT_LIMIT = 100;
@@ -17,12 +17,12 @@ public record PageRequest(@Nullable String prefix, int limit, @Nullable String c
         return new PageRequest(null, DEFAULT_LIMIT, null);
     }
 
-    /** Returns this request for names that begin so. */
+    /** Returns this request for names with a prefix. */
     public PageRequest withPrefix(@Nullable String newPrefix) {
         return new PageRequest(newPrefix, limit, cursor);
     }
 
-    /** Returns this request with another size of the page. */
+    /** Returns this request with a different page size. */
     public PageRequest withLimit(int newLimit) {
         return new PageRequest(prefix, newLimit, cursor);
     }

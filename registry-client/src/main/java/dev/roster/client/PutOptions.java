@@ -3,7 +3,7 @@ package dev.roster.client;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** For how long a key is put, and on which condition. Immutable: each method returns a new one. */
+/** The lease and the condition of a put. Immutable: each method returns a new one. */
 public final class PutOptions {
     private static final PutOptions NONE = new PutOptions(null, null, null);
 
@@ -22,7 +22,7 @@ public final class PutOptions {
         return NONE;
     }
 
-    /** Gives the key a lease of its own, of whole seconds, which the answer names. */
+    /** Gives the key a lease of its own, of whole seconds, which is returned in the response. */
     public PutOptions withTtl(Duration time) {
         return new PutOptions(time, null, modRevision);
     }
@@ -32,7 +32,7 @@ public final class PutOptions {
         return new PutOptions(null, id, modRevision);
     }
 
-    /** Leaves the key the lease that it has, if any. */
+    /** Keeps the key's current lease, if any. */
     public PutOptions keepingLease() {
         return withLease("keep");
     }

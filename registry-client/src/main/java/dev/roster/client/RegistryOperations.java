@@ -13,33 +13,33 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Services and instances of one namespace. Every method asks the server, blocks until the answer is there, may be called by
- * any thread, and throws a {@link RosterException}. To follow services use {@link WatchOperations}, to stay registered use
+ * Services and instances of one namespace. Thread-safe. Every method calls the server, blocks until it responds, and
+ * throws a {@link RosterException} on failure. To watch services use {@link WatchOperations}, to stay registered use
  * {@link RosterClient#keep}.
  */
 public interface RegistryOperations {
 
-    /** Registers an instance, or replaces it. Repeated by itself when the answer is lost, since that changes nothing more. */
+    /** Registers or replaces an instance. Idempotent, so it is retried automatically if the response is lost. */
     Instance register(String service, String id, InstanceRegistration registration);
 
     /**
-     * Gives an instance its whole time to live again.
+     * Resets an instance's time to live.
      *
      * @throws RosterRejectedException with {@code instance-not-found} if it is gone: register it again
      */
     void renew(String service, String id);
 
     /**
-     * Replaces what an instance said of its status when it registered: that it is ready, say, or about to leave. Waits for
-     * nobody who follows the service.
+     * Replaces the status that an instance reported when it registered, for example with ready or draining. Does not
+     * wait for subscribers.
      *
      * @throws RosterRejectedException with {@code instance-not-found} if it is gone: register it again
      */
     Instance say(String service, String id, InstanceStatus status);
 
     /**
-     * Has an instance say that it is about to leave, and waits until everybody who follows the service and acknowledges knows. It
-     * is draining in either case; asking again waits on.
+     * Marks an instance as draining, and waits until all acknowledging subscribers of the service have seen the change.
+     * It is draining even if the wait times out; call again to continue waiting.
      *
      * @param wait how long to wait for them at most, 0 to 25 s
      * @throws RosterRejectedException with {@code instance-not-found} if it is gone

@@ -11,11 +11,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A client of Roster. One per process is enough: it is safe for use by several threads, and all services and items that it follows
- * share one stream. Calls block; they go to one address as long as that works, and to others when it does not.
+ * A client of Roster. One per process is enough: it is thread-safe, and all services and items that it watches share
+ * one stream. Calls block; they go to one address as long as that works, and fail over to others when it does not.
  *
- * <p>{@link #inNamespace}, {@link #as}, {@link #withConsistency} and {@link #retryingFor} give the same client with another setting; they share
- * connections and stream, cost nothing, and need not be closed.
+ * <p>{@link #inNamespace}, {@link #as}, {@link #withConsistency} and {@link #retryingFor} return views of this client
+ * with a different setting; they share connections and stream, cost nothing, and need not be closed.
  */
 public final class RosterClient implements AutoCloseable {
     private final ClientRuntime runtime;
@@ -30,7 +30,7 @@ public final class RosterClient implements AutoCloseable {
         this.ownCredentials = ownCredentials;
     }
 
-    /** Returns settings for a client, all at their defaults. */
+    /** Returns a builder with default settings. */
     public static RosterClientBuilder builder() {
         return new RosterClientBuilder();
     }
@@ -56,21 +56,21 @@ public final class RosterClient implements AutoCloseable {
                 session.consistency(), session.retryFor()), false, ownCredentials);
     }
 
-    /** Returns this client for another caller. What it is asked for is asked in that name; it can follow only keys. */
+    /** Returns a view of this client that sends requests with other credentials. It can watch only keys. */
     public RosterClient as(Supplier<Credentials> credentials) {
         return new RosterClient(runtime, new Session(session.requests(), credentials, session.namespace(),
                 session.consistency(), session.retryFor()), false, false);
     }
 
-    /** Returns this client with reads of another consistency; {@link Consistency#LOCAL} unless set. */
+    /** Returns this client with a different read consistency; {@link Consistency#LOCAL} unless set. */
     public RosterClient withConsistency(Consistency consistency) {
         return new RosterClient(runtime, new Session(session.requests(), session.credentials(), session.namespace(),
                 consistency, session.retryFor()), false, ownCredentials);
     }
 
     /**
-     * Returns this client with another time for repeating calls; see {@link RosterClientBuilder#retryFor}. Zero suits callers
-     * that would rather be told at once.
+     * Returns this client with a different retry period; see {@link RosterClientBuilder#retryFor}. Zero suits callers
+     * that need to fail fast.
      */
     public RosterClient retryingFor(Duration time) {
         return new RosterClient(runtime, session.retryingFor(time), false, ownCredentials);
@@ -81,32 +81,36 @@ public final class RosterClient implements AutoCloseable {
         return session.namespace();
     }
 
-    /** Returns how each address of the server is doing, in the order in which they are tried. Never blocks. */
+    /** Returns the status of each server address, in the order in which they are tried. Never blocks. */
     public List<AddressStatus> addresses() {
         return runtime.addresses().statuses();
     }
 
-    /** Sets who is told of each call from now on, whichever of the clients that share these connections makes it; one only. */
+    /** Sets the single observer of all later calls, for every client that shares these connections. */
     public void observeCalls(CallObserver observer) {
         runtime.requests().observe(observer);
     }
 
     /**
-     * Renews the token that the client was built with, as long as an admin allows that, and warns in the log before it ends. A
-     * successor is written back to a {@link TokenFile}. Returns at once, and goes on until the client is closed.
+     * Renews the token that the client was built with, as long as an admin allows that, and warns in the log before it
+     * expires. A successor is written back to a {@link TokenFile}. Returns immediately, and continues until the client
+     * is closed.
      */
     public void keepToken() {
         runtime.keepToken();
     }
 
-    /** Returns how the token is doing; empty until {@link #keepToken} has found out, and for other credentials. Never blocks. */
+    /**
+     * Returns the status of the token; empty until {@link #keepToken} has fetched it, and for other credentials. Never
+     * blocks.
+     */
     public Optional<TokenStatus> tokenStatus() {
         return runtime.tokenKeeper().status();
     }
 
     /**
-     * Replaces the random name of the stream, for a program that learns its own name late. An open stream resumes under it. Does
-     * nothing if {@link RosterClientBuilder#subscriber} was given a name, or would refuse this one.
+     * Replaces the random name of the stream, for a program that learns its own name late. An open stream resumes under
+     * it. Does nothing if {@link RosterClientBuilder#subscriber} was given a name, or would reject this one.
      */
     public void suggestSubscriber(String name) {
         runtime.stream().suggestSubscriber(name);
@@ -123,11 +127,11 @@ public final class RosterClient implements AutoCloseable {
     }
 
     /**
-     * Receives the temporary log levels of this process's instance by the stream, until the receiver, or this client, is
-     * closed. Returns at once. With a server that has no such levels, nothing is received.
+     * Receives the temporary log levels of this process's instance by the stream, until the receiver, or this client,
+     * is closed. Returns immediately. With a server that has no such levels, nothing is received.
      *
      * @throws IllegalArgumentException if no instance can have that name
-     * @throws IllegalStateException if this client has a receiver already, or was made by {@link #as}
+     * @throws IllegalStateException if this client has a receiver already, or was created by {@link #as}
      */
     public LogLevelReceiver receiveLogLevels(String service, String id, LogLevelReceiver.Target target) {
         if (!ownCredentials) {
@@ -161,30 +165,35 @@ public final class RosterClient implements AutoCloseable {
         return new HttpCluster(session);
     }
 
-    /** Returns all of the API by its paths, for what has no method here. The namespace is part of a path. */
+    /**
+     * Returns access to the whole API by path, for operations without a dedicated method. The namespace is part of the
+     * path.
+     */
     public ApiOperations api() {
         return new HttpApi(session);
     }
 
-    /** Returns sessions of the namespace, and what is held by them. */
+    /** Returns the sessions of the namespace and their claims. */
     public CoordinationOperations coordination() {
         return new HttpCoordination(session);
     }
 
     /**
-     * Opens sessions when they are needed, and keeps them alive, until the keeper, or this client, is closed. Returns at once.
+     * Opens sessions when they are needed, and keeps them alive, until the keeper, or this client, is closed. Returns
+     * immediately.
      *
-     * @param ttl how long what is held outlives this program, 1 s to 1 h; signs of life are sent three times as often
-     * @param name what people are shown, usually the id of the instance: at most 128 characters, possibly empty
+     * @param ttl how long claims outlive this process, 1 s to 1 h; heartbeats are sent three times as often
+     * @param name display name, usually the id of the instance: at most 128 characters, possibly empty
      */
     public SessionKeeper keepSession(Duration ttl, String name) {
         return runtime.keepSession(session, ttl, name);
     }
 
     /**
-     * Returns what follows services and configuration of the namespace.
+     * Returns the operations that watch services and configuration of the namespace.
      *
-     * @throws IllegalStateException if this client was made by {@link #as}: the one stream has the first client's credentials
+     * @throws IllegalStateException if this client was created by {@link #as}: the one stream has the first client's
+     *     credentials
      */
     public WatchOperations watch() {
         if (!ownCredentials) {
@@ -194,8 +203,8 @@ public final class RosterClient implements AutoCloseable {
     }
 
     /**
-     * Registers an instance and keeps it registered until the keeper, or this client, is closed. Returns at once; the
-     * registration follows as soon as the server is there.
+     * Registers an instance and keeps it registered until the keeper, or this client, is closed. Returns immediately;
+     * the registration follows as soon as the server is reachable.
      *
      * @param registration with the time to live in it; heartbeats are sent three times as often
      */
@@ -209,8 +218,9 @@ public final class RosterClient implements AutoCloseable {
     }
 
     /**
-     * Lists an instance as unhealthy until the keeper, or this client, is closed. It gets no traffic, but operators see it and
-     * why it fails. Returns at once. {@linkplain InstanceKeeper#release Release} the keeper of its registration first.
+     * Lists an instance as unhealthy until the keeper, or this client, is closed. It gets no traffic, but operators see
+     * it and why it fails. Returns immediately. {@linkplain InstanceKeeper#release Release} the keeper of its
+     * registration first.
      *
      * @param registration not persistent, and without checks
      * @param failing at least one
@@ -221,19 +231,20 @@ public final class RosterClient implements AutoCloseable {
     }
 
     /**
-     * Reports what becomes of configuration in this program, until the reporter, or this client, is closed.
+     * Reports the state of this application's configuration, until the reporter, or this client, is closed.
      *
-     * @param name tells this program from others, usually the id of its instance: 1 to 128 letters, digits, dots, colons,
+     * @param name identifies this client, usually the id of its instance: 1 to 128 letters, digits, dots, colons,
      *     hyphens and underscores
-     * @param source asked for what to report, by threads of the client
+     * @param source supplies the reports; called on the client's threads
      */
     public ConfigReporter reportConfig(String name, ConfigReporter.Source source) {
         return runtime.report(session, name, source);
     }
 
     /**
-     * Ends the sessions and takes away the instances that are being kept, ends the stream, and writes the last good answers. Waits for that, some
-     * seconds at most. Does nothing on a client that was made from another.
+     * Ends the sessions and deregisters the instances that this client keeps alive, closes the stream, and writes the
+     * last good responses. Waits for that, a few seconds at most. Does nothing on a client that was derived from
+     * another.
      */
     @Override
     public void close() {

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of a {@link RosterClient}; each has a default. Used by one thread. */
+/** Builds a {@link RosterClient}; each setting has a default. Not thread-safe. */
 public final class RosterClientBuilder {
     static final Pattern SUBSCRIBER = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.:_-]{0,126}[A-Za-z0-9])?");
     private static final Set<String> SCHEMES = Set.of("http", "https");
@@ -85,7 +85,7 @@ public final class RosterClientBuilder {
         return credentials(() -> value);
     }
 
-    /** Sets where credentials come from; asked for each request, so that they may change, and by any thread. */
+    /** Sets a supplier of credentials. It is called for each request, on any thread, so the credentials may change. */
     public RosterClientBuilder credentials(Supplier<Credentials> value) {
         credentials = value;
         return this;
@@ -103,17 +103,21 @@ public final class RosterClientBuilder {
         return this;
     }
 
-    /** Sets how long one attempt of a call may take, beyond the time that the caller has the server wait; default 5 s. */
+    /**
+     * Sets how long one attempt of a call may take, in addition to any server-side wait that the caller requests;
+     * default 5 s.
+     */
     public RosterClientBuilder requestTimeout(Duration value) {
         requestTimeout = positive("requestTimeout", value);
         return this;
     }
 
     /**
-     * Sets what the program is called among those that follow the same services, as whoever drains an instance is told. Default
-     * a random name.
+     * Sets the name that identifies this client among the subscribers of a service, as shown in drain results. Defaults
+     * to a random name.
      *
-     * @param value unique among the programs of the same user: 1 to 128 letters, digits, dots, colons, hyphens and underscores
+     * @param value unique among the clients of the same user: 1 to 128 letters, digits, dots, colons, hyphens and
+     *     underscores
      */
     public RosterClientBuilder subscriber(String value) {
         if (!SUBSCRIBER.matcher(value).matches()) {
@@ -123,7 +127,7 @@ public final class RosterClientBuilder {
         return this;
     }
 
-    /** Sets for how long further attempts of a call may begin; zero means that no call is repeated; default 10 s. */
+    /** Sets the period in which retries of a call may start; zero disables retries; default 10 s. */
     public RosterClientBuilder retryFor(Duration value) {
         if (value.isNegative()) {
             throw new IllegalArgumentException("retryFor: expected zero or more, got " + value);
@@ -133,25 +137,26 @@ public final class RosterClientBuilder {
     }
 
     /**
-     * Sets what sends the requests, such as one that is observed; default one of the client's own.
+     * Sets the HTTP client, such as an instrumented one; by default the client creates its own.
      *
-     * @param value has its own time to connect, trust and proxy, so that what is set here for those has no effect; it is not closed with
-     *     the client
+     * @param value uses its own connect timeout, trust and proxy settings, so those of this builder have no effect; it
+     *     is not closed with the client
      */
     public RosterClientBuilder httpClient(HttpClient value) {
         httpClient = value;
         return this;
     }
 
-    /** Sets which certificates are trusted, and which own one is shown; default the JDK's. */
+    /** Sets which certificates are trusted, and which client certificate is presented; default the JDK's. */
     public RosterClientBuilder sslContext(SSLContext value) {
         sslContext = value;
         return this;
     }
 
     /**
-     * Sets through which HTTP proxies requests and the stream go; default the JDK's choice, by the system properties
-     * {@code http.proxyHost}, {@code https.proxyHost} and {@code http.nonProxyHosts}. Proxies that want credentials are not supported.
+     * Sets the HTTP proxies for requests and the stream; default the JDK's choice, by the system properties
+     * {@code http.proxyHost}, {@code https.proxyHost} and {@code http.nonProxyHosts}. Proxies that require credentials
+     * are not supported.
      *
      * @param value {@link java.net.http.HttpClient.Builder#NO_PROXY} for none
      */
@@ -161,23 +166,23 @@ public final class RosterClientBuilder {
     }
 
     /**
-     * Keeps the last good answers in a file, readable by its owner only, so that the program can start while the server is
-     * away. Default: in memory only. A file belongs to one program.
+     * Keeps the last good responses in a file, readable by its owner only, so that the program can start while the
+     * server is unreachable. Default: in memory only. A file belongs to one program.
      */
     public RosterClientBuilder lastGoodFile(Path value) {
         lastGoodFile = value;
         return this;
     }
 
-    /** Sets who follows configuration, by which gray releases choose; default nobody that they choose. */
+    /** Sets the identity by which gray (canary) releases select this client; by default they do not select it. */
     public RosterClientBuilder configClient(ConfigClient value) {
         configClient = value;
         return this;
     }
 
     /**
-     * Sets whether the client watches without a name, whatever {@link #subscriber} and {@link #configClient} say. No drain
-     * waits for it, no gray release selects it, and it is not listed as a subscriber. Default false.
+     * Sets whether the client watches without a name, regardless of {@link #subscriber} and {@link #configClient}. No
+     * drain waits for it, no gray release selects it, and it is not listed as a subscriber. Default false.
      */
     public RosterClientBuilder anonymous(boolean value) {
         anonymous = value;
@@ -209,22 +214,22 @@ public final class RosterClientBuilder {
         return this;
     }
 
-    /** Sets what pauses are drawn from; default the JDK's. */
+    /** Sets the source of randomness for delays; default the JDK's. */
     public RosterClientBuilder random(RandomGenerator value) {
         random = value;
         return this;
     }
 
     /**
-     * Sets what runs heartbeats and other small tasks, which may block for as long as a call does; default two threads of the
-     * client's own. It is not shut down when the client is closed.
+     * Sets the scheduler for heartbeats and other small tasks, which may block for as long as a call does; default two
+     * threads of the client's own. It is not shut down when the client is closed.
      */
     public RosterClientBuilder scheduler(ScheduledExecutorService value) {
         scheduler = value;
         return this;
     }
 
-    /** Makes the client. It connects when it is first used. */
+    /** Builds the client. It connects when it is first used. */
     public RosterClient build() {
         return RosterClient.open(this);
     }

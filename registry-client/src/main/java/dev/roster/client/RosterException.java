@@ -3,9 +3,9 @@ package dev.roster.client;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call to Roster that did not succeed: the server {@linkplain RosterRejectedException refused} it,
- * {@linkplain RosterUnavailableException could not} carry it out, or {@linkplain RosterOutcomeUnknownException may or may
- * not} have carried it out.
+ * A call to Roster that did not succeed: the server {@linkplain RosterRejectedException rejected} it,
+ * {@linkplain RosterUnavailableException could not} execute it, or
+ * {@linkplain RosterOutcomeUnknownException may or may not} have executed it.
  */
 public abstract sealed class RosterException extends RuntimeException
         permits RosterRejectedException, RosterUnavailableException, RosterOutcomeUnknownException {

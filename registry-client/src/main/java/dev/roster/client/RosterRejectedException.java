@@ -2,35 +2,38 @@ package dev.roster.client;
 
 import dev.roster.api.Problem;
 
-/** The server refused the call and changed nothing. */
+/** The server rejected the call and changed nothing. */
 public final class RosterRejectedException extends RosterException {
     private static final long serialVersionUID = 1L;
 
     private final transient Problem problem;
 
-    /** Makes the exception for what the server answered. */
+    /** Creates the exception from the server's error response. */
     public RosterRejectedException(Problem problem) {
         this(problem, "");
     }
 
-    /** Makes it with sentences that follow the server's own. */
+    /** Creates the exception with text appended to the server's message. */
     RosterRejectedException(Problem problem, String advice) {
         super(problem.code() + " (" + problem.status() + "): " + problem.detail() + advice, null);
         this.problem = problem;
     }
 
-    /** Makes a copy with the stack of the present thread. */
+    /** Creates a copy with the stack trace of the current thread. */
     RosterRejectedException(RosterRejectedException original) {
         super(String.valueOf(original.getMessage()), null);
         this.problem = original.problem;
     }
 
-    /** Returns what the server answered. An answer that is no problem document has the code {@code unexpected-answer}. */
+    /**
+     * Returns the server's error response. A response that is not a problem document has the code
+     * {@code unexpected-answer}.
+     */
     public Problem problem() {
         return problem;
     }
 
-    /** Tells whether the problem is of a kind, such as {@code version-mismatch}. */
+    /** Returns whether the problem is of a kind, such as {@code version-mismatch}. */
     public boolean is(String code) {
         return problem.code().equals(code);
     }

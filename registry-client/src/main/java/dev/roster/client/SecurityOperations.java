@@ -9,32 +9,32 @@ import dev.roster.api.security.User;
 import dev.roster.api.security.UserRequest;
 
 /**
- * Users and tokens. Every method asks the server, blocks until the answer is there, may be called by any thread, and throws
- * a {@link RosterException}.
+ * Users and tokens. Thread-safe. Every method calls the server, blocks until it responds, and throws a
+ * {@link RosterException} on failure.
  */
 public interface SecurityOperations {
 
-    /** Returns who the server takes this client for. */
+    /** Returns this client's authenticated identity. */
     Identity identity();
 
     /** Returns a page of the users, by name. Needs the role admin. */
     Page<User> users(PageRequest page);
 
-    /** Makes a user or changes it. Needs the role admin, save for one's own password. */
+    /** Creates or updates a user. Needs the role admin, except for one's own password. */
     User putUser(String name, UserRequest request);
 
     /** Deletes a user and its tokens. Needs the role admin. */
     void deleteUser(String name);
 
-    /** Issues a token of the calling user. Not repeated when the answer is lost. */
+    /** Issues a token of the calling user. Not retried if the response is lost. */
     IssuedToken issueToken(TokenRequest request);
 
     /** Returns a page of the caller's tokens; for an admin, of all. */
     Page<Token> tokens(PageRequest page);
 
-    /** Ends a token. */
+    /** Revokes a token. */
     void revokeToken(String id);
 
-    /** Ends the token that this client uses. */
+    /** Revokes the token that this client uses. */
     void revokeCurrentToken();
 }

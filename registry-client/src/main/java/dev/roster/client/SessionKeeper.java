@@ -18,11 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds locks and the like for this program: opens a session when the first is claimed, keeps it alive, and tells those who hold
- * something when it is lost. After a loss the next claim opens another session. Safe for use by several threads, which may be
- * virtual ones.
+ * Holds locks and other claims for this application: opens a session for the first claim, keeps it alive, and notifies
+ * the holders when it is lost. After a loss the next claim opens another session. Thread-safe, also with virtual
+ * threads.
  *
- * <p>It has two threads of its own: one speaks to the server, the other one tells a loss in time whatever that is waiting for.
+ * <p>It has two threads of its own: one calls the server, and the other reports a loss on time even while the first is
+ * blocked.
  */
 public final class SessionKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SessionKeeper.class);
@@ -63,12 +64,12 @@ public final class SessionKeeper implements AutoCloseable {
         return thread;
     }
 
-    /** Returns how long what is held outlives this program. */
+    /** Returns how long claims outlive this process. */
     public Duration ttl() {
         return ttl;
     }
 
-    /** Returns the id of the session, if one is open and certainly alive. Asks nobody. */
+    /** Returns the id of the session, if one is open and certainly alive. Does not call the server. */
     public Optional<String> sessionId() {
         KeptSession present = current;
         return present == null || !present.isAlive() ? Optional.empty() : Optional.of(present.id());
@@ -84,40 +85,42 @@ public final class SessionKeeper implements AutoCloseable {
     }
 
     /**
-     * Claims something and waits as long as it takes, through any outage of the server.
+     * Claims a resource and waits as long as it takes, through any outage of the server.
      *
      * @throws InterruptedException if the thread is interrupted; nothing is held then
-     * @throws RosterRejectedException if the server refuses for another reason than that others hold it
+     * @throws RosterRejectedException if the server rejects the claim for any reason except that another client holds
+     *     the resource
      */
     public HeldClaim claim(ClaimSpec spec) throws InterruptedException {
         return acquisition.acquire(spec);
     }
 
     /**
-     * Claims something if it is free within a time.
+     * Claims a resource if it becomes available within a timeout.
      *
-     * @param wait zero does not wait, and does not stand in the queue
-     * @return empty if others held it all the time, or others are before in the queue
+     * @param wait zero neither waits nor queues
+     * @return empty if other clients held it throughout, or are ahead in the queue
      * @throws InterruptedException if the thread is interrupted; nothing is held then
-     * @throws RosterException if the server refuses for another reason, or could not be asked until the time was over
+     * @throws RosterException if the server rejects the claim for another reason, or was unreachable until the timeout
      */
     public Optional<HeldClaim> tryClaim(ClaimSpec spec, Duration wait) throws InterruptedException {
         return acquisition.tryAcquire(spec, wait);
     }
 
     /**
-     * Arrives at a barrier, and waits until all have arrived. It goes through an outage of the server that is shorter than the time to
-     * live. Whoever gives up waiting breaks the barrier for all others.
+     * Arrives at a barrier, and waits until all have arrived. The wait survives an outage of the server that is shorter
+     * than the time to live. A party that stops waiting breaks the barrier for all others.
      *
-     * @param name 1 to 128 letters, digits, dots, colons, hyphens and underscores; a barrier serves once
-     * @param parties how many have to arrive, 1 to 1,000, which everybody has to say alike
+     * @param name 1 to 128 letters, digits, dots, colons, hyphens and underscores; a barrier is single-use
+     * @param parties the number of parties, 1 to 1,000, the same for all callers
      * @param deadline how long to wait at most
-     * @throws BrokenBarrierException if one has gone before all had arrived, or the session was lost, so that the others do not
-     *     wait for this program either
-     * @throws TimeoutException if not all had arrived when the time was over, or the server could not be asked until then. Was it away at the
-     *     end, the others may have gone on together with this program before it was back
+     * @throws BrokenBarrierException if a party left before all had arrived, or the session was lost, so that the
+     *     others do not wait for this program either
+     * @throws TimeoutException if not all parties arrived before the timeout, or the server was unreachable until then.
+     *     If it was unreachable at the end, the other parties may have passed the barrier, counting this one as arrived
      * @throws InterruptedException if the thread is interrupted
-     * @throws RosterRejectedException if the server refuses for another reason, such as {@code parties-mismatch}
+     * @throws RosterRejectedException if the server rejects the call for another reason, such as
+     *     {@code parties-mismatch}
      */
     public void awaitBarrier(String name, int parties, Duration deadline)
             throws InterruptedException, BrokenBarrierException, TimeoutException {
@@ -231,7 +234,7 @@ public final class SessionKeeper implements AutoCloseable {
         return new HttpCoordination(session.retryingFor(retryFor));
     }
 
-    /** Ends the session, and with it everything that is held. Waits for that, some seconds at most. */
+    /** Ends the session and releases all its claims. Waits for that, a few seconds at most. */
     @Override
     public void close() {
         opening.lock();

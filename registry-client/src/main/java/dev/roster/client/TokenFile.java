@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Credentials from a file that holds a token, read again whenever the file changes, so that tokens may rotate under a
- * running program. A file that can't be read for a while leaves the last token in use. Safe for use by several threads.
+ * running program. A file that can't be read for a while leaves the last token in use. Thread-safe.
  */
 public final class TokenFile implements Supplier<Credentials> {
     private static final Logger LOG = LoggerFactory.getLogger(TokenFile.class);

@@ -6,18 +6,18 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The times of a token, and what follows from them.
+ * The lifetime of a token.
  *
- * @param createdAt when it was made
- * @param expiresAt when it ends
- * @param renewableUntil when the last of its successors ends, null if there are none
+ * @param createdAt when it was issued
+ * @param expiresAt when it expires
+ * @param renewableUntil when the last of its successors expires, null if there are none
  */
 public record TokenLife(Instant createdAt, Instant expiresAt, @Nullable Instant renewableUntil) {
 
     /** Time enough for a team to get a new token and deploy it. */
     private static final Duration NOTICE = Duration.ofDays(14);
 
-    /** Returns the times of a token. */
+    /** Returns the lifetime of a token. */
     public static TokenLife of(Token token) {
         return new TokenLife(token.createdAt(), token.expiresAt(), token.renewableUntil());
     }
@@ -27,7 +27,10 @@ public record TokenLife(Instant createdAt, Instant expiresAt, @Nullable Instant 
         return renewableUntil != null && renewableUntil.isAfter(expiresAt) ? renewableUntil : expiresAt;
     }
 
-    /** Tells whether {@link #end} is less than 14 days away. A token without renewal must also be in the last third of its life. */
+    /**
+     * Returns whether {@link #end} is less than 14 days away. A token without renewal must also be in the last third of
+     * its life.
+     */
     public boolean endsSoon(Instant now) {
         return now.isAfter(end().minus(NOTICE)) && (renewableUntil != null || isInLastThird(now));
     }

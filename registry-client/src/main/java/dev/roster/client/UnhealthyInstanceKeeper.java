@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps one instance listed as unhealthy: reports it, sends heartbeats at a third of its time to live, and reports it
  * again when the server no longer has it. The report replaces a registration of the same id. If the report fails, as
- * with a server of 0.1.0, that registration is removed instead, and the report is tried again. May be used by any thread.
+ * with a server of 0.1.0, that registration is removed instead, and the report is tried again. Thread-safe.
  */
 public final class UnhealthyInstanceKeeper implements AutoCloseable {
     /** Messages often contain times or counters, so a change of a message alone is written only this often. */
@@ -185,7 +185,10 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
         end(false);
     }
 
-    /** Removes the instance. Waits for the response, a few seconds at most; without one it ends with its time to live. */
+    /**
+     * Removes the instance. Waits for the response, a few seconds at most; without one it expires after its time to
+     * live.
+     */
     @Override
     public void close() {
         end(true);

@@ -53,7 +53,7 @@ public final class FlagJson {
         return MAPPER.writeValueAsString(value);
     }
 
-    /** Writes a value for people: what fits stays on one line. */
+    /** Writes a value in readable form: what fits stays on one line. */
     public static String pretty(@Nullable Object value) {
         return pretty(value, "");
     }
