@@ -22,8 +22,8 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 
 /**
- * How the application stands with Roster: {@code GET /actuator/roster}. Tells what is known, asks nobody, and never shows
- * values of the configuration or credentials.
+ * The application's Roster status: {@code GET /actuator/roster}. Reports local state without calling the server, and
+ * never shows configuration values or credentials.
  */
 @Endpoint(id = "roster")
 public final class RosterEndpoint {
@@ -43,11 +43,11 @@ public final class RosterEndpoint {
     }
 
     /**
-     * How the application stands with Roster.
+     * The application's Roster status.
      *
      * @param namespace namespace of the application
      * @param servers addresses of Roster, in the order in which they are tried
-     * @param stream the stream of changes
+     * @param stream the watch stream
      * @param registrations what the application registers, in no order
      * @param services the services that have been looked up, by name
      * @param configuration the items that the application imports, by name
@@ -56,13 +56,13 @@ public final class RosterEndpoint {
             List<Registered> registrations, List<Service> services, List<Item> configuration) {}
 
     /**
-     * The stream of changes.
+     * The watch stream.
      *
-     * @param connected whether changes are heard
-     * @param address the member that tells them, null if none does
+     * @param connected whether the stream is connected
+     * @param address the member that serves the stream, null if none does
      * @param revision the store revision up to which everything is known
-     * @param since when {@code connected} became what it is
-     * @param failure why no changes are heard, null if they are or nothing is followed
+     * @param since when {@code connected} last changed
+     * @param failure why the stream is disconnected, null if it is connected or nothing is watched
      */
     public record Stream(boolean connected, @Nullable URI address, long revision, Instant since,
             @Nullable String failure) {}
@@ -72,9 +72,10 @@ public final class RosterEndpoint {
      *
      * @param service name of the service
      * @param id id of the instance
-     * @param uri where others reach it
-     * @param status {@code UP}, {@code DOWN} or {@code OUT_OF_SERVICE} while it is kept away, {@code UNKNOWN} while not confirmed
-     * @param metadata what the instance tells of itself
+     * @param uri where callers reach it
+     * @param status {@code UP}, {@code DOWN} or {@code OUT_OF_SERVICE} while it is kept out of service, {@code UNKNOWN}
+     *     while not confirmed
+     * @param metadata the instance's metadata
      * @param failure why the last attempt to keep it registered failed, null if it did not
      */
     public record Registered(String service, String id, URI uri, String status, Map<String, String> metadata,
@@ -95,17 +96,17 @@ public final class RosterEndpoint {
      * @param namespace namespace of the item
      * @param name name of the item
      * @param origin {@code server}, {@code last-good} for what an earlier run has left on disk, or {@code none}
-     * @param applied version that the application runs with, 0 for none
-     * @param current version that Roster told last, 0 for none
-     * @param rejected version that the application could not take in, null if the last one could
-     * @param reason why it could not
+     * @param applied version that the application uses, 0 for none
+     * @param current version last received from Roster, 0 for none
+     * @param rejected version that the application could not apply, null if the last one was applied
+     * @param reason why it was rejected
      * @param properties those that have changed since the start or are overridden, the most urgent first; null if that
      *     is not known
      */
     public record Item(String namespace, String name, String origin, long applied, long current,
             @Nullable Long rejected, @Nullable String reason, @Nullable List<Property> properties) {
 
-        /** Creates an item that says nothing about properties. */
+        /** Creates an item without property states. */
         public Item(String namespace, String name, String origin, long applied, long current, @Nullable Long rejected,
                 @Nullable String reason) {
             this(namespace, name, origin, applied, current, rejected, reason, null);
@@ -113,7 +114,7 @@ public final class RosterEndpoint {
     }
 
     /**
-     * What a property of an item does in the application.
+     * The state of an item's property in the application.
      *
      * @param name name of the property
      * @param state {@code in_effect}, {@code needs_restart}, {@code overridden}, {@code not_used}, {@code rejected} or
@@ -123,7 +124,7 @@ public final class RosterEndpoint {
      */
     public record Property(String name, String state, @Nullable String detail, long version) {}
 
-    /** Returns how the application stands with Roster. */
+    /** Returns the application's Roster status. */
     @ReadOperation
     public Descriptor roster() {
         WatchStatus stream = client.watch().status();

@@ -3,7 +3,7 @@ package dev.roster.spring.client;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
-/** What the application is called when it does not say: the same for registration, configuration and files. */
+/** Resolves the application's name, with the same default for registration, configuration and files. */
 public final class ApplicationName {
     private static final String PROPERTY = "spring.application.name";
     private static final String UNNAMED = "application";
@@ -15,12 +15,12 @@ public final class ApplicationName {
         return orUnnamed(environment.getProperty(PROPERTY, ""));
     }
 
-    /** Does as {@link #of(Environment)}, while the environment is still being prepared. */
+    /** Same as {@link #of(Environment)}, while the environment is still being prepared. */
     public static String of(Binder binder) {
         return orUnnamed(binder.bind(PROPERTY, String.class).orElse(""));
     }
 
-    /** Tells whether the application says what it is called. */
+    /** Returns whether the application's name is configured. */
     public static boolean isGiven(Environment environment) {
         return !environment.getProperty(PROPERTY, "").isBlank();
     }

@@ -16,8 +16,8 @@ import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 
 /**
- * The client. An application that imports configuration from Roster has one already, made before there were beans; an
- * application may also define its own.
+ * Auto-configures the client. An application that imports configuration from Roster has one already, created before any
+ * bean existed; an application may also define its own.
  */
 @AutoConfiguration(after = SslAutoConfiguration.class)
 @ConditionalOnBooleanProperty(name = "roster.client.enabled", matchIfMissing = true)

@@ -17,19 +17,19 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
 import org.springframework.boot.ssl.SslBundle;
 
-/** Makes the client that the properties describe. */
+/** Creates the client that the properties describe. */
 public final class RosterClientFactory {
     private static final String PREFIX = "roster.client.";
 
     private RosterClientFactory() {}
 
     /**
-     * Makes the client of an application that needs it before there are beans.
+     * Creates the client of an application that needs it before any bean exists.
      *
-     * @param application name of the application, part of the name of its file of last good answers
-     * @param identity who follows configuration
-     * @param binder knows the SSL bundles
-     * @param customizer changes the client at last, null to leave it
+     * @param application name of the application, part of the name of its file of last good responses
+     * @param identity the identity under which configuration is watched
+     * @param binder binds the SSL bundles
+     * @param customizer applied last, null for none
      */
     public static RosterClient createEarly(RosterClientProperties properties, String application,
             ConfigClient identity, Binder binder, @Nullable RosterClientCustomizer customizer) {
@@ -87,7 +87,7 @@ public final class RosterClientFactory {
         return builder.build();
     }
 
-    /** Returns where the properties have an application keep its last good copy. */
+    /** Returns the configured location of an application's last good copy. */
     public static Path lastGoodFile(RosterClientProperties properties, String application) {
         Path given = properties.lastGood().directory();
         Path directory = given == null ? Path.of(System.getProperty("user.home"), ".roster", "last-good") : given;

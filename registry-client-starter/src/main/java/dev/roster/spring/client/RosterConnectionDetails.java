@@ -9,21 +9,21 @@ import org.springframework.boot.autoconfigure.service.connection.ConnectionDetai
 import org.springframework.boot.ssl.SslBundle;
 
 /**
- * Where Roster is, when something else than the properties says so, such as a container of a test. An application that imports
- * configuration needs its client before {@code @Bean} methods are known, so there it must come from Docker Compose, a test's
- * field with {@code @ServiceConnection}, or an {@code ApplicationContextInitializer}.
+ * Connection details for Roster from a source other than the properties, such as a test container. An application that
+ * imports configuration needs its client before {@code @Bean} methods are known, so there it must come from Docker
+ * Compose, a test's field with {@code @ServiceConnection}, or an {@code ApplicationContextInitializer}.
  */
 public interface RosterConnectionDetails extends ConnectionDetails {
 
     /** Returns the URLs of the members of the cluster; at least one. */
     List<URI> getAddresses();
 
-    /** Returns what gives the credentials, asked for each request; null for those of the properties. */
+    /** Returns the supplier of credentials, called for each request; null to use the properties. */
     default @Nullable Supplier<Credentials> getCredentials() {
         return null;
     }
 
-    /** Returns whom the client trusts and which certificate it shows; null for what the properties say. */
+    /** Returns the client's trust material and certificate; null to use the properties. */
     default @Nullable SslBundle getSslBundle() {
         return null;
     }

@@ -7,7 +7,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
 
-/** The keys of the client's namespace. Nothing is asked of the server before they are used. */
+/** Auto-configures access to the keys of the client's namespace. The server is not called until first use. */
 @AutoConfiguration(after = RosterClientAutoConfiguration.class)
 @ConditionalOnSingleCandidate(RosterClient.class)
 public final class RosterKeysAutoConfiguration {

@@ -11,7 +11,7 @@ public final class RosterSetupException extends RuntimeException {
     private final String problem;
     private final String cure;
 
-    /** Makes the exception of two whole sentences. */
+    /** Creates the exception from two complete sentences. */
     public RosterSetupException(String problem, String cure) {
         super(problem + " " + cure);
         this.problem = problem;

@@ -17,7 +17,9 @@ public final class SpringTests {
                 .anyMatch(frame -> frame.getClassName().startsWith("org.springframework.test.context.cache.")));
     }
 
-    /** Returns the level of lines about the registration that tell a test nothing. Call it while the context starts. */
+    /**
+     * Returns the level of registration log messages that are irrelevant in a test. Call it while the context starts.
+     */
     public static Level routineLevel() {
         return isStartingContext() ? Level.DEBUG : Level.INFO;
     }

@@ -1,7 +1,7 @@
 package dev.roster.spring.config;
 
 /**
- * A configuration item, wherever it is.
+ * The name of a configuration item, qualified by its namespace.
  *
  * @param namespace namespace of the item
  * @param name name within the namespace
@@ -9,9 +9,9 @@ package dev.roster.spring.config;
 public record ItemName(String namespace, String name) {
 
     /**
-     * Reads a location such as {@code limits}, an item of the own namespace, or {@code shared/limits}.
+     * Parses a location such as {@code limits}, an item of the application's namespace, or {@code shared/limits}.
      *
-     * @param text with at most one slash that counts: the first
+     * @param text split at its first slash, if any
      */
     public static ItemName parse(String text, String ownNamespace) {
         int slash = text.indexOf('/');
@@ -20,7 +20,7 @@ public record ItemName(String namespace, String name) {
                 : new ItemName(text.substring(0, slash), text.substring(slash + 1));
     }
 
-    /** Returns the name alone for an item of the own namespace, else with its namespace. */
+    /** Returns the name alone for an item of the application's namespace, else with its namespace. */
     public String shownIn(String ownNamespace) {
         return namespace.equals(ownNamespace) ? name : namespace + "/" + name;
     }

@@ -1,9 +1,10 @@
 package dev.roster.spring.config;
 
 /**
- * Writes JSON as YAML, whose loader Spring Boot has and tells lines and columns. It is a part of YAML but for details: YAML has no tabs
- * between values, where alone JSON allows them, no escaped slash, some characters only escaped, and names that are followed by their
- * colon in the same line, and soon. Lines of values stay.
+ * Converts JSON to YAML, because Spring Boot's YAML loader reports lines and columns. JSON is a subset of YAML with a
+ * few exceptions: YAML allows no tabs between values (the only place where JSON does) and no escaped slash, requires
+ * some characters to be escaped, and needs a key's colon on the same line, within a limited distance. Values keep their
+ * line numbers.
  */
 public final class JsonAsYaml {
 

@@ -34,9 +34,9 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * What the properties of imported items do in the running application: those that have changed since the start, and
- * those that are overridden. Of all that use a property, the one in the worst state decides, and a property is only in
- * effect if that is known of each. Safe for use by several threads.
+ * The states of imported properties in the running application: those that have changed since the start, and those that
+ * are overridden. The consumer in the worst state determines a property's state, so it is in effect only if that is
+ * known for every consumer. Thread-safe.
  */
 public final class PropertyStates {
     private static final Logger LOG = LoggerFactory.getLogger(PropertyStates.class);

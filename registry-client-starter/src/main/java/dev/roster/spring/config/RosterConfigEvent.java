@@ -9,22 +9,22 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of configuration that was published while the application runs. Published as an application event, by the thread that
- * refreshes; a listener that throws is logged.
+ * The outcome of configuration that was published while the application runs. Published as an application event, on the
+ * refresh thread; exceptions from listeners are logged.
  */
 public sealed interface RosterConfigEvent {
 
     /**
-     * Returns the versions that this is about, by name of the item ({@code namespace/name} for items of another namespace than the
-     * application's); 0 stands for an item that is gone.
+     * Returns the affected versions, by item name ({@code namespace/name} for items of another namespace than the
+     * application's); 0 stands for an item that no longer exists.
      */
     Map<String, Long> versions();
 
     /**
-     * The application runs with them.
+     * The application has applied the versions.
      *
      * @param versions the versions
-     * @param changed names of the properties that have another value now, possibly none
+     * @param changed names of the properties whose values changed, possibly none
      */
     record Applied(Map<String, Long> versions, Set<String> changed) implements RosterConfigEvent {
         public Applied {
@@ -34,11 +34,11 @@ public sealed interface RosterConfigEvent {
     }
 
     /**
-     * The application could not take them in, and runs on with what it had.
+     * The application could not apply the versions, and keeps its previous configuration.
      *
      * @param versions the versions
-     * @param problems the properties at fault, as far as they are known
-     * @param failure what was thrown
+     * @param problems the properties at fault, where known
+     * @param failure the exception
      */
     record Rejected(Map<String, Long> versions, List<Problem> problems, RuntimeException failure)
             implements
@@ -57,7 +57,7 @@ public sealed interface RosterConfigEvent {
     }
 
     /**
-     * A property that does not fit the application. The value is not told, since it may be a secret.
+     * A property that is invalid for the application. The value is omitted, since it may be a secret.
      *
      * @param property name of the property
      * @param origin item, version, line and column of the value; null if unknown

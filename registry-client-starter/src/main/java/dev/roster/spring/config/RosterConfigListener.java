@@ -8,12 +8,12 @@ import java.lang.annotation.Target;
 import org.springframework.aot.hint.annotation.Reflective;
 
 /**
- * Has a bean's method called with a configuration item as it was written, of any format: with the current one as soon as it is
- * known, and with the new one after each change. What came in between two calls may be left out.
+ * Marks a bean method that receives the raw content of a configuration item, in any format. It is called with the
+ * current version as soon as that is known, and after each change. Intermediate versions may be skipped.
  *
- * <p>The method has one parameter, a {@code String} for the content or a {@link dev.roster.api.config.ConfigItem}; it is
- * {@code null} when the item does not exist. All such methods are called by one thread, one after another; one that throws is logged
- * and called again with the next change.
+ * <p>The method has one parameter, a {@code String} for the content or a {@link dev.roster.api.config.ConfigItem}; it
+ * is {@code null} when the item does not exist. All such methods are called by one thread, one after another. If one
+ * throws, the exception is logged and the method is called again with the next change.
  */
 @Documented
 @Reflective
@@ -22,8 +22,8 @@ import org.springframework.aot.hint.annotation.Reflective;
 public @interface RosterConfigListener {
 
     /**
-     * Returns the name of the item, {@code namespace/name} for one of another namespace than the application's. Placeholders are
-     * filled in.
+     * Returns the name of the item, {@code namespace/name} for one of another namespace than the application's.
+     * Placeholders are resolved.
      */
     String value();
 }

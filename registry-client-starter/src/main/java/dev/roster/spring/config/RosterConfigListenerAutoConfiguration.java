@@ -12,7 +12,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** Methods with {@link RosterConfigListener}. */
+/** Enables methods annotated with {@link RosterConfigListener}. */
 @AutoConfiguration(after = RosterClientAutoConfiguration.class)
 @ConditionalOnBean(RosterClient.class)
 @ConditionalOnBooleanProperty(name = "roster.config.enabled", matchIfMissing = true)

@@ -13,7 +13,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-/** Reports of an application that imports configuration from Roster on what becomes of it. */
+/** Auto-configures the delivery reports of an application that imports configuration from Roster. */
 @AutoConfiguration(after = {RosterConfigAutoConfiguration.class, RosterApplicationHealthAutoConfiguration.class})
 @ConditionalOnBean(ImportedItems.class)
 @ConditionalOnBooleanProperty(name = "roster.config.reports.enabled", matchIfMissing = true)

@@ -17,15 +17,15 @@ public final class RosterConfigSource {
     }
 
     /**
-     * What the application makes of an item.
+     * The state of an item in the application.
      *
      * @param item the item
      * @param origin where the current version comes from
-     * @param applied the version that the application runs with, 0 if it runs without
-     * @param current the version that Roster told last, 0 if there is none
-     * @param rejected the version that could not be taken in, null if the last one could
-     * @param reason why it could not, null if it could
-     * @param problems the properties at fault, as far as they are known
+     * @param applied the version that the application uses, 0 if none
+     * @param current the version last received from Roster, 0 if there is none
+     * @param rejected the version that could not be applied, null if the last one was applied
+     * @param reason why it was rejected, null if it was not
+     * @param problems the properties at fault, where known
      */
     public record Report(ItemName item, Origin origin, long applied, long current, @Nullable Long rejected,
             @Nullable String reason, List<Problem> problems) {}

@@ -31,7 +31,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Changes without a restart that a rebind cannot make: {@link RefreshableProperties}, Hikari pools and {@code @Value}.
- * Holders can be injected with Roster switched off too, and then keep the values of the start.
+ * Holders can be injected with Roster switched off too, and then keep their startup values.
  */
 @AutoConfiguration(after = RosterConfigAutoConfiguration.class)
 public final class RosterLivePropertiesAutoConfiguration {

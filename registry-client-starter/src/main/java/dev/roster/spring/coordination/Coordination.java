@@ -5,8 +5,8 @@ import dev.roster.client.SessionKeeper;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * What the application shares with others by Roster. Nothing is asked of the server before something is used. Safe for use by several
- * threads, which may be virtual ones.
+ * Distributed locks, semaphores, barriers, counters, queues and leader elections, backed by Roster. The server is not
+ * called until first use. Thread-safe, also with virtual threads.
  *
  * <p>Names are 1 to 128 letters, digits, dots, colons, hyphens and underscores.
  */
@@ -37,7 +37,7 @@ public final class Coordination {
     /**
      * Returns a semaphore.
      *
-     * @param limit how many permits it has in all, which everybody has to say alike
+     * @param limit the total number of permits, the same for all callers
      */
     public RosterSemaphore semaphore(String name, int limit) {
         return new RosterSemaphore(keeper, name, limit);
@@ -46,7 +46,7 @@ public final class Coordination {
     /**
      * Returns a barrier.
      *
-     * @param parties how many have to arrive, 1 to 1,000, which everybody has to say alike
+     * @param parties the number of parties, 1 to 1,000, the same for all callers
      */
     public RosterBarrier barrier(String name, int parties) {
         return new RosterBarrier(operations, keeper, name, parties);
@@ -60,13 +60,15 @@ public final class Coordination {
     /**
      * Returns a queue.
      *
-     * @param capacity how many items it may hold, 1 to 10,000, if it is not there yet
+     * @param capacity its capacity, 1 to 10,000, if it does not exist yet
      */
     public RosterQueue queue(String name, int capacity) {
         return new RosterQueue(operations, keeper, name, capacity);
     }
 
-    /** Returns an election, the same one for the same name, for which the application stands from then on while it runs. */
+    /**
+     * Returns an election, the same one for the same name. The application is a candidate from then on while it runs.
+     */
     public LeaderElection election(String name) {
         return elections.of(name);
     }

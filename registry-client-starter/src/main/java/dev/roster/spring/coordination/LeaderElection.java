@@ -20,11 +20,12 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
- * An election that the application stands for as long as it runs. One of all candidates leads; when it stops, or is lost, the next in
- * the queue does. Made by {@link Coordination#election}; safe for use by several threads.
+ * A leader election in which the application is a candidate for as long as it runs. One candidate leads; when it stops,
+ * or is lost, the next in the queue takes over. Created by {@link Coordination#election}; thread-safe.
  *
- * <p>{@link #isLeader} is false as soon as the session is lost by the clock of this machine, before the server lets another one lead.
- * That an operator has deposed the leader is noticed within a third of {@code roster.coordination.session-ttl}.
+ * <p>{@link #isLeader} is false as soon as the session is lost by the clock of this machine, before the server lets
+ * another candidate lead. Removal of the leader by an operator is detected within a third of
+ * {@code roster.coordination.session-ttl}.
  */
 public final class LeaderElection {
     private static final Logger LOG = LoggerFactory.getLogger(LeaderElection.class);
@@ -55,7 +56,7 @@ public final class LeaderElection {
         return spec.name();
     }
 
-    /** Tells whether the application leads. Asks nobody. */
+    /** Returns whether the application is the leader. Does not call the server. */
     public boolean isLeader() {
         HeldClaim present = leadership;
         return present != null && present.isHeld();
@@ -68,20 +69,20 @@ public final class LeaderElection {
     }
 
     /**
-     * Asks the server who leads.
+     * Fetches the current leader from the server.
      *
-     * @return the leader's claim, with what it says to others; empty if nobody leads
-     * @throws RosterException if the server cannot be asked
+     * @return the leader's claim, with its published value; empty if there is no leader
+     * @throws RosterException if the server is unreachable
      */
     public Optional<Claim> leader() {
         return operations.claims(ClaimKind.ELECTION, spec.name()).claims().stream().filter(Claim::held).findFirst();
     }
 
     /**
-     * Replaces what others are shown of the application as the leader.
+     * Replaces the value that the application publishes as the leader.
      *
      * @throws IllegalStateException if it does not lead
-     * @throws RosterException if the server refuses or cannot be asked
+     * @throws RosterException if the server rejects the call or is unreachable
      */
     public void proclaim(String value) {
         HeldClaim present = leadership;
@@ -91,7 +92,7 @@ public final class LeaderElection {
         operations.proclaim(spec.name(), present.claim(), value);
     }
 
-    /** Lets another candidate lead, if the application does, and queues up again behind all others. */
+    /** Gives up the leadership, if the application has it, and rejoins the queue at the end. */
     public void resign() {
         lock.lock();
         try {

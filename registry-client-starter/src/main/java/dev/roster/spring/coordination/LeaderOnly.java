@@ -7,13 +7,13 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Lets a method of a bean run in the application that leads alone, usually one with {@code @Scheduled}; in all others a call does
- * nothing and returns null. The application stands for the election from its start.
+ * Runs a bean method, usually one with {@code @Scheduled}, only on the leader; on all other instances a call does
+ * nothing and returns null. The application is a candidate in the election from startup.
  *
- * <p>A run that has begun goes on when the leadership is lost meanwhile, while the next leader may begin another one. A method for
- * which that matters asks {@link LeaderElection#isLeader} between steps, and passes {@link LeaderElection#fencingToken} on to what it
- * writes to. Like all that proxies do, it has no effect on calls from within the same object; the method returns {@code void} or an
- * object.
+ * <p>A running invocation continues if the leadership is lost, while the next leader may start another. Where that
+ * matters, the method checks {@link LeaderElection#isLeader} between steps, and passes
+ * {@link LeaderElection#fencingToken} to the resource that it writes to. Like all proxy-based annotations, it has no
+ * effect on calls from within the same object; the method must return {@code void} or an object.
  */
 @Documented
 @Target(ElementType.METHOD)

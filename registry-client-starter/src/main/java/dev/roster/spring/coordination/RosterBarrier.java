@@ -9,12 +9,13 @@ import java.util.concurrent.BrokenBarrierException;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Lets a number of applications, or threads of them, wait for each other: all go on or none does. Once open it stays so, and whoever
- * comes later passes. It is broken for all, and for good, when one who waits goes before: its session is lost, its time is over, or its
- * thread is interrupted. Unlike a {@link java.util.concurrent.CyclicBarrier} it serves once: for another round it is {@linkplain #remove
- * removed}, or another name is taken, such as that of the run.
+ * A distributed barrier at which applications, or their threads, wait for each other: either all proceed or none does.
+ * Once open it stays open, and later arrivals pass. It breaks permanently, for all parties, if a waiting party leaves
+ * early: its session is lost, its wait times out, or its thread is interrupted. Unlike a
+ * {@link java.util.concurrent.CyclicBarrier} it is single-use: for another round it must be
+ * {@linkplain #remove removed}, or use a different name, such as that of the run.
  *
- * <p>Every method asks the server. Made by {@link Coordination#barrier}; safe for use by several threads.
+ * <p>Every method calls the server. Created by {@link Coordination#barrier}; thread-safe.
  */
 public final class RosterBarrier {
     private final CoordinationOperations operations;
@@ -29,7 +30,7 @@ public final class RosterBarrier {
         this.parties = parties;
     }
 
-    /** Returns how many have to arrive. */
+    /** Returns the number of parties. */
     public int parties() {
         return parties;
     }
@@ -37,26 +38,27 @@ public final class RosterBarrier {
     /**
      * Waits until all have arrived, through outages of the server that are shorter than {@code roster.coordination.session-ttl}.
      *
-     * @param deadline how long to wait at most; when it is over the barrier is broken
-     * @throws BrokenBarrierException if one has gone before all had arrived, or the session of the application was lost
-     * @throws TimeoutException if the time was over before, or the server could not be asked until then
+     * @param deadline the maximum wait; a timeout breaks the barrier
+     * @throws BrokenBarrierException if a party left before all had arrived, or the session of the application was lost
+     * @throws TimeoutException if the wait timed out, or the server was unreachable until the timeout
      * @throws InterruptedException if the thread is interrupted
-     * @throws dev.roster.client.RosterRejectedException with {@code parties-mismatch} if others say another number
+     * @throws dev.roster.client.RosterRejectedException with {@code parties-mismatch} if other parties specify a
+     *     different number
      */
     public void await(Duration deadline) throws InterruptedException, BrokenBarrierException, TimeoutException {
         keeper.awaitBarrier(name, parties, deadline);
     }
 
-    /** Returns what has become of it, and who stands at it; empty if nobody has arrived yet. */
+    /** Returns the barrier's state and the parties at it; empty if none has arrived yet. */
     public Optional<Barrier> state() {
         return operations.barrier(name);
     }
 
     /**
-     * Removes it, so that its name serves for another round.
+     * Removes the barrier, so that its name can be reused.
      *
-     * @return false if it is not there
-     * @throws dev.roster.client.RosterRejectedException with {@code conflict} while somebody stands at it
+     * @return false if it does not exist
+     * @throws dev.roster.client.RosterRejectedException with {@code conflict} while a party is at the barrier
      */
     public boolean remove() {
         return operations.removeBarrier(name);

@@ -4,8 +4,8 @@ import dev.roster.client.CoordinationOperations;
 import java.util.OptionalLong;
 
 /**
- * A counter of 64 bits that all applications share; 0 until somebody changes it. Every method asks the server and throws a
- * {@link dev.roster.client.RosterException}. Made by {@link Coordination#counter}; safe for use by several threads.
+ * A 64-bit counter that all applications share; initially 0. Every method calls the server and throws a
+ * {@link dev.roster.client.RosterException} on failure. Created by {@link Coordination#counter}; thread-safe.
  */
 public final class RosterCounter {
     private final CoordinationOperations operations;
@@ -16,13 +16,13 @@ public final class RosterCounter {
         this.name = name;
     }
 
-    /** Returns what it says. */
+    /** Returns the current value. */
     public long get() {
         return operations.counter(name).value();
     }
 
     /**
-     * Adds to it.
+     * Adds to the counter.
      *
      * @return the sum
      * @throws dev.roster.client.RosterRejectedException with {@code conflict} if the sum does not fit into 64 bits
@@ -37,15 +37,15 @@ public final class RosterCounter {
         return addAndGet(1);
     }
 
-    /** Sets it, whatever it says. */
+    /** Sets the value unconditionally. */
     public void set(long value) {
         operations.setCounter(name, value);
     }
 
     /**
-     * Sets it if it says what is expected.
+     * Sets the counter if it has the expected value.
      *
-     * @return empty if it was set, otherwise what it says
+     * @return empty if it was set, otherwise its current value
      */
     public OptionalLong compareAndSet(long expected, long value) {
         return operations.compareAndSetCounter(name, expected, value);

@@ -13,15 +13,17 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A lock that at most one thread of all applications holds: granted in the order of asking, reentrant, with a fencing token.
+ * A distributed lock that at most one thread of all applications holds: granted in request order, reentrant, with a
+ * fencing token.
  *
  * <p>It fails closed. When the session of the application is lost, because Roster could not be reached for as long as
- * {@code roster.coordination.session-ttl} or the program stood still for that long, then others may get the lock:
- * {@link #isHeldByCurrentThread} is false from then on, and {@link #unlock} throws {@link ClaimLostException}. What must never be done
- * by two at once has to check {@link #fencingToken} where it is done: a number that grows with every holder.
+ * {@code roster.coordination.session-ttl} or the process was paused for that long, other clients may acquire the lock:
+ * {@link #isHeldByCurrentThread} is false from then on, and {@link #unlock} throws {@link ClaimLostException}. If an
+ * action must never run concurrently, the protected resource has to check the {@link #fencingToken}, a number that
+ * increases with every holder.
  *
- * <p>Methods that get the lock throw {@link dev.roster.client.RosterException} when the server refuses; {@link #lock} and
- * {@link #lockInterruptibly} wait through outages. Made by {@link Coordination#lock}.
+ * <p>Methods that acquire the lock throw {@link dev.roster.client.RosterException} when the server rejects the call;
+ * {@link #lock} and {@link #lockInterruptibly} wait through outages. Created by {@link Coordination#lock}.
  */
 public final class RosterLock implements Lock {
     private final SessionKeeper keeper;
@@ -43,7 +45,10 @@ public final class RosterLock implements Lock {
         return spec.name();
     }
 
-    /** Waits until the lock is held. An interrupt is kept for later, but the place in the queue is lost by it. */
+    /**
+     * Waits until the lock is held. If the thread is interrupted, it keeps its interrupt status but loses its place in
+     * the queue.
+     */
     @Override
     public void lock() {
         boolean interrupted = false;
@@ -139,7 +144,8 @@ public final class RosterLock implements Lock {
     }
 
     /**
-     * Releases the lock. When the server is away, it is told as soon as it is back, or the lock is freed with the session.
+     * Releases the lock. When the server is unreachable, the release is sent as soon as it is back, or the lock is
+     * freed with the session.
      *
      * @throws ClaimLostException if the lock was lost before; it counts as released
      * @throws IllegalMonitorStateException if this thread does not hold it
@@ -166,14 +172,14 @@ public final class RosterLock implements Lock {
         throw new UnsupportedOperationException("a distributed lock does not support conditions");
     }
 
-    /** Tells whether this thread holds the lock, and has not lost it. Asks nobody. */
+    /** Returns whether this thread holds the lock, and has not lost it. Does not call the server. */
     public boolean isHeldByCurrentThread() {
         HeldClaim claim = held;
         return local.isHeldByCurrentThread() && claim != null && claim.isHeld();
     }
 
     /**
-     * Returns a number that is greater than those of all who held the lock before.
+     * Returns a number that is greater than those of all previous holders.
      *
      * @throws ClaimLostException if the lock was lost
      * @throws IllegalMonitorStateException if this thread does not hold it
@@ -186,7 +192,7 @@ public final class RosterLock implements Lock {
     }
 
     /**
-     * Calls somebody, on a thread of the client, when the lock is lost before it is released.
+     * Registers a callback that runs on a client thread when the lock is lost before it is released.
      *
      * @throws IllegalMonitorStateException if this thread does not hold it
      */

@@ -8,11 +8,11 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A queue that all applications share: items leave in the order in which they came. Every method asks the server and throws a
- * {@link dev.roster.client.RosterException}. Made by {@link Coordination#queue}; safe for use by several threads.
+ * A FIFO queue that all applications share. Every method calls the server and throws a
+ * {@link dev.roster.client.RosterException} on failure. Created by {@link Coordination#queue}; thread-safe.
  *
- * <p>{@link #take} and {@link #acknowledge} deliver an item at least once: it is at its place again when the application dies before it has
- * acknowledged it. {@link #poll} delivers it at most once.
+ * <p>{@link #take} and {@link #acknowledge} deliver an item at least once: it returns to its position if the
+ * application dies before it has acknowledged it. {@link #poll} delivers it at most once.
  */
 public final class RosterQueue {
     private final CoordinationOperations operations;
@@ -39,7 +39,7 @@ public final class RosterQueue {
     }
 
     /**
-     * Takes the first item that nobody has taken, to be acknowledged.
+     * Takes the first available item, which must then be acknowledged.
      *
      * @param wait at most 25 s
      * @return empty if there was none
@@ -58,14 +58,14 @@ public final class RosterQueue {
         return session != null && operations.acknowledge(name, item.id(), session);
     }
 
-    /** Gives an item back to its place, for others to take; false if the application does not have it any more. */
+    /** Puts an item back in its original position, for other consumers; false if the application no longer holds it. */
     public boolean giveBack(QueueItem item) {
         String session = item.session();
         return session != null && operations.giveBack(name, item.id(), session);
     }
 
     /**
-     * Takes the first item that nobody has taken out of the queue.
+     * Removes and returns the first available item.
      *
      * @param wait at most 25 s
      * @return empty if there was none

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * A number of permits that all applications share. They are granted in the order of asking, so one who asks for many is not overtaken
- * for ever. Permits that are held are lost with the session of the application, which {@link HeldClaim#isHeld} tells. Made by
- * {@link Coordination#semaphore}; safe for use by several threads.
+ * A semaphore that all applications share. Permits are granted in request order, so a request for many is not starved.
+ * Permits that are held are lost with the session of the application, which {@link HeldClaim#isHeld} reports. Created
+ * by {@link Coordination#semaphore}; thread-safe.
  */
 public final class RosterSemaphore {
     private final SessionKeeper keeper;
@@ -23,11 +23,11 @@ public final class RosterSemaphore {
     }
 
     /**
-     * Waits for a permit. Closing what is returned gives it back.
+     * Waits for a permit. Closing the returned claim releases it.
      *
      * @throws InterruptedException if the thread is interrupted; nothing is held then
-     * @throws dev.roster.client.RosterRejectedException with {@code limit-mismatch} if others say that there are more or fewer
-     *     permits
+     * @throws dev.roster.client.RosterRejectedException with {@code limit-mismatch} if other clients specify a
+     *     different number of permits
      */
     public HeldClaim acquire() throws InterruptedException {
         return acquire(1);
@@ -39,7 +39,7 @@ public final class RosterSemaphore {
     }
 
     /**
-     * Takes permits if there are enough within a time.
+     * Acquires permits if enough become available within a timeout.
      *
      * @param wait zero does not wait
      * @return empty if there were too few

@@ -9,8 +9,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * The names under which an instance tells more of itself to callers by Spring Cloud, which know metadata only. {@code zone} and
- * {@code weight} are those of Spring Cloud LoadBalancer, {@code management.*} those of Spring Boot Admin.
+ * The metadata keys under which an instance exposes its attributes to Spring Cloud callers, which see only metadata.
+ * {@code zone} and {@code weight} are those of Spring Cloud LoadBalancer, {@code management.*} those of Spring Boot
+ * Admin.
  */
 public final class InstanceMetadata {
     /** Failure domain. */
@@ -19,7 +20,7 @@ public final class InstanceMetadata {
     public static final String WEIGHT = "weight";
     /** Labels, separated by commas. */
     public static final String TAGS = "tags";
-    /** What the names of further ports begin with. */
+    /** Key prefix of additional ports. */
     public static final String PORT_PREFIX = "port.";
     /** Port of the gRPC server, under the name that the grpc-spring starters publish and look for. */
     public static final String GRPC_PORT = "gRPC_port";
@@ -75,7 +76,7 @@ public final class InstanceMetadata {
         return metadata == null ? null : metadata.get(name);
     }
 
-    /** Returns the weight in metadata, 0 or more; null if there is none, or something else than such a number. */
+    /** Returns the weight in metadata, 0 or more; null if there is none, or it is not such a number. */
     public static @Nullable Double weight(@Nullable Map<String, String> metadata) {
         String weight = metadata == null ? null : metadata.get(WEIGHT);
         if (weight == null) {

@@ -5,8 +5,8 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 
 /**
- * Finds services through Roster. Instances come from memory, save for the first lookup of a service; the names of services
- * are asked for each time.
+ * A discovery client backed by Roster. Instances come from memory, except for the first lookup of a service; the names
+ * of services are fetched each time.
  */
 public final class RosterDiscoveryClient implements DiscoveryClient {
     private final ServiceView view;
@@ -32,7 +32,9 @@ public final class RosterDiscoveryClient implements DiscoveryClient {
         return view.names();
     }
 
-    /** Fails if Roster refuses this application; not if Roster is away, since lookups are answered then as well. */
+    /**
+     * Fails if Roster denies this application access, but not if Roster is unreachable, since lookups still work then.
+     */
     @Override
     public void probe() {
         view.probe();

@@ -6,7 +6,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
-/** Finds services through Roster without blocking; otherwise as {@link RosterDiscoveryClient}. */
+/** A non-blocking discovery client backed by Roster; otherwise as {@link RosterDiscoveryClient}. */
 public final class RosterReactiveDiscoveryClient implements ReactiveDiscoveryClient {
     private final ServiceView view;
     private final int order;
@@ -31,7 +31,9 @@ public final class RosterReactiveDiscoveryClient implements ReactiveDiscoveryCli
         return Mono.fromCallable(view::names).subscribeOn(Schedulers.boundedElastic()).flatMapIterable(names -> names);
     }
 
-    /** Fails if Roster refuses this application; not if Roster is away, since lookups are answered then as well. */
+    /**
+     * Fails if Roster denies this application access, but not if Roster is unreachable, since lookups still work then.
+     */
     @Override
     public Mono<Void> reactiveProbe() {
         return Mono.fromRunnable(view::probe);

@@ -17,7 +17,7 @@ public final class RosterServiceInstance implements ServiceInstance {
     private final Map<String, String> metadata;
     private final URI uri;
 
-    /** Makes the view of an instance. */
+    /** Creates the view of an instance. */
     public RosterServiceInstance(Instance instance) {
         this.instance = instance;
         this.metadata = metadata(instance);
@@ -44,7 +44,7 @@ public final class RosterServiceInstance implements ServiceInstance {
         return instance.registeredAt();
     }
 
-    /** Returns the weight that counts, from 0 to 10,000. */
+    /** Returns the effective weight, from 0 to 10,000. */
     public double weight() {
         return instance.weight();
     }
@@ -56,12 +56,12 @@ public final class RosterServiceInstance implements ServiceInstance {
         return port == null ? instance.port() : port;
     }
 
-    /** Returns what routing rules select it by. */
+    /** Returns the labels by which routing rules select the instance. */
     public InstanceLabels labels() {
         return InstanceLabels.of(instance);
     }
 
-    /** Tells whether an operator has given it the weight. */
+    /** Returns whether an operator has overridden the weight. */
     public boolean isWeightOverridden() {
         InstanceOverride override = instance.override();
         return override != null && override.weight() != null;

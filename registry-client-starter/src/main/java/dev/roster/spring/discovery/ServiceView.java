@@ -33,9 +33,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * The services that this application has looked up, kept up to date by the client's stream: the first lookup of a service
- * waits a little for the server, and so do those that begin meanwhile. Every later one is answered from memory. While
- * Roster is down the last good response stays. Thread-safe.
+ * The services that this application has looked up, kept up to date by the client's stream: the first lookup of a
+ * service waits briefly for the server, and so do those that begin meanwhile. Every later one is served from memory.
+ * While Roster is down the last good response stays. Thread-safe.
  */
 public final class ServiceView implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceView.class);
@@ -54,9 +54,9 @@ public final class ServiceView implements AutoCloseable {
     private volatile boolean namesAreOld;
 
     /**
-     * Makes a view.
+     * Creates a view.
      *
-     * @param onChange told of each change, by the client's thread for listeners
+     * @param onChange notified of each change, by the client's listener thread
      */
     ServiceView(RosterClient client, Duration lookupTimeout, Consumer<ServiceInstances> onChange) {
         this.client = client;
@@ -77,7 +77,7 @@ public final class ServiceView implements AutoCloseable {
         return convert(follow(service).flatMap(first -> firstAnswer(service, first)));
     }
 
-    /** Does as {@link #instances}, without blocking. */
+    /** Same as {@link #instances}, without blocking. */
     public CompletableFuture<List<ServiceInstance>> instancesLater(String service) {
         Watched<ServiceInstances> known = watched.get(service);
         if (known != null) {

@@ -12,33 +12,33 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface ApplicationHealth {
 
-    /** What the application says of itself. */
+    /** The health state that the application reports. */
     enum State {
-        /** It serves. */
+        /** The application can serve requests. */
         SERVING,
-        /** It says that it is not ready, or no longer: to be believed at once. */
+        /** The application reports that it is not ready, or no longer ready. This takes effect immediately. */
         NOT_READY,
-        /** Something that it needs does not work, possibly for a moment. */
+        /** A dependency is failing, possibly only briefly. */
         ILL
     }
 
     /**
-     * An answer.
+     * A health state with its reason.
      *
      * @param reason why the application does not serve, empty if it does
      * @param failing the health indicators that fail, which Roster shows; may be empty, then it shows the reason
      */
     record Answer(State state, String reason, List<FailingIndicator> failing) {
-        /** It serves. */
+        /** The application can serve requests. */
         public static final Answer SERVING = new Answer(State.SERVING, "");
-        /** It says that it is not ready. */
+        /** The application reports that it is not ready. */
         public static final Answer NOT_READY = new Answer(State.NOT_READY, "it is not ready");
 
         public Answer {
             failing = List.copyOf(failing);
         }
 
-        /** Makes an answer that names no indicators. */
+        /** Creates a result without failing indicators. */
         public Answer(State state, String reason) {
             this(state, reason, List.of());
         }
@@ -51,7 +51,7 @@ public interface ApplicationHealth {
      */
     record Result(Answer answer, @Nullable HealthTree tree) {}
 
-    /** Asks. */
+    /** Checks the application's health. */
     Answer ask();
 
     /** Checks the health once, as {@link #ask} does, and also returns its components. */

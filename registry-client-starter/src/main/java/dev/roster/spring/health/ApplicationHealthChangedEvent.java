@@ -3,8 +3,8 @@ package dev.roster.spring.health;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * Published when a health check finds another state than the one before, without waiting for further failures. Listeners run on
- * the thread that checks the health, and must not block.
+ * Published when a health check finds a changed state, without waiting for further failures. Listeners run on the
+ * thread that checks the health, and must not block.
  */
 public final class ApplicationHealthChangedEvent extends ApplicationEvent {
     private static final long serialVersionUID = 1L;

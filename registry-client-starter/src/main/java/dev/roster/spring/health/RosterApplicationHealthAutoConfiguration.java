@@ -26,7 +26,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
-/** What Actuator says of the application's health, for its registration and its reports. */
+/** Provides the application's Actuator health to its registration and its reports. */
 @AutoConfiguration(after = RosterClientAutoConfiguration.class, afterName = "org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration")
 @ConditionalOnClass(HealthEndpoint.class)
 @ConditionalOnBean(RosterClient.class)

@@ -6,7 +6,9 @@ import jakarta.servlet.http.HttpServletRequest;
 public final class GrpcServlet {
     private GrpcServlet() {}
 
-    /** Goes by the servlet too, since any client can send the content type to a controller. For the starter's own use. */
+    /**
+     * Checks the servlet too, since any client can send the content type to a controller. For the starter's own use.
+     */
     public static boolean serves(HttpServletRequest request) {
         String type = request.getContentType();
         return type != null && type.startsWith("application/grpc")

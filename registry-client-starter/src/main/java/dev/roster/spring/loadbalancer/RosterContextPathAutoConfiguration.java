@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.reactive.function.client.ClientRequest;
 
-/** Calls by the name of a service go below the context path of the instance. Each kind of client has its own place for that. */
+/** Adds the instance's context path to calls by service name. Each kind of client has its own hook for that. */
 @AutoConfiguration(after = {RosterDiscoveryAutoConfiguration.class,
         LoadBalancerAutoConfiguration.class}, before = BlockingLoadBalancerClientAutoConfiguration.class)
 @ConditionalOnClass(LoadBalancerClientFactory.class)

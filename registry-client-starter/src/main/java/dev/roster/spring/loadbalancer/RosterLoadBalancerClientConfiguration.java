@@ -24,8 +24,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
- * How LoadBalancer chooses instances of one service. Made for each service in a context of its own, before LoadBalancer's own
- * defaults, which back off. Public only because code generated ahead of time, in LoadBalancer's package, names it.
+ * How LoadBalancer chooses instances of one service. Created for each service in a context of its own, before
+ * LoadBalancer's own defaults, which back off. Public only because code generated ahead of time, in LoadBalancer's
+ * package, names it.
  */
 @Configuration(proxyBeanMethods = false)
 @Conditional(RosterLoadBalancerClientConfiguration.NothingElseAskedFor.class)

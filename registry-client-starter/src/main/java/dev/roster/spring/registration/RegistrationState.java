@@ -4,11 +4,11 @@ import dev.roster.client.InstanceKeeper;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a registration stood at one moment.
+ * A snapshot of a registration's state.
  *
  * @param registration what is registered, or would be
- * @param status {@code UP}, {@code DOWN} or {@code OUT_OF_SERVICE} while it is kept away, {@code UNKNOWN} while Roster has not
- *     confirmed it
- * @param keeper what keeps the instance registered, null while it is kept away
+ * @param status {@code UP}, {@code DOWN} or {@code OUT_OF_SERVICE} while it is kept out of service, {@code UNKNOWN}
+ *     while Roster has not confirmed it
+ * @param keeper keeps the instance registered, null while it is kept out of service
  */
 public record RegistrationState(RosterRegistration registration, String status, @Nullable InstanceKeeper keeper) {}

@@ -13,8 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.serviceregistry.Registration;
 
 /**
- * What an application registers of itself. The port of one that has a web server is known only when that has started; until
- * then it is 0.
+ * An application's registration. With a web server, the port is known only once that has started; until then it is 0.
  */
 public final class RosterRegistration implements Registration {
     private static final int MAX_ID_CHARACTERS = 128;
@@ -31,17 +30,18 @@ public final class RosterRegistration implements Registration {
     private volatile Map<String, String> metadata;
 
     /**
-     * Makes a registration.
+     * Creates a registration.
      *
      * @param service name of the service
      * @param id unique within the service; null means host and port, which stay the same when the instance is started again,
      *     so that one that crashed is replaced by its successor at once
-     * @param host host name or IP address under which others reach the instance
+     * @param host host name or IP address at which callers reach the instance
      * @param port 1 to 65535, 0 if not known yet
-     * @param secure whether others use TLS
+     * @param secure whether callers use TLS
      * @param ttl how long the instance lives without a heartbeat, 1 s to 1 day
      * @param zone failure domain, null if unknown
-     * @param metadata free text by name; a weight, tags and further ports in it become those of the registration too
+     * @param metadata free-form key-value pairs; a weight, tags and further ports in it become those of the
+     *     registration too
      */
     public RosterRegistration(String service, @Nullable String id, String host, int port, boolean secure, Duration ttl,
             @Nullable String zone, Map<String, String> metadata) {

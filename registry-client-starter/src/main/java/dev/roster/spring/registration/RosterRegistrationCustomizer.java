@@ -9,7 +9,7 @@ public interface RosterRegistrationCustomizer {
     /**
      * Changes the metadata.
      *
-     * @param metadata as the properties have it, to be changed
+     * @param metadata the metadata from the properties, to be modified in place
      */
     void customize(Map<String, String> metadata);
 }

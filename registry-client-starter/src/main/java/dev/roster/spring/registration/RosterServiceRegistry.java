@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 
 /**
- * Registers instances in Roster and keeps them registered, by heartbeats, until they are deregistered. Roster may be away: then
- * an instance is registered when Roster comes. An instance that is out of service is not registered; before it is taken away
- * its callers are told, and waited for.
+ * Registers instances in Roster and keeps them registered, by heartbeats, until they are deregistered. If Roster is
+ * unreachable, an instance is registered once it is back. An instance that is out of service is not registered; before
+ * it is deregistered, its callers are notified and their acknowledgements awaited.
  */
 public final class RosterServiceRegistry implements ServiceRegistry<RosterRegistration> {
-    /** Roster has the instance. */
+    /** The instance is registered in Roster. */
     public static final String UP = "UP";
     static final String DOWN = "DOWN";
     static final String OUT_OF_SERVICE = "OUT_OF_SERVICE";
@@ -110,8 +110,8 @@ public final class RosterServiceRegistry implements ServiceRegistry<RosterRegist
     /**
      * Takes an instance out of service, or puts it back.
      *
-     * @param status {@code UP} or {@code CANCEL_OVERRIDE}: as its health says; {@code OUT_OF_SERVICE} or {@code DOWN}: away, whatever
-     *     its health, until it is {@code UP} again
+     * @param status {@code UP} or {@code CANCEL_OVERRIDE}: determined by its health; {@code OUT_OF_SERVICE} or
+     *     {@code DOWN}: out of service, regardless of its health, until it is {@code UP} again
      */
     @Override
     public void setStatus(RosterRegistration registration, String status) {
@@ -148,7 +148,8 @@ public final class RosterServiceRegistry implements ServiceRegistry<RosterRegist
     }
 
     /**
-     * Changes an entry of a registration's metadata. Roster has it with the next heartbeat; the instance keeps its traffic.
+     * Changes an entry of a registration's metadata. Roster receives it with the next heartbeat; the instance keeps its
+     * traffic.
      *
      * @param value null removes the entry
      */
@@ -162,7 +163,7 @@ public final class RosterServiceRegistry implements ServiceRegistry<RosterRegist
         return Optional.ofNullable(instances.get(Key.of(registration)));
     }
 
-    /** Returns what is to be registered, or would be if it were well, in no order. Never waits. */
+    /** Returns the registrations, including those withheld while unhealthy, in no particular order. Never blocks. */
     public List<RegistrationState> states() {
         return instances.values().stream()
                 .map(instance -> new RegistrationState(instance.registration(), instance.status(), instance.keeper()))

@@ -19,7 +19,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.validation.FieldError;
 import org.springframework.validation.ObjectError;
 
-/** Finds in the exception of a failed refresh which properties are at fault. */
+/** Extracts the invalid properties from the exception of a failed refresh. */
 public final class BindingProblems {
 
     private BindingProblems() {}

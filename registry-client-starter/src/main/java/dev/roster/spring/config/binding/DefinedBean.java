@@ -96,7 +96,7 @@ public record DefinedBean(String name, Class<?> type, BeanDefinition definition,
         return ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
     }
 
-    /** Returns what messages call a properties bean, whose name is often generated. */
+    /** Returns the label for a properties bean in messages, since its name is often generated. */
     public String label() {
         return name.endsWith(type.getName()) ? ClassUtils.getShortName(type) : "bean '" + shownName() + "'";
     }

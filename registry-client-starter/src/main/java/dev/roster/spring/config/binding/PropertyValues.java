@@ -6,7 +6,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.PropertySource;
 import org.springframework.util.PropertyPlaceholderHelper;
 
-/** Reads all values of an environment, although some may be unreadable and none of the application's business. */
+/** Reads all values of an environment, although some may be unreadable and irrelevant to the application. */
 public final class PropertyValues {
 
     private static final PropertyPlaceholderHelper PLACEHOLDERS = new PropertyPlaceholderHelper("${", "}", ":", '\\',
@@ -14,7 +14,7 @@ public final class PropertyValues {
 
     private PropertyValues() {}
 
-    /** Returns a value; for one that cannot be read, such as an encrypted one without its key, a text that stands for it. */
+    /** Returns a value; for one that cannot be read, such as an encrypted one without its key, a substitute text. */
     public static @Nullable Object read(PropertySource<?> source, String name) {
         try {
             return source.getProperty(name);
@@ -23,7 +23,7 @@ public final class PropertyValues {
         }
     }
 
-    /** Fills in placeholders so that the result is the same each time: not those of random values, nor circular ones. */
+    /** Resolves placeholders deterministically: random values and circular references stay unresolved. */
     public static String resolve(String text, ConfigurableEnvironment environment) {
         try {
             return PLACEHOLDERS.replacePlaceholders(text, name -> name.startsWith("random.")

@@ -3,7 +3,7 @@ package dev.roster.spring.config.binding;
 import dev.roster.spring.config.RosterConfigEvent;
 import java.util.List;
 
-/** The application does not work with a version: its trial failed, or a refresh failed and was taken back. */
+/** The application does not work with a version: its trial failed, or a refresh failed and was rolled back. */
 public final class RosterConfigRejectedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -25,12 +25,12 @@ public final class RosterConfigRejectedException extends RuntimeException {
         this.external = external;
     }
 
-    /** Returns whether the cause is outside the application, and may pass without a new version. */
+    /** Returns whether the cause is outside the application, and may clear without a new version. */
     public boolean isExternal() {
         return external;
     }
 
-    /** Returns the properties at fault, as far as they are known. */
+    /** Returns the properties at fault, where known. */
     public List<RosterConfigEvent.Problem> problems() {
         return problems;
     }

@@ -46,7 +46,7 @@ import org.springframework.util.ReflectionUtils;
 public final class TrialBinding {
     private static final Logger LOG = LoggerFactory.getLogger(TrialBinding.class);
 
-    /** What Boot binds before there are beans. */
+    /** What Boot binds before any bean exists. */
     public static final Map<String, Bindable<?>> EARLY = Map.of("logging.level",
             Bindable.mapOf(String.class, LogLevel.class), "spring.main.banner-mode", Bindable.of(Banner.Mode.class),
             "spring.main.web-application-type", Bindable.of(WebApplicationType.class),

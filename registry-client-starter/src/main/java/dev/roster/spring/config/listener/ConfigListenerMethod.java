@@ -13,7 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.ReflectionUtils;
 
-/** A method that wants to be told of an item. Told the newest state only: at most one call waits, however fast changes come. */
+/**
+ * A method that listens to an item. It gets only the newest state: at most one call is queued, however fast changes
+ * arrive.
+ */
 public final class ConfigListenerMethod implements Consumer<ConfigState> {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigListenerMethod.class);
 
@@ -24,10 +27,10 @@ public final class ConfigListenerMethod implements Consumer<ConfigState> {
     private final AtomicReference<@Nullable ConfigState> waiting = new AtomicReference<>();
 
     /**
-     * Makes a listener.
+     * Creates a listener.
      *
      * @param thread calls the method
-     * @throws IllegalStateException if the method cannot be told of an item
+     * @throws IllegalStateException if the method cannot receive an item
      */
     public ConfigListenerMethod(Object bean, Method method, Executor thread) {
         Class<?>[] parameters = method.getParameterTypes();

@@ -21,7 +21,10 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.util.StringUtils;
 
-/** Finds the methods with {@link RosterConfigListener} when all beans are made, and follows their items until the end. */
+/**
+ * Finds the methods with {@link RosterConfigListener} when all beans are created, and watches their items until
+ * shutdown.
+ */
 public final class ConfigListeners implements SmartInitializingSingleton, DisposableBean {
     private final RosterClient client;
     private final ConfigurableListableBeanFactory beans;
@@ -29,7 +32,7 @@ public final class ConfigListeners implements SmartInitializingSingleton, Dispos
     private final List<Watched<ConfigState>> followed = new CopyOnWriteArrayList<>();
 
     /**
-     * Makes the listeners.
+     * Creates the listeners.
      *
      * @param thread one thread, which calls the methods
      */

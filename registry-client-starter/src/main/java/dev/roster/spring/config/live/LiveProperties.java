@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Brings changed properties into running beans that a rebind does not reach. Called by one refresh at a time. */
+/** Applies changed properties to running beans that a rebind does not reach. Called by one refresh at a time. */
 public interface LiveProperties {
 
     /**
-     * What became of a property in one bean. It replaces whatever else is concluded about that bean and property.
+     * The effect of a property change on one bean. It replaces whatever else is concluded about that bean and property.
      *
      * @param property one of the changed names
      * @param bean name of the bean
-     * @param reason shown to users, so without the value; null if the state says all
+     * @param reason shown to users, so without the value; null if the state needs no explanation
      * @param inEffectAfter the time after which the state becomes in effect by itself; null if it stays
      */
     public record Effect(String property, String bean, PropertyState state, @Nullable String reason,

@@ -13,15 +13,16 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives properties that are gone their defaults back: the values of a new object of the same class. Binding alone leaves the old
- * values, also those of a refresh that is taken back. A list or map is reset as a whole; binding then fills it again.
+ * Resets removed properties to their defaults: the values of a new object of the same class. Binding alone leaves the
+ * old values, also those of a refresh that is rolled back. A list or map is reset as a whole; binding then fills it
+ * again.
  */
 public final class PropertyDefaults {
 
     private PropertyDefaults() {}
 
     /**
-     * Resets properties of a bean; does nothing if its class cannot be made without arguments.
+     * Resets properties of a bean; does nothing if its class cannot be instantiated without arguments.
      *
      * @param names whole names below the prefix
      */

@@ -214,7 +214,7 @@ public final class ConfigImport {
         }
     }
 
-    /** Notes all items that were rejected at once, this one included. */
+    /** Records all items that were rejected at once, this one included. */
     public synchronized void rejectedWith(List<ConfigImport> others) {
         companions = others;
     }

@@ -26,10 +26,10 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /**
- * The configuration items that an application imports, from its start until its end: made before there is an application
- * context, and kept for refreshes. Knows of each item which version the application runs with, and which one it could not take in;
- * that one is left out until there is another. A version becomes the last good copy when the application has started with
- * it, or a refresh has accepted it. Safe for use by several threads.
+ * The configuration items that an application imports, for its whole lifetime: created before there is an application
+ * context, and kept for refreshes. Tracks for each item which version the application uses, and which one it could not
+ * apply; that one is skipped until there is another. A version becomes the last good copy when the application has
+ * started with it, or a refresh has accepted it. Thread-safe.
  */
 public final class ImportedItems {
 
@@ -60,7 +60,7 @@ public final class ImportedItems {
      * Begins to wait for the server.
      *
      * @param application name of the application's own item
-     * @param identity who the application is
+     * @param identity the application's identity
      */
     public ImportedItems(RosterClient client, String application, ConfigClient identity,
             RosterConfigProperties properties) {
@@ -171,7 +171,7 @@ public final class ImportedItems {
         return Objects.requireNonNull(entries.get(name));
     }
 
-    /** Returns whether the server has answered for every item. */
+    /** Returns whether the server has responded for every item. */
     public boolean isFromServer() {
         return entries.values().stream().allMatch(entry -> entry.watched().origin() == Origin.SERVER);
     }
@@ -203,7 +203,7 @@ public final class ImportedItems {
                 .map(entry -> entry.name().shownIn(namespace())).toList();
     }
 
-    /** Notes that all beans were created with the loaded versions, which makes them the last good copies. */
+    /** Records that all beans were created with the loaded versions, which makes them the last good copies. */
     public void started() {
         if (!started) {
             started = true;
@@ -212,7 +212,7 @@ public final class ImportedItems {
         }
     }
 
-    /** Returns the items of which another version is current than the one that was loaded last, by name. */
+    /** Returns the items whose current version differs from the last loaded one, by name. */
     public List<String> outdated() {
         return entries.entrySet().stream().filter(entry -> entry.getValue().isOutdated())
                 .map(entry -> entry.getKey().shownIn(namespace())).sorted().toList();
@@ -225,16 +225,16 @@ public final class ImportedItems {
                         entry -> entry.getValue().loadedVersion(), (one, other) -> one, TreeMap::new));
     }
 
-    /** Notes that the application runs with what was loaded. */
+    /** Records that the application has applied the loaded versions. */
     public void accept() {
         entries.values().forEach(ConfigImport::accept);
         decided();
     }
 
     /**
-     * Notes that the application cannot run with what was loaded since the last time, and goes on as before.
+     * Records that the application cannot apply the newly loaded versions, and keeps its previous configuration.
      *
-     * @param problems the properties at fault, as far as they are known
+     * @param problems the properties at fault, where known
      * @param external whether the cause is outside the application, so that the next start should try again
      */
     public void reject(String reason, List<Problem> problems, boolean external) {
@@ -251,7 +251,10 @@ public final class ImportedItems {
         }
     }
 
-    /** Notes that a refresh of all sources has failed. The loaded versions may be innocent, and get a refresh of their own. */
+    /**
+     * Records that a refresh of all sources has failed. The loaded versions may not be the cause, and get a refresh of
+     * their own.
+     */
     public void postpone() {
         entries.values().forEach(ConfigImport::postpone);
         unreadable = null;
@@ -286,8 +289,8 @@ public final class ImportedItems {
     }
 
     /**
-     * Returns what the application makes of each item, by name. Items that it may not read are left out: nothing is
-     * known of their current versions, and the server rejects a report that names one.
+     * Returns the state of each item, by name. Items that it may not read are left out: nothing is known of their
+     * current versions, and the server rejects a report that names one.
      */
     public List<Report> reports() {
         return imports().stream().filter(entry -> entry.watched().denial().isEmpty()).map(ConfigImport::report)
@@ -304,17 +307,22 @@ public final class ImportedItems {
         onReport = listener;
     }
 
-    /** Sets what is called when {@link #denied} may have changed, by the client's thread for listeners. It must not block. */
+    /**
+     * Sets the listener that is called when {@link #denied} may have changed, by the client's listener thread. It must
+     * not block.
+     */
     public void onAccess(Runnable listener) {
         onAccess = listener;
     }
 
-    /** Sets what is called once, when the application has {@linkplain #started() started}. */
+    /** Sets the listener that is called once, when the application has {@linkplain #started() started}. */
     public void onStarted(Runnable listener) {
         onStarted = listener;
     }
 
-    /** Sets what is called when the start or a refresh has accepted or rejected versions, by its thread. */
+    /**
+     * Sets the listener that is called when the start or a refresh has accepted or rejected versions, by its thread.
+     */
     public void onDecision(Runnable listener) {
         onDecision = listener;
     }

@@ -29,7 +29,7 @@ import org.springframework.core.env.PropertySource;
  */
 public final class ItemSources {
 
-    /** Of locations, and of the names of property sources. */
+    /** The prefix of locations and of property source names. */
     public static final String PREFIX = "roster:";
 
     private final ImportedItems items;

@@ -11,12 +11,12 @@ public final class RosterConfigInvalidException extends RuntimeException {
     private final String action;
     private final boolean secrets;
 
-    /** Says that the application may not read the secrets of an item. */
+    /** Reports that the application may not read the secrets of an item. */
     RosterConfigInvalidException(ConfigItem item) {
         this(item, "Give the application a token that reads secrets");
     }
 
-    /** Says that the application may not read the secrets of an item, and what to do about it. */
+    /** Reports that the application may not read the secrets of an item, and what to do about it. */
     RosterConfigInvalidException(ConfigItem item, String action) {
         super(name(item) + SECRETS + ". " + action);
         this.description = name(item) + SECRETS + ".";

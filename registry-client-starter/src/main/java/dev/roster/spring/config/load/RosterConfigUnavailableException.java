@@ -3,7 +3,7 @@ package dev.roster.spring.config.load;
 import dev.roster.spring.config.ItemName;
 import org.jspecify.annotations.Nullable;
 
-/** Configuration is required, Roster does not tell it, and there is no last good copy. */
+/** Configuration is required, Roster does not provide it, and there is no last good copy. */
 public final class RosterConfigUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

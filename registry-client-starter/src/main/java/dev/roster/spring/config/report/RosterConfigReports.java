@@ -30,8 +30,8 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Tells Roster what becomes of configuration in the application, and whether it is well: by the client's threads, so that the
- * application never waits.
+ * Reports the application's configuration state and health to Roster. Uses the client's threads, so that the
+ * application never blocks.
  */
 public final class RosterConfigReports
         implements
@@ -55,9 +55,9 @@ public final class RosterConfigReports
     private volatile @Nullable ConfigReporter reporter;
 
     /**
-     * Makes reports that do not begin yet.
+     * Creates the reporter without starting it.
      *
-     * @param health asked whether the application is well, null if nobody knows
+     * @param health checks the application's health, null if it is unknown
      * @param states null if the application does not refresh with Roster's refresher
      * @param registration null if the application does not register
      * @param sending false for a read-only application

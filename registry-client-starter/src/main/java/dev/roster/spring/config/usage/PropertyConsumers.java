@@ -52,7 +52,7 @@ public final class PropertyConsumers {
      * A property whose value has changed.
      *
      * @param isSet whether any source still sets it
-     * @param effects what the {@link LiveProperties} made of its last change
+     * @param effects the effects that the {@link LiveProperties} reported for its last change
      * @param scopeRefreshed whether beans in {@code @RefreshScope} were created again since then
      * @param forecast whether the change has not happened yet
      */
@@ -110,7 +110,7 @@ public final class PropertyConsumers {
     }
 
     /**
-     * Returns the uses of a property, but for its live effects.
+     * Returns the uses of a property, except for its live effects.
      *
      * @param inAnnotation whether an annotation accounts for the placeholders that were resolved with it
      */

@@ -22,7 +22,7 @@ import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The way from a properties bean through its nested objects to a property, or to the map or list that contains it.
+ * The path from a properties bean through its nested objects to a property, or to the map or list that contains it.
  *
  * @param inContainer whether it ends at such a map or list
  */

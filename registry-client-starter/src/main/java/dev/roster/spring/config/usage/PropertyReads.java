@@ -19,11 +19,11 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
- * An empty property source before all others, which notes what code asks the environment for which property. That
+ * An empty property source before all others, which records which code reads which property from the environment. That
  * finds conditions and calls of {@code Environment.getProperty}, which no bean definition shows.
  *
- * <p>A start asks for thousands of Spring's own properties, so of those only the name is noted. For all other reads the
- * stack is inspected, a limited number of times per name between two refreshes. Beyond that, a read costs one map
+ * <p>A start asks for thousands of Spring's own properties, so of those only the name is recorded. For all other reads
+ * the stack is inspected, a limited number of times per name between two refreshes. Beyond that, a read costs one map
  * lookup, and the name's readers count as not known.
  */
 public final class PropertyReads extends MapPropertySource {
@@ -64,7 +64,7 @@ public final class PropertyReads extends MapPropertySource {
         RUN
     }
 
-    /** How a property was read. {@code @ConfigurationProperties} are not noted. */
+    /** How a property was read. {@code @ConfigurationProperties} are not recorded. */
     public enum Way {
         PLACEHOLDER, BINDER, DIRECT
     }
@@ -84,7 +84,7 @@ public final class PropertyReads extends MapPropertySource {
         ((Handle) getSource()).reads = this;
     }
 
-    /** Returns the one of an environment; one that has noted nothing and is not complete, if it has none. */
+    /** Returns an environment's recorder, or an empty, incomplete one if it has none. */
     public static PropertyReads of(ConfigurableEnvironment environment) {
         PropertySource<?> source = environment.getPropertySources().get(NAME);
         return source != null && source.getSource() instanceof Handle handle && handle.reads != null
@@ -187,7 +187,7 @@ public final class PropertyReads extends MapPropertySource {
                 .thenComparing(Comparator.naturalOrder())).toList();
     }
 
-    /** Runs work whose reads are not noted, so that they use up no inspections. One thread at a time. */
+    /** Runs work whose reads are not recorded, so that they use up no inspections. One thread at a time. */
     public <T> T unnoted(Supplier<T> work) {
         ignored = Thread.currentThread();
         try {
@@ -224,7 +224,7 @@ public final class PropertyReads extends MapPropertySource {
         return !bySpelling.isEmpty() && bySpelling.size() < MAX_NAMES;
     }
 
-    /** Notes that the application has started. */
+    /** Records that the application has started. */
     public void started() {
         starting = null;
     }
