@@ -15,9 +15,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Draws ports on loopback that nobody listens on. They are taken from below the range that operating systems use for outgoing
- * connections, so that they are still free when a server is started again on the same port; none is given twice while the JVM that drew
- * it runs, also not to another JVM of the same user.
+ * Allocates free loopback ports. They are below the operating systems' ephemeral port range, so that they are still
+ * free when a server restarts on the same port. No port is returned twice while the JVM that allocated it runs, even to
+ * another JVM of the same user.
  */
 public final class FreePorts {
     private static final int FIRST = 20_000;
@@ -43,7 +43,10 @@ public final class FreePorts {
         throw new IllegalStateException("no free port between " + FIRST + " and " + LAST + " on loopback");
     }
 
-    /** Returns a port above which another is free, as {@code roster.protocol.nacos.port} needs it at a distance of 1000. */
+    /**
+     * Returns a port with a second free port at an offset above it, as {@code roster.protocol.nacos.port} needs at an
+     * offset of 1000.
+     */
     public static int nextPair(int distance) {
         for (int i = 0; i < ATTEMPTS; i++) {
             int second = next() + distance;

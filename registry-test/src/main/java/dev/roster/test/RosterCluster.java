@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cluster of Roster servers on loopback, each in a process of its own: members {@code m1}, {@code m2} and so on. Used by
- * one thread.
+ * A cluster of Roster servers on loopback, each in a process of its own: members {@code m1}, {@code m2} and so on. Not
+ * thread-safe.
  */
 public final class RosterCluster implements AutoCloseable {
     private static final Duration LEADER_TIMEOUT = Duration.ofSeconds(60);
@@ -144,9 +144,9 @@ public final class RosterCluster implements AutoCloseable {
     }
 
     /**
-     * Waits until the members that run agree on a leader which runs, and returns it.
+     * Waits until the running members agree on a running leader, and returns it.
      *
-     * @throws IllegalStateException if that takes longer than 60 s; the message has the ends of their output
+     * @throws IllegalStateException if that takes longer than 60 s; the message contains the tail of their output
      */
     public RosterProcess awaitLeader() {
         long deadline = System.nanoTime() + LEADER_TIMEOUT.toNanos();
@@ -160,7 +160,7 @@ public final class RosterCluster implements AutoCloseable {
         throw new IllegalStateException("no leader after " + LEADER_TIMEOUT + ":\n" + logTails());
     }
 
-    /** Returns the members that run, save for the leader. */
+    /** Returns the running members except for the leader. */
     public List<RosterProcess> followers() {
         RosterProcess leader = awaitLeader();
         return members.stream().filter(member -> member != leader && member.isRunning()).toList();
@@ -193,7 +193,7 @@ public final class RosterCluster implements AutoCloseable {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Ends all members at once and deletes their data. */
+    /** Kills all members and deletes their data. */
     @Override
     public void close() {
         RosterClient made = client;

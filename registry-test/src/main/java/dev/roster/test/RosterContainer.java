@@ -14,8 +14,8 @@ import org.testcontainers.images.builder.Transferable;
 import org.testcontainers.utility.DockerImageName;
 
 /**
- * A Roster server in a container, by Testcontainers, for tests of which {@link RosterServerExtension} is not enough. With Boot's
- * {@code @ServiceConnection} on it, an application finds it by itself:
+ * A Roster server in a Testcontainers container, for tests where {@link RosterServerExtension} is not enough. With
+ * Boot's {@code @ServiceConnection} on it, an application finds it automatically:
  *
  * <pre>{@code
  * @Container
@@ -34,15 +34,15 @@ public final class RosterContainer extends GenericContainer<RosterContainer> {
     private @Nullable RosterClient client;
 
     /**
-     * Makes a container that is not started.
+     * Creates a container without starting it.
      *
-     * @param image name of the server's image, as {@code docker/README.md} says how to build it
+     * @param image name of the server's image, built as {@code docker/README.md} describes
      */
     public RosterContainer(String image) {
         this(DockerImageName.parse(image));
     }
 
-    /** Makes a container that is not started. */
+    /** Creates a container without starting it. */
     public RosterContainer(DockerImageName image) {
         super(image);
         addExposedPort(PORT);
@@ -78,9 +78,9 @@ public final class RosterContainer extends GenericContainer<RosterContainer> {
     }
 
     /**
-     * Starts the container and sets the system properties {@code roster.client.addresses} and {@code roster.client.token} (role
-     * application), so that Spring applications in the same JVM find it without a service connection. To be
-     * called in a static initializer; nobody takes the properties away again.
+     * Starts the container and sets the system properties {@code roster.client.addresses} and
+     * {@code roster.client.token} (role application), so that Spring applications in the same JVM find it without a
+     * service connection. Call it in a static initializer; the properties are never cleared.
      */
     public RosterContainer setSystemProperties() {
         start();

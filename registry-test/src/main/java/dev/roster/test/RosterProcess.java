@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A Roster server in a process of its own, which a test may stop, kill, pause, and start again on the same data and ports.
- * {@link #close} ends it and deletes what it left, unless the data directory was given. Used by one thread.
+ * A Roster server in a process of its own, which a test may stop, kill, pause, and restart on the same data and ports.
+ * {@link #close} kills it and deletes its files, unless the data directory was given. Not thread-safe.
  */
 public final class RosterProcess implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
@@ -51,7 +51,7 @@ public final class RosterProcess implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(shutdownHook);
     }
 
-    /** Returns settings, all at their defaults. */
+    /** Returns a builder with default settings. */
     public static RosterProcessBuilder builder() {
         return new RosterProcessBuilder();
     }
@@ -81,13 +81,13 @@ public final class RosterProcess implements AutoCloseable {
         return started().pid();
     }
 
-    /** Tells whether the process runs, be it paused. */
+    /** Returns whether the process is running, even if it is paused. */
     public boolean isRunning() {
         return process != null && process.isAlive();
     }
 
     /**
-     * Starts the server. Returns at once; see {@link #awaitReady}.
+     * Starts the server. Returns immediately; see {@link #awaitReady}.
      *
      * @param properties further properties of the server, {@code name=value}
      */
@@ -107,7 +107,7 @@ public final class RosterProcess implements AutoCloseable {
         return this;
     }
 
-    /** Waits until the server is ready, as long as a start may take. */
+    /** Waits until the server is ready, up to the start timeout. */
     public RosterProcess awaitReady() {
         return awaitReady(settings.startTimeout);
     }
@@ -115,7 +115,8 @@ public final class RosterProcess implements AutoCloseable {
     /**
      * Waits until the server is ready: it has a leader and has caught up.
      *
-     * @throws IllegalStateException if it ends before, or is not ready in time; the message has the end of its output
+     * @throws IllegalStateException if it exits first, or is not ready in time; the message contains the tail of its
+     *     output
      */
     public RosterProcess awaitReady(Duration timeout) {
         long deadline = System.nanoTime() + timeout.toNanos();
@@ -147,7 +148,7 @@ public final class RosterProcess implements AutoCloseable {
         }
     }
 
-    /** Stops the server in an orderly way (SIGTERM) and waits for its end; after 30 s it is killed. */
+    /** Stops the server gracefully (SIGTERM) and waits for it to exit; after 30 s it is killed. */
     public void stop() {
         Process running = process;
         if (running == null || !running.isAlive()) {
@@ -160,7 +161,7 @@ public final class RosterProcess implements AutoCloseable {
         }
     }
 
-    /** Ends the server at once (SIGKILL, {@code kill -9}) and waits until it is gone. */
+    /** Kills the server (SIGKILL, {@code kill -9}) and waits for it to exit. */
     public void kill() {
         Process running = process;
         if (running == null) {
@@ -174,32 +175,32 @@ public final class RosterProcess implements AutoCloseable {
         paused = false;
     }
 
-    /** Halts the server without ending it (SIGSTOP): it keeps its connections and answers nothing. */
+    /** Suspends the server (SIGSTOP): it keeps its connections but does not respond. */
     public void pause() {
         signal("STOP");
         paused = true;
     }
 
-    /** Tells whether the server is paused. */
+    /** Returns whether the server is paused. */
     public boolean isPaused() {
         return paused;
     }
 
-    /** Lets a paused server go on (SIGCONT). */
+    /** Resumes a paused server (SIGCONT). */
     public void resume() {
         signal("CONT");
         paused = false;
     }
 
-    /** Starts a server that has ended again, on the same data and ports, and waits until it is ready. */
+    /** Restarts a stopped server on the same data and ports, and waits until it is ready. */
     public RosterProcess restart() {
         return start().awaitReady();
     }
 
     /**
-     * Returns the password of the user {@code admin} that the first start has made.
+     * Returns the password of the user {@code admin} that was generated at the first start.
      *
-     * @throws IllegalStateException if this server has not made it
+     * @throws IllegalStateException if this server did not generate it
      */
     public String adminPassword() {
         try {
@@ -251,7 +252,7 @@ public final class RosterProcess implements AutoCloseable {
         return String.join("\n", lines.subList(Math.max(0, lines.size() - SHOWN_LINES), lines.size()));
     }
 
-    /** Ends the server at once and deletes its data, unless the directory was given. */
+    /** Kills the server and deletes its data, unless the directory was given. */
     @Override
     public void close() {
         RosterClient made = client;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Settings of a {@link RosterProcess}. Used by one thread. */
+/** Builds a {@link RosterProcess}. Not thread-safe. */
 public final class RosterProcessBuilder {
     /** A quick start matters more to tests than speed later on; options that are given come after these. */
     private static final List<String> QUICK_START_OPTIONS = quickStartOptions();
@@ -43,33 +43,33 @@ public final class RosterProcessBuilder {
         return this;
     }
 
-    /** Sets a variable of the server's environment. */
+    /** Sets an environment variable of the server. */
     public RosterProcessBuilder environment(String name, String value) {
         environment.put(name, value);
         return this;
     }
 
-    /** Adds options of the server's JVM; they win over those for a quick start. */
+    /** Adds JVM options for the server; they override the options for fast startup. */
     public RosterProcessBuilder jvmOptions(String... options) {
         jvmOptions.addAll(List.of(options));
         return this;
     }
 
-    /** Runs the server with the JVM as its users do, not tuned for a quick start: for tests that measure. */
+    /** Runs the server with its normal JVM options, not tuned for fast startup: for tests that measure performance. */
     public RosterProcessBuilder untunedJvm() {
         jvmOptions.removeAll(QUICK_START_OPTIONS);
         return this;
     }
 
-    /** Starts the server by way of another program, such as {@code strace -f -o trace.txt}. */
+    /** Starts the server through a wrapper command, such as {@code strace -f -o trace.txt}. */
     public RosterProcessBuilder wrappedBy(String... command) {
         wrapper.addAll(List.of(command));
         return this;
     }
 
     /**
-     * Sets which server to run: its executable jar, such as one of another version. It counts from the next start on, so that a
-     * process can be stopped, and go on with another server. Default the one on the class path.
+     * Sets which server to run: its executable jar, such as one of another version. It applies from the next start, so
+     * that a process can be stopped and restarted with another server. Defaults to the server on the class path.
      */
     public RosterProcessBuilder serverJar(Path value) {
         serverJar = value;
@@ -82,7 +82,7 @@ public final class RosterProcessBuilder {
         return this;
     }
 
-    /** Sets where the server keeps its data; it is not deleted then. Default a temporary directory. */
+    /** Sets where the server keeps its data; it is not deleted then. Defaults to a temporary directory. */
     public RosterProcessBuilder dataDirectory(Path value) {
         dataDirectory = value;
         return this;
@@ -94,7 +94,7 @@ public final class RosterProcessBuilder {
         return this;
     }
 
-    /** Makes the process, with ports of its own; it is not started yet. */
+    /** Creates the process, with its own ports, without starting it. */
     public RosterProcess build() {
         try {
             return new RosterProcess(this);

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * static final RosterServerExtension roster = new RosterServerExtension();
  * }</pre>
  *
- * In a static field it is started once for the class (some ten seconds); in an instance field, for each test. A test that
- * fails shows the end of the server's output. For applications that need the server's address before a test can tell it,
- * such as those that import their configuration, see {@link #withSystemProperties}.
+ * In a static field it is started once for the class (about ten seconds); in an instance field, for each test. A test
+ * that fails shows the end of the server's output. For applications that need the server's address before a test can
+ * supply it, such as those that import their configuration, see {@link #withSystemProperties}.
  */
 public final class RosterServerExtension
         implements
@@ -36,7 +36,7 @@ public final class RosterServerExtension
     private boolean perTest;
     private @Nullable RosterProcess process;
 
-    /** Makes an extension for a server with its defaults. */
+    /** Creates an extension for a server with default settings. */
     public RosterServerExtension() {}
 
     /** Sets a property of the server. */
@@ -46,9 +46,9 @@ public final class RosterServerExtension
     }
 
     /**
-     * Sets the system properties {@code roster.client.addresses} and {@code roster.client.token} (role application) while the
-     * server runs, so that Spring applications in the same JVM find it without further ado, also when they import their
-     * configuration from it. Not for tests that run at the same time as others.
+     * Sets the system properties {@code roster.client.addresses} and {@code roster.client.token} (role application)
+     * while the server runs, so that Spring applications in the same JVM find it automatically, also when they import
+     * their configuration from it. Not for tests that run in parallel with others.
      */
     public RosterServerExtension withSystemProperties() {
         systemProperties = true;
@@ -75,7 +75,9 @@ public final class RosterServerExtension
         return process().issueToken(role);
     }
 
-    /** Returns the process, to stop, kill or pause it. A test that leaves it ended ends it for those after it. */
+    /**
+     * Returns the process, to stop, kill or pause it. If a test leaves it stopped, it stays stopped for later tests.
+     */
     public RosterProcess process() {
         RosterProcess running = process;
         if (running == null) {
