@@ -279,6 +279,9 @@ final class CommitReader {
         } catch (MisplacedSecretException e) {
             if (e.isTemporary()) {
                 waiting.add(path);
+            } else if (UnrelatedFiles.isDocumentation(path)) {
+                judge(path, new Unusable(FileWarning.of(path, e.flaw())));
+                return;
             }
             reject(path, FileWarning.of(path, e.flaw()));
         } catch (SecretException e) {

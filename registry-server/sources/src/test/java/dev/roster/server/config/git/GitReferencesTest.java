@@ -59,4 +59,10 @@ class GitReferencesTest extends GitFixture {
                 .content())
                 .isEqualTo("password: \"hunter2\"\na: 3");
     }
+
+    @Test
+    void aReadmeThatMentionsAReferenceIsNoFailure() {
+        assertThat(push(Map.of("orders.yml", LOGIN, "README.md", "Write `{vault}orders/db#password`."))).isNull();
+        assertThat(items()).containsEntry("orders", LOGIN);
+    }
 }
