@@ -65,7 +65,7 @@ public record RosterProperties(@DefaultValue("./data") @NotNull Path dataDir, @D
      * @param kubernetesTokenFile File with the service account token for Vault's Kubernetes auth method.
      * @param provider Which master key wraps data keys: {@code local}, {@code transit} or {@code aws-kms}. The others only
      *     unwrap. By default the service that is configured, or else {@code local}.
-     * @param checkInterval How often a member tests a master key in Transit or AWS KMS while it works.
+     * @param checkInterval How often a member tests a master key in Transit or AWS KMS while it works; at least 10 s.
      * @param transit Master key in Vault.
      * @param awsKms Master key in AWS.
      */
