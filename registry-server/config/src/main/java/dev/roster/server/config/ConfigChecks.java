@@ -10,7 +10,6 @@ import dev.roster.server.config.check.ItemReaders;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.secret.KeptSecrets;
-import dev.roster.server.config.secret.ReferenceReader;
 import dev.roster.server.config.secret.ReferenceRules;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
 import dev.roster.server.config.secret.SecretPlace;
@@ -168,9 +167,7 @@ public final class ConfigChecks {
                         text -> hints.add(new DocumentError(text.line(), text.column(), text.path() + " stays a secret",
                                 SecretText.MARK + " before the value, or " + SecretText.NOT_SECRET
                                         + " to store it as plain text")));
-        if (!ReferenceReader.hasStore(view, item.namespace())) {
-            ReferenceRules.warning(document.format(), document.content()).ifPresent(hints::add);
-        }
+        ReferenceRules.warning(view, item.namespace(), document.format(), document.content()).ifPresent(hints::add);
         if (caller.may(Role.EDITOR, item.place())) {
             try {
                 String kept = secrets.mark(secrets.restoreReferences(document)).content();

@@ -108,8 +108,8 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
     private static DocumentError withQuoteHint(DocumentFormat format, String content, DocumentError flaw) {
         return format == DocumentFormat.YAML
                 && content.lines().skip(flaw.line() - 1L).limit(1).anyMatch(UNQUOTED_REFERENCE.asPredicate())
-                        ? new DocumentError(flaw.line(), flaw.column(), flaw.problem(),
-                                "the reference in quotes, since { begins a mapping in YAML")
+                        ? new DocumentError(flaw.line(), flaw.column(), "found a reference without quotes",
+"the reference in quotes, since { begins a mapping in YAML")
                         : flaw;
     }
 

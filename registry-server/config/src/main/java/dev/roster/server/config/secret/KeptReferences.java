@@ -50,7 +50,7 @@ public record KeptReferences(SecretPlace place, Stored current, Map<String, Stri
         List<DocumentText> texts = DocumentTexts.select(format, content, (document, path, value) -> {
             SecretReference reference = distinct.get(value);
             reference = references.getOrDefault(slots.get(new Property(document, path, value)), reference);
-            if (reference == null || !SecretText.exposes(value)) {
+            if (reference == null || !(SecretText.exposes(value) || value.equals(values.get(reference.toString())))) {
                 return false;
             }
             replaced.put(List.of(path, value), reference);

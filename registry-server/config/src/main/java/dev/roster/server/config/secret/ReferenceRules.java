@@ -1,5 +1,6 @@
 package dev.roster.server.config.secret;
 
+import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.check.DocumentChecks;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
@@ -51,8 +52,13 @@ public final class ReferenceRules {
         return DocumentChecks.kindOf(item).isEmpty();
     }
 
-    /** Returns the warning for a document with references in a namespace without a store. */
-    public static Optional<DocumentError> warning(DocumentFormat format, String content) {
+    /** Returns the warning for a text that is probably meant as a reference, but that clients get as it is. */
+    public static Optional<DocumentError> warning(ReadView view, NamespaceName namespace, DocumentFormat format, String content) {
+        if (ReferenceReader.hasStore(view, namespace)) {
+            return SecretReference.MISSPELLED.matcher(content).results().findFirst().map(match -> DocumentError.at(content, match.start(),
+                    "this looks like a reference, but names no secret store, so clients get it as text",
+                    "a store's name in lower case, such as {vault} or {aws}"));
+        }
         return ReferenceValues.valid(format, content).stream().findFirst()
                 .map(text -> DocumentError.at(content, text.start(),
                         "the namespace has no secret store, so clients get this reference as text",

@@ -26,6 +26,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReferenceWritesTest extends ReferenceFixture {
 
@@ -223,6 +224,24 @@ class ReferenceWritesTest extends ReferenceFixture {
     void anUnquotedReferenceInYamlGetsAHint() {
         assertThatThrownBy(() -> publish(ADMIN, ORDERS, DocumentFormat.YAML, "a: {vault}orders/db#password"))
                 .isInstanceOfSatisfying(InvalidDocumentException.class,
-                        e -> assertThat(e.flaw().expected()).contains("in quotes"));
+                        e -> assertThat(e.flaw().problem()).contains("without quotes"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"{Vault}orders/db#password, 1", "{valut}orders/db#password, 1", "{vault}orders/db#password, 0", "{secret}pa#ss, 0", "{host}/help#top, 0", "${base}help#top, 0"})
+    void aMisspelledStoreGetsAWarning(String value, int warnings) {
+        assertThat(new ConfigChecks(local.store, vault).check(ADMIN, ORDERS, new Publication(DocumentFormat.PROPERTIES, "p=" + value, null),
+                new ItemReaders(List.of(), false, () -> false, _ -> Optional.empty())).hints()).hasSize(warnings);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "{secret}abc", "{cipher}abc", "${other}"})
+    void aValueThatLooksHarmlessGetsItsReferenceBack(String value) {
+        remote.secrets.put("orders/odd", Map.of("v", value));
+        publish(ADMIN, ORDERS, DocumentFormat.YAML, "p: '{vault}orders/odd#v'\n");
+
+        publish(WITH_SECRETS, ORDERS, DocumentFormat.YAML, delivered() + "a: 1");
+
+        assertThat(shown(ORDERS, SecretForm.CIPHER).content()).contains("{vault}orders/odd#v");
     }
 }

@@ -13,7 +13,6 @@ import dev.roster.server.config.git.Fetch.FailedException;
 import dev.roster.server.config.git.Layout.Slot;
 import dev.roster.server.config.git.Repositories.Branch;
 import dev.roster.server.config.git.Repositories.Entry;
-import dev.roster.server.config.secret.ReferenceReader;
 import dev.roster.server.config.secret.ReferenceRules;
 import dev.roster.server.config.secret.SecretException;
 import dev.roster.server.config.secret.SecretException.MisplacedSecretException;
@@ -130,12 +129,7 @@ final class FileContents {
         }
         FileWarning.summary(path, publication.duplicateKeys()).ifPresent(warnings::add);
         FileWarning.summary(path, publication.format().surprises(publication.content())).ifPresent(warnings::add);
-        if (!ReferenceReader.hasStore(view, namespace)) {
-            FileWarning
-                    .summary(path,
-                            ReferenceRules.warning(publication.format(), publication.content()).stream().toList())
-                    .ifPresent(warnings::add);
-        }
+        FileWarning.summary(path, ReferenceRules.warning(view, namespace, publication.format(), publication.content()).stream().toList()).ifPresent(warnings::add);
         SecretPlace place = new SecretPlace(namespace, slot.item().value());
         return new Usable(publication, vault.seal(view, place, publication.format(), publication.content()).content(),
                 error, warnings);

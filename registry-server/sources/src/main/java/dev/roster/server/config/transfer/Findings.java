@@ -6,6 +6,7 @@ import dev.roster.server.config.ConfigException.InvalidDocumentException;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
 import dev.roster.server.config.check.ItemSchemas;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.LfsPointer;
 import dev.roster.server.config.secret.DocumentSecrets;
@@ -179,5 +180,11 @@ final class Findings {
     /** Returns the number of malformed entries. */
     long malformed() {
         return rest.stream().filter(item -> item.outcome() == Outcome.MALFORMED).count();
+    }
+
+    /** Adds the warning about each document that has one to its line in the report. */
+    void warn(Function<Publication, Optional<DocumentError>> check) {
+        candidates.replaceAll((_, one) -> check.apply(one.publication()).map(warning -> new Candidate(one.entry(), one.name(), one.publication(),
+                one.details(), one.encoding(), one.takenFor() + "; line " + warning.line() + ": " + warning.problem(), one.specific())).orElse(one));
     }
 }

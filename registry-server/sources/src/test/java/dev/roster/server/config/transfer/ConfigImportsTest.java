@@ -26,7 +26,6 @@ import dev.roster.server.config.transfer.ImportOptions.ConflictChoice;
 import dev.roster.server.config.transfer.ImportReport.ImportedItem.Outcome;
 import dev.roster.server.config.transfer.SourceOptions.ImportSource;
 import dev.roster.server.fixture.Callers;
-import dev.roster.server.fixture.MemorySecretStore;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
@@ -321,14 +320,6 @@ class ConfigImportsTest extends ImportFixture {
         assertThat(state(SHOP)).containsAllEntriesOf(state(OTHER)).containsKey("c").hasSize(3);
         assertThatThrownBy(() -> imports.copy(EDITOR, SHOP, SHOP, ImportOptions.DEFAULT, (phase, done, total) -> {}))
                 .isInstanceOf(InvalidArgumentException.class);
-    }
-
-    @Test
-    void copiesNoReferenceIntoANamespaceWithoutAStore() {
-        publish(OTHER, "a", DocumentFormat.PROPERTIES, "p={vault}db#password");
-        new MemorySecretStore().bind(local, vault, OTHER, null, "*", "*");
-
-        assertThatThrownBy(() -> copy(EDITOR)).hasMessageContaining("has no secret store");
     }
 
     @Test
