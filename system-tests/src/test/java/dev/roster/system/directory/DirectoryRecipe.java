@@ -42,6 +42,9 @@ abstract class DirectoryRecipe<D extends DirectoryServer> {
     /** Returns the heading of the recipe in the manual. */
     abstract String heading();
 
+    /** Returns the attribute with an entry's stable id. */
+    abstract String idAttribute();
+
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         directory = newDirectory(folder);
@@ -77,8 +80,7 @@ abstract class DirectoryRecipe<D extends DirectoryServer> {
 
     final void startServer(RosterProcess process, String yaml) throws IOException, InterruptedException {
         Path file = Files.writeString(Files.createTempFile(directory.folder, "roster", ".yaml"),
-                yaml.replace("ldaps://ldap.example.org", directory.url()).replace("…", PASSWORD)
-                        .replace("/etc/roster/directory-ca.crt", directory.certificate().toString()));
+                directory.fillIn(yaml));
         process.start("spring.config.additional-location=file:" + file, "roster.security.ldap.recheck-after=1m")
                 .awaitReady();
         try (Visitor admin = new Visitor(process)) {
@@ -139,33 +141,61 @@ abstract class DirectoryRecipe<D extends DirectoryServer> {
 
     /** Takes a minute, the shortest {@code recheck-after}. */
     @Test
-    void appliesAChangedGroupAndADisabledAccountAsDocumented() throws Exception {
-        String mover = directory.addUser("mover", "Mover", "Staff");
-        String leaver = directory.addUser("leaver", "Leaver", "Staff");
-        directory.modify(platform, "add", "member", mover);
-        directory.modify(platform, "add", "member", leaver);
-        assertThat(identity("mover")).isEqualTo("mover@ldap admin");
-        JsonNode issued = api.call("POST", "/tokens", basic("leaver", PASSWORD), "{\"description\": \"script\"}");
-        String token = "Bearer " + issued.required("secret").asString();
-        try (Visitor session = new Visitor(server); Visitor later = new Visitor(server)) {
-            session.signIn("mover", PASSWORD);
+    void makesLoginsSessionsAndTokensFollowTheDirectory() throws Exception {
+        try (Admin renamed = addAdmin("alba");
+                Admin mover = addAdmin("mover");
+                Admin disabled = addAdmin("disabled");
+                Admin deleted = addAdmin("deleted");
+                Admin replaced = addAdmin("replaced")) {
+            directory.rename(renamed.dn(), "bianca", platform);
+            directory.modify(platform, "delete", "member", mover.dn());
+            directory.disable(disabled.dn());
+            directory.delete(deleted.dn());
+            directory.delete(replaced.dn());
+            directory.addUser("replaced", "Successor", "Staff");
 
-            directory.modify(platform, "delete", "member", mover);
-            directory.disable(leaver);
+            for (Admin leaver : List.of(disabled, deleted, replaced)) {
+                awaitIdentity(leaver.token(), DENIED);
+                assertThat(leaver.session().isSignedIn()).as(leaver.dn()).isFalse();
+            }
+            awaitIdentity(basic("disabled", PASSWORD), DENIED);
+            awaitIdentity(basic("deleted", PASSWORD), DENIED);
+            assertThat(disabled.session().signIn("disabled", PASSWORD).statusCode()).isEqualTo(401);
+            awaitIdentity(basic("replaced", PASSWORD), "replaced\\+\\p{XDigit}+@ldap none");
 
-            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(2))
-                    .untilAsserted(() -> assertThat(identity("mover")).isEqualTo("mover@ldap none"));
-            await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(2))
-                    .untilAsserted(() -> assertThat(identity("leaver")).isEqualTo(DENIED));
-            assertThat(later.signIn("leaver", PASSWORD).statusCode()).isEqualTo(401);
-            assertThat(session.account().body()).as("an existing session").contains("<dd>Admin</dd>");
-            session.signOut();
-            session.signIn("mover", PASSWORD);
-            assertThat(session.account().body()).contains("mover@ldap").doesNotContain("<dd>Admin</dd>");
+            awaitIdentity(mover.token(), "mover@ldap none");
+            awaitIdentity(basic("mover", PASSWORD), "mover@ldap none");
+            assertThat(mover.session().account().body()).contains("mover@ldap").doesNotContain("<dd>Admin</dd>");
+
+            assertThat(api.identity(renamed.token())).isEqualTo("alba@ldap admin");
+            assertThat(renamed.session().isSignedIn()).isTrue();
+            assertThat(identity("bianca")).isEqualTo("bianca@ldap admin");
+            JsonNode account = api.call("GET", "/accounts/alba@ldap", renamed.token(), "");
+            assertThat(account.required("name").asString()).isEqualTo("bianca@ldap");
+            assertThat(account.required("issuer").asString()).endsWith(idAttribute());
         }
-        assertThat(api.identity(token)).as("an existing token").isEqualTo("leaver@ldap admin");
-        api.call("DELETE", "/tokens/" + issued.at("/token/id").asString(), basic("admin", server.adminPassword()), "");
-        assertThat(api.identity(token)).isEqualTo(DENIED);
         assertThat(server.log()).doesNotContain(PASSWORD);
+    }
+
+    /** A member of {@code platform} who has a token and a console session. */
+    private record Admin(String dn, String token, Visitor session) implements AutoCloseable {
+        @Override
+        public void close() {
+            session.close();
+        }
+    }
+
+    private Admin addAdmin(String name) throws IOException, InterruptedException {
+        String dn = directory.addUser(name, name, "Staff");
+        directory.modify(platform, "add", "member", dn);
+        Admin admin = new Admin(dn, api.issueToken(basic(name, PASSWORD)), new Visitor(server));
+        admin.session().signIn(name, PASSWORD);
+        assertThat(admin.session().account().body()).contains("<dd>Admin</dd>");
+        return admin;
+    }
+
+    private void awaitIdentity(String authorization, String pattern) {
+        await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1))
+                .untilAsserted(() -> assertThat(api.identity(authorization)).matches(pattern));
     }
 }

@@ -14,15 +14,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A real directory server for {@code dc=example,dc=org}, with TLS on a loopback address. */
-abstract class DirectoryServer implements AutoCloseable {
-    static final String BASE = "dc=example,dc=org";
-    static final String PASSWORD = "Correct-horse-battery-9";
-    static final Duration PATIENCE = Duration.ofMinutes(5);
+public abstract class DirectoryServer implements AutoCloseable {
+    public static final String BASE = "dc=example,dc=org";
+    public static final String PASSWORD = "Correct-horse-battery-9";
+    public static final Duration PATIENCE = Duration.ofMinutes(5);
 
     final Path folder;
     final String host;
     private final int port;
     private final String admin;
+    private List<String> serve = List.of();
     private @Nullable Process process;
 
     DirectoryServer(Path folder, String host, int port, String admin) {
@@ -35,52 +36,81 @@ abstract class DirectoryServer implements AutoCloseable {
     /** Writes the configuration and an empty database, and returns the command that serves them in the foreground. */
     abstract List<String> prepare() throws IOException, InterruptedException;
 
+    /** Adds the account that the recipe has in {@code reader-dn}. */
+    abstract void addReader() throws IOException, InterruptedException;
+
     /** Adds a user with the common password, and returns the DN. */
     abstract String addUser(String account, String commonName, String unit) throws IOException, InterruptedException;
 
     /** Adds a group with members that are given by DN, and returns its DN. */
     abstract String addGroup(String name, String unit, String... members) throws IOException, InterruptedException;
 
+    /** Gives a user, who is in one group, another account name and another DN. */
+    abstract void rename(String user, String account, String group) throws IOException, InterruptedException;
+
     abstract void disable(String user) throws IOException, InterruptedException;
 
-    final void start() throws IOException, InterruptedException {
+    public final void start() throws IOException, InterruptedException {
         Tools.require("ldapmodify");
         run(Tools.require("openssl").toString(), "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-days", "2", "-subj",
                 "/CN=directory", "-addext", "subjectAltName=IP:" + host, "-keyout", key().toString(), "-out",
                 certificate().toString());
         Files.setPosixFilePermissions(key(), PosixFilePermissions.fromString("rw-------"));
+        serve = prepare();
+        resume();
+        addReader();
+    }
+
+    /** Serves the same entries again after {@link #close}. */
+    public final void resume() throws IOException {
         Path log = folder.resolve("log");
-        Process started = program(prepare()).redirectOutput(log.toFile()).start();
+        Process started = program(serve).redirectOutput(log.toFile()).start();
         process = started;
         await().atMost(PATIENCE).pollInterval(Duration.ofSeconds(1)).until(() -> !started.isAlive()
                 || program(ldapmodify("")).redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor() == 0);
         assertThat(started.isAlive()).as(Files.readString(log)).isTrue();
     }
 
+    /** Returns settings of the manual with this server's address, certificate and password. */
+    public final String fillIn(String recipe) {
+        return recipe.replace("ldaps://ldap.example.org", url()).replace("…", PASSWORD)
+                .replace("/etc/roster/directory-ca.crt", certificate().toString());
+    }
+
     final String url() {
         return "ldaps://" + host + ":" + port;
     }
 
-    final Path certificate() {
+    public final Path certificate() {
         return folder.resolve("tls.crt");
     }
 
-    final Path key() {
+    public final Path key() {
         return folder.resolve("tls.key");
     }
 
-    final String add(String dn, String... attributes) throws IOException, InterruptedException {
+    public final String add(String dn, String... attributes) throws IOException, InterruptedException {
         apply("dn: " + dn + "\nchangetype: add\n" + String.join("\n", attributes) + "\n");
         return dn;
     }
 
     /** Changes an attribute; the operation is {@code add}, {@code delete} or {@code replace}. */
-    final void modify(String dn, String operation, String attribute, String value)
+    public final void modify(String dn, String operation, String attribute, String value)
             throws IOException, InterruptedException {
         apply("dn: %s\nchangetype: modify\n%s: %s\n%s: %s\n".formatted(dn, operation, attribute, attribute, value));
     }
 
-    private void apply(String ldif) throws IOException, InterruptedException {
+    public final void delete(String dn) throws IOException, InterruptedException {
+        apply("dn: " + dn + "\nchangetype: delete\n");
+    }
+
+    /** Changes the common name of an entry, and returns its new DN. */
+    final String move(String dn, String commonName) throws IOException, InterruptedException {
+        apply("dn: " + dn + "\nchangetype: modrdn\nnewrdn: cn=" + commonName + "\ndeleteoldrdn: 1\n");
+        return "cn=" + commonName + dn.substring(dn.indexOf(','));
+    }
+
+    public final void apply(String ldif) throws IOException, InterruptedException {
         run(ldapmodify(ldif).toArray(String[]::new));
     }
 

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Debian's OpenLDAP. Only the recipe's reader may search, and the password policy overlay locks accounts. */
-final class OpenLdap extends DirectoryServer {
+public final class OpenLdap extends DirectoryServer {
     private static final String ADMIN = "cn=admin," + BASE;
     private static final String READER = "cn=roster,ou=services," + BASE;
 
-    OpenLdap(Path folder) {
+    public OpenLdap(Path folder) {
         super(folder, "127.0.0.1", FreePorts.next(), ADMIN);
     }
 
@@ -57,27 +57,34 @@ final class OpenLdap extends DirectoryServer {
                 dn: ou=services,%1$s
                 objectClass: organizationalUnit
                 ou: services
-
-                dn: %2$s
-                objectClass: person
-                cn: roster
-                sn: roster
-                userPassword: %3$s
-                """.formatted(BASE, READER, PASSWORD));
+                """.formatted(BASE));
         run(slapd, "-T", "add", "-f", "slapd.conf", "-l", "first.ldif");
         return List.of(slapd, "-d", "none", "-f", "slapd.conf", "-h", url());
     }
 
     @Override
-    String addUser(String account, String commonName, String unit) throws IOException, InterruptedException {
+    void addReader() throws IOException, InterruptedException {
+        add(READER, "objectClass: person", "sn: roster", "userPassword: " + PASSWORD);
+    }
+
+    @Override
+    public String addUser(String account, String commonName, String unit) throws IOException, InterruptedException {
         return add("cn=" + commonName + ",ou=" + unit + "," + BASE, "objectClass: inetOrgPerson", "sn: " + account,
                 "uid: " + account, "userPassword: " + PASSWORD);
     }
 
     @Override
-    String addGroup(String name, String unit, String... members) throws IOException, InterruptedException {
+    public String addGroup(String name, String unit, String... members) throws IOException, InterruptedException {
         return add("cn=" + name + ",ou=" + unit + "," + BASE, "objectClass: groupOfNames",
                 Stream.of(members).map(member -> "member: " + member).collect(Collectors.joining("\n")));
+    }
+
+    @Override
+    void rename(String user, String account, String group) throws IOException, InterruptedException {
+        // Without the overlay refint, groups do not follow a member's DN.
+        modify(group, "add", "member", "cn=" + account + user.substring(user.indexOf(',')));
+        modify(move(user, account), "replace", "uid", account);
+        modify(group, "delete", "member", user);
     }
 
     @Override

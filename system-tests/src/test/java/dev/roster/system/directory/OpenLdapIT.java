@@ -15,6 +15,11 @@ class OpenLdapIT extends DirectoryRecipe<OpenLdap> {
     }
 
     @Override
+    String idAttribute() {
+        return "entryUUID";
+    }
+
+    @Override
     String heading() {
         return "OpenLDAP";
     }

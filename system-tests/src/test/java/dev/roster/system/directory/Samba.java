@@ -48,6 +48,12 @@ final class Samba extends DirectoryServer {
     }
 
     @Override
+    void addReader() throws IOException, InterruptedException {
+        add("ou=Services," + BASE, "objectClass: organizationalUnit");
+        addUser("roster", "roster", "Services");
+    }
+
+    @Override
     String addUser(String account, String commonName, String unit) throws IOException, InterruptedException {
         return addUser(account, commonName, unit, account + "@example.org", PASSWORD);
     }
@@ -65,6 +71,13 @@ final class Samba extends DirectoryServer {
         return add("cn=" + name + ",ou=" + unit + "," + BASE, "objectClass: group",
                 "sAMAccountName: " + name + "-" + unit,
                 Stream.of(members).map(member -> "member: " + member).collect(Collectors.joining("\n")));
+    }
+
+    @Override
+    void rename(String user, String account, String group) throws IOException, InterruptedException {
+        String moved = move(user, account);
+        modify(moved, "replace", "sAMAccountName", account);
+        modify(moved, "replace", "userPrincipalName", account + "@example.org");
     }
 
     @Override
