@@ -26,7 +26,9 @@ import tools.jackson.databind.json.JsonMapper;
  * The real Keycloak on loopback, with its database in memory. The profile {@code long} unpacks it. To use one that already runs, with the
  * user and password {@code admin}, set {@code roster.keycloak.port}.
  */
-final class Keycloak implements AutoCloseable {
+public final class Keycloak {
+    private static @Nullable Keycloak shared;
+
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final int port;
     private final @Nullable Process process;
@@ -36,8 +38,16 @@ final class Keycloak implements AutoCloseable {
         this.process = process;
     }
 
-    /** Starts it and waits until it listens, or skips the test if it has not been unpacked. */
-    static Keycloak start() throws IOException {
+    /** Returns the one of this JVM, in which each test creates a realm. Skips the test if it has not been unpacked. */
+    public static synchronized Keycloak shared() throws IOException {
+        if (shared == null) {
+            shared = start();
+            Runtime.getRuntime().addShutdownHook(new Thread(shared::close, "stop-keycloak"));
+        }
+        return shared;
+    }
+
+    private static Keycloak start() throws IOException {
         Integer running = Integer.getInteger("roster.keycloak.port");
         if (running != null) {
             return new Keycloak(running, null);
@@ -67,12 +77,12 @@ final class Keycloak implements AutoCloseable {
     }
 
     /** For a browser, {@code localhost} is another site than the console's {@code 127.0.0.1}, as a real provider is. */
-    String issuer(String realm) {
+    public String issuer(String realm) {
         return "http://localhost:" + port + "/realms/" + realm;
     }
 
     /** Calls a realm's token endpoint. */
-    JsonNode tokens(String realm, String form) throws IOException, InterruptedException {
+    public JsonNode tokens(String realm, String form) throws IOException, InterruptedException {
         return send(HttpRequest.newBuilder(URI.create(issuer(realm) + "/protocol/openid-connect/token"))
                 .header("Content-Type", "application/x-www-form-urlencoded").POST(BodyPublishers.ofString(form)));
     }
@@ -82,7 +92,7 @@ final class Keycloak implements AutoCloseable {
      *
      * @param path below {@code /admin/realms}
      */
-    JsonNode admin(String method, String path, String json) throws IOException, InterruptedException {
+    public JsonNode admin(String method, String path, String json) throws IOException, InterruptedException {
         String token = tokens("master", "grant_type=password&client_id=admin-cli&username=admin&password=admin")
                 .required("access_token").asString();
         return send(HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/admin/realms" + path))
@@ -97,9 +107,8 @@ final class Keycloak implements AutoCloseable {
         return JsonMapper.shared().readTree(response.body());
     }
 
-    @Override
-    public void close() {
-        http.close();
+    private void close() {
+        http.shutdownNow();
         if (process != null) {
             Stream.concat(process.descendants(), Stream.of(process.toHandle())).toList().reversed()
                     .forEach(ProcessHandle::destroyForcibly);

@@ -43,7 +43,6 @@ class KeycloakIT {
 
     @AutoClose
     private static Chromium chromium;
-    @AutoClose
     private static Keycloak keycloak;
 
     private final String realm = "staff-" + UUID.randomUUID();
@@ -61,7 +60,7 @@ class KeycloakIT {
     @BeforeAll
     static void startKeycloak() throws IOException {
         chromium = new Chromium();
-        keycloak = Keycloak.start();
+        keycloak = Keycloak.shared();
     }
 
     @Test
@@ -130,7 +129,7 @@ class KeycloakIT {
     /** Creates the realm, whose tokens last 20 s and whose refresh tokens work once, and starts the server. */
     private void start(boolean opaque) throws Exception {
         server = RosterProcess.builder().property("spring.config.additional-location", settings().toUri().toString())
-                .build();
+                .startTimeout(PATIENCE).build();
         ObjectNode client = (ObjectNode) JsonMapper.shared().readTree(recipe("json"));
         client.put("secret", SECRET).put("directAccessGrantsEnabled", true);
         client.withArrayProperty("redirectUris").add(standalone + "/console/sign-in/provider/done");

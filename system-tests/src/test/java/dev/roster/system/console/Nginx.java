@@ -17,6 +17,7 @@ public final class Nginx implements AutoCloseable {
     private final int port = FreePorts.next();
     private final Path directory;
     private final Path program;
+    private final boolean tls;
     private Process process;
 
     Nginx(Path program, Path directory, List<URI> members) throws IOException {
@@ -25,10 +26,16 @@ public final class Nginx implements AutoCloseable {
 
     /** Starts it with further directives for the main and the HTTP context. */
     public Nginx(Path program, Path directory, List<URI> members, String main, String http) throws IOException {
+        this(program, directory, members, main, http, false);
+    }
+
+    private Nginx(Path program, Path directory, List<URI> members, String main, String http, boolean tls)
+            throws IOException {
+        this.tls = tls;
         this.program = program;
         this.directory = directory;
         String site = Files.readString(MANUAL).split("```nginx\n", 2)[1].split("```", 2)[0].replace("listen 80;",
-                "listen 127.0.0.1:" + port + ";");
+                "listen 127.0.0.1:" + port + (tls ? " ssl;" : ";"));
         for (int i = 0; i < members.size(); i++) {
             site = site.replace("roster-" + (i + 1) + ":7400", members.get(i).getAuthority());
         }
@@ -51,6 +58,13 @@ public final class Nginx implements AutoCloseable {
         start();
     }
 
+    /** Starts one that terminates TLS. */
+    public static Nginx withTls(Path program, Path directory, List<URI> members, Path certificate, Path key)
+            throws IOException {
+        return new Nginx(program, directory, members, "",
+                "ssl_certificate %s; ssl_certificate_key %s;".formatted(certificate, key), true);
+    }
+
     /** Starts it again after {@link #close}. */
     public void start() throws IOException {
         process = new ProcessBuilder(program.toString(), "-e", "stderr", "-p", directory + "/", "-c", "nginx.conf")
@@ -64,11 +78,11 @@ public final class Nginx implements AutoCloseable {
     }
 
     public URI address() {
-        return URI.create("http://127.0.0.1:" + port);
+        return URI.create((tls ? "https" : "http") + "://127.0.0.1:" + port);
     }
 
     /** Returns a line for each request so far: method, path, status, and the members that were tried. */
-    List<String> requests() throws IOException {
+    public List<String> requests() throws IOException {
         return Files.readAllLines(directory.resolve("access.log"));
     }
 
