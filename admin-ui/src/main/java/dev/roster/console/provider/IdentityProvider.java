@@ -168,7 +168,9 @@ public final class IdentityProvider {
     private static Optional<String> signOutHint(OIDCTokens issued) {
         try {
             JWTClaimsSet claims = issued.getIDToken() == null ? null : issued.getIDToken().getJWTClaimsSet();
-            return claims == null || claims.getClaim("sid") == null ? Optional.empty() : Optional.of(issued.getIDTokenString());
+            return claims == null || claims.getClaim("sid") == null
+                    ? Optional.empty()
+                    : Optional.of(issued.getIDTokenString());
         } catch (java.text.ParseException e) {
             return Optional.empty();
         }

@@ -135,7 +135,8 @@ class OnePersonTest {
         for (String admin : List.of(person("4", "user4"), EVE_IN_LDAP)) {
             assertThat(call(admin, issue, body).at("/token/secretNamespaces/0").asString()).isEqualTo("shop");
         }
-        String byToken = "Bearer " + call(EVE_IN_LDAP, "POST /tokens", "{'description':'mine'}").path("secret").asString();
+        String byToken = "Bearer "
+                + call(EVE_IN_LDAP, "POST /tokens", "{'description':'mine'}").path("secret").asString();
         assertThat(call(byToken, issue, body).path("status").asInt()).isEqualTo(403);
     }
 

@@ -109,7 +109,7 @@ public record Publication(DocumentFormat format, String content, @Nullable Strin
         return format == DocumentFormat.YAML
                 && content.lines().skip(flaw.line() - 1L).limit(1).anyMatch(UNQUOTED_REFERENCE.asPredicate())
                         ? new DocumentError(flaw.line(), flaw.column(), "found a reference without quotes",
-"the reference in quotes, since { begins a mapping in YAML")
+                                "the reference in quotes, since { begins a mapping in YAML")
                         : flaw;
     }
 

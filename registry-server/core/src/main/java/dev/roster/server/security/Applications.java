@@ -151,7 +151,8 @@ public final class Applications {
             throw new AccessConflictException("security is disabled, so no token is needed");
         }
         if (renewableFor != null && !caller.hasOwnLogin()) {
-            throw ForbiddenException.ofGiving("renewable tokens must be created with name and password, or single sign-on");
+            throw ForbiddenException
+                    .ofGiving("renewable tokens must be created with name and password, or single sign-on");
         }
         if (renewableFor != null && (!renewableFor.isPositive() || renewableFor.compareTo(MAX_RENEWABLE) > 0)) {
             throw new InvalidArgumentException("renewableFor", renewableFor,

@@ -53,11 +53,13 @@ public final class ReferenceRules {
     }
 
     /** Returns the warning for a text that is probably meant as a reference, but that clients get as it is. */
-    public static Optional<DocumentError> warning(ReadView view, NamespaceName namespace, DocumentFormat format, String content) {
+    public static Optional<DocumentError> warning(ReadView view, NamespaceName namespace, DocumentFormat format,
+            String content) {
         if (ReferenceReader.hasStore(view, namespace)) {
-            return SecretReference.MISSPELLED.matcher(content).results().findFirst().map(match -> DocumentError.at(content, match.start(),
-                    "this looks like a reference, but names no secret store, so clients get it as text",
-                    "a store's name in lower case, such as {vault} or {aws}"));
+            return SecretReference.MISSPELLED.matcher(content).results().findFirst()
+                    .map(match -> DocumentError.at(content, match.start(),
+                            "this looks like a reference, but names no secret store, so clients get it as text",
+                            "a store's name in lower case, such as {vault} or {aws}"));
         }
         return ReferenceValues.valid(format, content).stream().findFirst()
                 .map(text -> DocumentError.at(content, text.start(),

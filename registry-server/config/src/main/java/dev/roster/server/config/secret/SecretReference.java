@@ -34,7 +34,8 @@ public record SecretReference(String store, String path, String field) {
     private static final Pattern CLOSED = Pattern.compile(MARKER + "[^{}\\n]{0,400}\\{/\\1}|" + INSIDE);
 
     /** A value in the shape of a reference with another word in the braces. Before a slash, that is a URL template. */
-    static final Pattern MISSPELLED = Pattern.compile("(?<=[\"'=> ])(?!" + MARKER + "|\\{(?:secret|not-secret|cipher)})\\{[\\w-]{2,40}}:?(?!/)" + PATH + "#\\w");
+    static final Pattern MISSPELLED = Pattern.compile(
+            "(?<=[\"'=> ])(?!" + MARKER + "|\\{(?:secret|not-secret|cipher)})\\{[\\w-]{2,40}}:?(?!/)" + PATH + "#\\w");
 
     /** Returns false if a text certainly has no reference. */
     public static boolean mayBeIn(String text) {

@@ -129,7 +129,9 @@ final class FileContents {
         }
         FileWarning.summary(path, publication.duplicateKeys()).ifPresent(warnings::add);
         FileWarning.summary(path, publication.format().surprises(publication.content())).ifPresent(warnings::add);
-        FileWarning.summary(path, ReferenceRules.warning(view, namespace, publication.format(), publication.content()).stream().toList()).ifPresent(warnings::add);
+        FileWarning.summary(path,
+                ReferenceRules.warning(view, namespace, publication.format(), publication.content()).stream().toList())
+                .ifPresent(warnings::add);
         SecretPlace place = new SecretPlace(namespace, slot.item().value());
         return new Usable(publication, vault.seal(view, place, publication.format(), publication.content()).content(),
                 error, warnings);

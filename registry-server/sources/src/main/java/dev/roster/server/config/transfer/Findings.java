@@ -184,7 +184,10 @@ final class Findings {
 
     /** Adds the warning about each document that has one to its line in the report. */
     void warn(Function<Publication, Optional<DocumentError>> check) {
-        candidates.replaceAll((_, one) -> check.apply(one.publication()).map(warning -> new Candidate(one.entry(), one.name(), one.publication(),
-                one.details(), one.encoding(), one.takenFor() + "; line " + warning.line() + ": " + warning.problem(), one.specific())).orElse(one));
+        candidates.replaceAll((_, one) -> check.apply(one.publication())
+                .map(warning -> new Candidate(one.entry(), one.name(), one.publication(),
+                        one.details(), one.encoding(),
+                        one.takenFor() + "; line " + warning.line() + ": " + warning.problem(), one.specific()))
+                .orElse(one));
     }
 }

@@ -19,12 +19,14 @@ class ImportedReferencesTest extends ImportFixture {
 
     @Test
     void aCopyIsRejected() {
-        assertThatThrownBy(() -> imports.copy(EDITOR, OTHER, SHOP, ImportOptions.DEFAULT, (_, _, _) -> {})).hasMessageContaining("has no secret store");
+        assertThatThrownBy(() -> imports.copy(EDITOR, OTHER, SHOP, ImportOptions.DEFAULT, (_, _, _) -> {}))
+                .hasMessageContaining("has no secret store");
     }
 
     /** An archive does not say whether the text was a reference. */
     @Test
     void anImportWarns() {
-        assertThat(bring(export(OTHER), ImportOptions.DEFAULT).items()).anyMatch(item -> item.takenFor().contains("no secret store"));
+        assertThat(bring(export(OTHER), ImportOptions.DEFAULT).items())
+                .anyMatch(item -> item.takenFor().contains("no secret store"));
     }
 }
