@@ -35,6 +35,8 @@ import dev.roster.server.security.UsedTokens;
 import dev.roster.server.security.Users;
 import dev.roster.server.security.audit.AuditQueue;
 import dev.roster.server.settings.DataDirectory;
+import dev.roster.server.settings.LdapProperties;
+import dev.roster.server.settings.OidcProperties;
 import dev.roster.server.settings.RosterProperties;
 import dev.roster.server.store.Store;
 import dev.roster.server.web.ApiSecurity;
@@ -59,7 +61,7 @@ import org.springframework.security.web.firewall.StrictHttpFirewall;
 /** Connects the security feature with the store and with Spring Security. */
 @Configuration(proxyBeanMethods = false)
 @Import({Users.class, UsedTokens.class, TokenUses.class, Tokens.class, CallerResolver.class, Groups.class, Quotas.class,
-        Grants.class, Applications.class, ConsoleSessions.class, TokenExpiries.class, Accounts.class, Blocks.class})
+        Grants.class, Applications.class, ConsoleSessions.class, TokenExpiries.class, Blocks.class})
 class SecurityConfiguration {
     private static final String PASSWORD_FILE = "admin-password";
 
@@ -71,6 +73,11 @@ class SecurityConfiguration {
     @Bean
     PasswordHasher passwordHasher(SecureRandom random) {
         return new PasswordHasher(random, PasswordHasher.ITERATIONS);
+    }
+
+    @Bean
+    Accounts accounts(Store store, ConsoleSessions sessions, OidcProperties oidc, LdapProperties ldap) {
+        return new Accounts(store, sessions, List.of(oidc.name(), ldap.name()));
     }
 
     @Bean

@@ -4,9 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.security.AccessException.AccessConflictException;
 import dev.roster.server.security.AccessException.UndecidedException;
 import dev.roster.server.security.AccessException.UserNotFoundException;
-import dev.roster.server.security.Slice.Position;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
@@ -22,11 +20,19 @@ import org.jspecify.annotations.Nullable;
 public final class Accounts {
 
     private static final int MAX_SAME_PERSON = 100;
+    private static final int MAX_SUGGESTED = 3;
 
     private final Store store;
     private final ConsoleSessions sessions;
+    private final List<String> providers;
 
-    public Accounts(Store store, ConsoleSessions sessions) {
+    /**
+     * Creates the service.
+     *
+     * @param providers the names of the providers of people
+     */
+    public Accounts(Store store, ConsoleSessions sessions, List<String> providers) {
+        this.providers = List.copyOf(providers);
         this.store = store;
         this.sessions = sessions;
     }
@@ -47,10 +53,7 @@ public final class Accounts {
     public Slice<Described> list(Caller caller, String search, int limit, Slice.@Nullable Position from) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         ReadView view = Slice.view(store, from);
-        String part = Account.fold(search);
-        List<Account> found = find(view, from == null ? "" : from.after(), limit + 1,
-                account -> Stream.concat(account.names().stream(), account.emails().stream())
-                        .anyMatch(text -> Account.fold(text).contains(part)));
+        List<Account> found = find(view, from == null ? "" : from.after(), limit + 1, containing(search));
         BlockIndex blocks = BlockIndex.read(view);
         return new Slice<>(view.revision().value(), found.stream().limit(limit)
                 .map(account -> new Described(account, blocks.find(view, account).orElse(null), List.of())).toList(),
@@ -84,15 +87,19 @@ public final class Accounts {
                     "an external account such as eve@sso; local users are deleted under /users");
         }
         ReadView view = Outcome.await(store.linearizableView());
-        Account account = Account.named(view, name);
+        Account account = require(view, name);
         if (BlockIndex.read(view).find(view, account).isPresent()) {
             throw new AccessConflictException(name + " is blocked; unblock the person first");
         }
         signOut(account, "account-deleted");
-        List<Operation> deletions = Stream.concat(Stream.of(StoredAccounts.key(account.id())), account.names().stream()
-                .filter(one -> Account.named(view, one).id().equals(account.id())).map(StoredAccounts::nameKey))
-                .<Operation>map(key -> new DeleteKeys(key).withoutPrevious()).toList();
-        return Outcome.await(store.commit(new Txn(List.of(), deletions, List.of()))).revision().value();
+        return Outcome.await(store.commit(Txn.of(new DeleteKeys(StoredAccounts.key(account.id())).withoutPrevious())))
+                .revision().value();
+    }
+
+    /** Ends all console sessions of an account. */
+    public void endSessions(Caller caller, String name) {
+        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
+        sessions.endAll(require(Outcome.await(store.linearizableView()), name)::hasName, "ended-by-admin");
     }
 
     /** Ends an account's console sessions, and revokes its tokens. */
@@ -108,15 +115,30 @@ public final class Accounts {
      */
     public static void requireStored(ReadView view, Caller caller) {
         if (caller.origin() != null && StoredAccounts.findByName(view, caller.name()).isEmpty()) {
-            throw UndecidedException.withoutAccount(caller.name(), AccountAuthenticator.PAUSE);
+            throw UndecidedException.withoutAccount(caller.name(), AccountRecorder.PAUSE);
         }
     }
 
-    static Account require(ReadView view, String name) {
+    /** Rejects an email address, whose domain would pass for a provider and whose first part for another person. */
+    Account require(ReadView view, String name) {
         if (UserName.isValid(Account.checkName("name", name)) && StoredUser.find(view, new UserName(name)).isEmpty()) {
             throw new UserNotFoundException(new UserName(name));
         }
-        return Account.named(view, name);
+        Account account = Account.named(view, name);
+        if (account.origin() == null && ExternalIdentity.isOfPerson(name)
+                && !providers.contains(PersonNames.provider(name))) {
+            List<String> similar = find(view, "", MAX_SUGGESTED, containing(name)).stream().map(Account::name).toList();
+            throw new InvalidArgumentException("name", name,
+                    "a name that ends with its provider, @" + String.join(" or @", providers)
+                            + (similar.isEmpty() ? "" : ", such as " + String.join(" or ", similar)));
+        }
+        return account;
+    }
+
+    private static Predicate<Account> containing(String search) {
+        String part = Account.fold(search);
+        return account -> Stream.concat(account.names().stream(), account.emails().stream())
+                .anyMatch(text -> Account.fold(text).contains(part));
     }
 
     private static List<Account> find(ReadView view, String after, int limit, Predicate<Account> wanted) {

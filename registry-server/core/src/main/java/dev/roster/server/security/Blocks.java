@@ -1,7 +1,6 @@
 package dev.roster.server.security;
 
 import dev.roster.server.security.AccessException.AccessConflictException;
-import dev.roster.server.security.Slice.Position;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.DataVersion;
@@ -29,11 +28,13 @@ public final class Blocks {
     static final int MAX_BLOCKS = 1000;
 
     private final Store store;
+    private final Accounts accounts;
     private final ConsoleSessions sessions;
     private final InstantSource clock;
 
-    public Blocks(Store store, ConsoleSessions sessions, InstantSource clock) {
+    public Blocks(Store store, Accounts accounts, ConsoleSessions sessions, InstantSource clock) {
         this.store = store;
+        this.accounts = accounts;
         this.sessions = sessions;
         this.clock = clock;
     }
@@ -59,7 +60,7 @@ public final class Blocks {
                 throw new AccessConflictException("a block needs data version " + DataVersion.REFERENCES
                         + ", because older members would ignore it. Finalize the upgrade with 'roster cluster finalize'");
             }
-            Block block = new Block(Accounts.require(view, name), caller.name(), clock.instant(), checked);
+            Block block = new Block(accounts.require(view, name), caller.name(), clock.instant(), checked);
             if (BlockIndex.isLocalAdmin(view, block.account())) {
                 throw new AccessConflictException(name
                         + " is a local admin, and those cannot be blocked; lower the role first, or delete the user");
@@ -124,8 +125,11 @@ public final class Blocks {
     private static void requireNotCovered(ReadView view, Caller caller, BlockIndex blocks) {
         blocks.find(view, Account.of(view, caller)).ifPresent(block -> {
             throw new AccessConflictException(
-                    "this would block you, since " + caller.name() + " counts as the same person as "
-                            + block.account().name() + "; ask another admin");
+                    "this would block you"
+                            + (block.account().hasName(caller.name())
+                                    ? ""
+                                    : ", since you count as the same person as " + block.account().name())
+                            + "; ask another admin");
         });
     }
 

@@ -177,12 +177,6 @@ public final class ConsoleSessions {
         end(session, "ended-by-admin", "");
     }
 
-    /** Ends all sessions of an account, for an admin. */
-    public void revokeAll(Caller caller, String user) {
-        caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
-        endAll(Accounts.require(Outcome.await(store.linearizableView()), user)::hasName, "ended-by-admin");
-    }
-
     void endAll(Predicate<String> user, String reason) {
         all(Outcome.await(store.linearizableView())).stream().filter(session -> user.test(session.user()))
                 .forEach(session -> end(session, reason, ""));

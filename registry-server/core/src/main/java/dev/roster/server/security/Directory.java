@@ -3,7 +3,6 @@ package dev.roster.server.security;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.ExternalIdentity.Person;
 import java.util.Optional;
-import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /** An external user directory that checks passwords, such as LDAP. Thread-safe. */
@@ -20,10 +19,10 @@ public interface Directory {
     Optional<Person> find(String name, String password);
 
     /**
-     * Returns a user's current groups without their password; empty if the user was removed or disabled.
+     * Returns a user with the current name and groups, without their password; empty if the user was removed or disabled.
      *
      * @param origin null for a user of whom only the name is known
      * @throws ProviderAwayException if the directory is unreachable
      */
-    Optional<SortedSet<UserName>> groupsOf(String name, ExternalIdentity.@Nullable Origin origin);
+    Optional<Person> lookUp(String name, ExternalIdentity.@Nullable Origin origin);
 }

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +36,7 @@ public final class DirectorySync {
     private final Duration recheckAfter;
     private final Store store;
     private final Accounts accounts;
+    private final AccountRecorder recorder;
     private final AuditLog audit;
     private final InstantSource clock;
     private final Map<String, Check> checks = new HashMap<>();
@@ -53,6 +55,7 @@ public final class DirectorySync {
         this.recheckAfter = recheckAfter;
         this.store = store;
         this.accounts = accounts;
+        this.recorder = new AccountRecorder(store, clock);
         this.audit = audit;
         this.clock = clock;
     }
@@ -101,8 +104,10 @@ public final class DirectorySync {
         checks.put(user, new Check(now, null));
         ReadView view = store.view();
         Account account = Account.named(view, user);
-        SortedSet<UserName> groups = directory.groupsOf(PersonNames.withoutProvider(account.name()), account.origin())
-                .orElse(null);
+        Optional<Person> found = directory.lookUp(PersonNames.withoutProvider(account.name()), account.origin());
+        // After a rename, an admin blocks the new name.
+        found.map(SELF::as).ifPresent(recorder::record);
+        SortedSet<UserName> groups = found.map(Person::groups).orElse(null);
         checks.put(user, new Check(now, groups));
         String action = groups == null ? "account.left" : "account.groups-changed";
         if (AuditContext.asStep(SELF, action, () -> groups == null ? leave(view, account) : regroup(tokens, groups))) {

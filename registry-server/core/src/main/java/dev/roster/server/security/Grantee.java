@@ -20,6 +20,10 @@ public record Grantee(Kind kind, String name) {
 
     /** Rejects a name that is invalid for the kind with {@link InvalidArgumentException}. */
     public Grantee {
+        if (kind == Kind.USER && ExternalIdentity.isOfPerson(name)) {
+            throw new InvalidArgumentException("name", name,
+                    "a local user; external users get rights through their groups");
+        }
         // Parsed only for validation.
         var _ = switch (kind) {
             case USER, GROUP -> new UserName(name);

@@ -39,6 +39,11 @@ final class StoredAccounts {
                 : Optional.empty();
     }
 
+    /** The binding of a deleted account stays until the name is used again. */
+    static boolean isDeleted(ReadView view, String name) {
+        return view.find(nameKey(name)).filter(binding -> bound(view, binding).isEmpty()).isPresent();
+    }
+
     static Optional<Account> bound(ReadView view, KeyValue binding) {
         return find(view, new ValueReader(binding.value(), FORMAT).text("account"));
     }

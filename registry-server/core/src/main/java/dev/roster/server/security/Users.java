@@ -276,13 +276,16 @@ public final class Users {
     }
 
     /**
-     * Returns whether a local user was deleted after an action, even if the name is in use again.
+     * Returns whether a user was deleted after an action; for a local one, even if the name is in use again.
      *
      * @param record what the action has changed. Its revisions decide where they can, since the members' clocks may differ
      */
     public static boolean isDeleted(ReadView view, String name, Instant action, KeyValue record) {
-        if (name.startsWith("(") || name.contains(":") || ExternalIdentity.isOfPerson(name)) {
+        if (name.startsWith("(") || name.contains(":")) {
             return false;
+        }
+        if (ExternalIdentity.isOfPerson(name)) {
+            return StoredAccounts.isDeleted(view, name);
         }
         // Without security there are no users.
         return view.find(StoredUser.key(new UserName(name))).map(StoredUser::of)

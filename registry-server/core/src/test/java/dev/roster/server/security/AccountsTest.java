@@ -4,6 +4,8 @@ import static dev.roster.server.security.SecurityFixture.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Revision;
@@ -76,7 +78,7 @@ class AccountsTest extends PeopleFixture {
         assertThat(show(openSession("eve smith")).name()).isEqualTo("eve smith@ldap");
         assertThat(sessions.replace(show("a,new"), "h".repeat(43), 1, "next", null).version()).isEqualTo(2);
 
-        sessions.revokeAll(ADMIN, "eve smith@ldap");
+        accounts.endSessions(ADMIN, "eve smith@ldap");
         assertThat(signedIn()).containsExactly("old@sso");
         sessions.revoke(ADMIN, sessions.list(ADMIN, "new@sso", 1, null).items().getFirst().id());
         assertThat(signedIn()).isEmpty();
@@ -89,7 +91,10 @@ class AccountsTest extends PeopleFixture {
         assertThat(show("b,eve").name()).isEqualTo("eve@sso");
         assertThat(show("c,eve").name()).isNotEqualTo("eve@sso");
 
+        KeyValue record = store.view().read(KeyRange.ALL, 1).keys().getFirst();
+        assertThat(Users.isDeleted(store.view(), "eve@sso", Instant.EPOCH, record)).isFalse();
         accounts.delete(ADMIN, "eve@sso");
+        assertThat(Users.isDeleted(store.view(), "eve@sso", Instant.EPOCH, record)).isTrue();
         assertThat(show("c,eve").name()).isEqualTo("eve@sso");
         assertThat(accounts.list(ADMIN, "EV", 10, null).items()).extracting(one -> one.account().origin().subject())
                 .containsExactly("c");
@@ -121,7 +126,7 @@ class AccountsTest extends PeopleFixture {
         assertThatThrownBy(() -> Accounts.requireStored(store.view(), successor.get()))
                 .hasMessageContaining("could not be stored");
         assertThat(attempts).hasValue(1);
-        fixture.advance(AccountAuthenticator.PAUSE);
+        fixture.advance(AccountRecorder.PAUSE);
         assertThat(accounts.get(ADMIN, successor.get().name()).account().origin().subject()).isEqualTo("b");
     }
 

@@ -66,6 +66,29 @@ class BlocksTest extends PeopleFixture {
     }
 
     @Test
+    void anEmailAddressIsNoName() {
+        logIn("eve");
+
+        assertThatThrownBy(() -> block("user1@example.org")).hasMessageContaining("such as eve@ldap");
+        assertThatThrownBy(() -> block("eve@partner.example")).hasMessageContaining("@sso or @ldap");
+        assertThatThrownBy(() -> accounts.endSessions(ADMIN, "eve@partner.example"))
+                .hasMessageContaining("@sso or @ldap");
+    }
+
+    @Test
+    void theNewNameInTheDirectoryBlocksTokensOfTheOldOne() {
+        Caller watching = show(openSession("eve"));
+        entries.put("smith", entries.remove("eve"));
+        block("smith@ldap");
+        Revision before = store.view().revision();
+
+        new DirectorySync(this, RECHECK, store, accounts, new AuditLog(), fixture).round();
+
+        assertThat(streams.holds(watching)).isFalse();
+        assertThat(streams.ranges(watching)).anyMatch(range -> !store.view().isUnchanged(range, before));
+    }
+
+    @Test
     void noBlockLocksTheAdminsOut() {
         fixture.user("admin", Role.ADMIN);
         block("admin@sso");

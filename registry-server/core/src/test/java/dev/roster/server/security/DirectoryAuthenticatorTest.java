@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,7 +32,7 @@ class DirectoryAuthenticatorTest {
     private boolean away;
     private final Directory directory = new Directory() {
         @Override
-        public Optional<SortedSet<UserName>> groupsOf(String name, ExternalIdentity.@Nullable Origin origin) {
+        public Optional<Person> lookUp(String name, ExternalIdentity.@Nullable Origin origin) {
             throw new AssertionError("signing in needs the password");
         }
 

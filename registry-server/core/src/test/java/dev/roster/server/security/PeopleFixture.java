@@ -30,8 +30,8 @@ abstract class PeopleFixture implements Provider, Directory {
     final SecurityFixture fixture = new SecurityFixture();
     final Store store = fixture.store;
     final ConsoleSessions sessions = new ConsoleSessions(store, fixture.tokens, new AuditLog(), fixture);
-    final Accounts accounts = new Accounts(store, sessions);
-    final Blocks blocks = new Blocks(store, sessions, fixture);
+    final Accounts accounts = new Accounts(store, sessions, List.of("sso", "ldap"));
+    final Blocks blocks = new Blocks(store, accounts, sessions, fixture);
     final Reauthorization streams = new StoredReauthorization(store, fixture.callers, fixture);
     final Authenticator providers = new ProviderAuthenticator(
             new DirectoryAuthenticator(fixture.authenticator, this, store, fixture.callers,
@@ -100,12 +100,13 @@ abstract class PeopleFixture implements Provider, Directory {
     }
 
     @Override
-    public Optional<SortedSet<UserName>> groupsOf(String name, @Nullable Origin origin) {
+    public Optional<Person> lookUp(String name, @Nullable Origin origin) {
         lookups++;
         if (unreadable.contains(name)) {
             throw new ProviderAwayException("ldap", Duration.ofSeconds(1));
         }
-        return Optional.of(groups)
-                .filter(_ -> origin == null ? entries.containsKey(name) : entries.containsValue(origin.subject()));
+        return entries.keySet().stream()
+                .filter(one -> origin == null ? one.equals(name) : entries.get(one).equals(origin.subject()))
+                .findFirst().flatMap(one -> find(one, ""));
     }
 }

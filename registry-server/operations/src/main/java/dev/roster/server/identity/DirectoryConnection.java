@@ -61,9 +61,19 @@ final class DirectoryConnection implements AutoCloseable {
     }
 
     /** Returns the matching entries, up to the directory's size limit. The arguments are escaped. */
-    @SuppressWarnings("BanJNDI") // The search returns attributes and no objects, so nothing is deserialized.
     Found findUpToLimit(Query query, Object[] arguments, String... attributes) {
+        return search(query, arguments, 0, attributes);
+    }
+
+    /** Returns whether a query without placeholders finds anything. */
+    boolean hasAny(Query query) {
+        return !search(query, new Object[0], 1).entries().isEmpty();
+    }
+
+    @SuppressWarnings("BanJNDI") // The search returns attributes and no objects, so nothing is deserialized.
+    private Found search(Query query, Object[] arguments, int limit, String... attributes) {
         SearchControls controls = new SearchControls();
+        controls.setCountLimit(limit);
         controls.setSearchScope(SearchControls.SUBTREE_SCOPE);
         controls.setReturningAttributes(attributes);
         controls.setReturningObjFlag(false);

@@ -8,7 +8,6 @@ import dev.roster.server.security.Directory;
 import dev.roster.server.security.ExternalIdentity.Origin;
 import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.security.PersonNames;
-import dev.roster.server.security.UserName;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import java.time.Duration;
@@ -19,7 +18,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.SortedSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -31,6 +29,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.ldap.AuthenticationException;
 import org.springframework.ldap.NamingException;
 import org.springframework.ldap.OperationNotSupportedException;
+import org.springframework.ldap.UncategorizedLdapException;
 import org.springframework.ldap.core.support.LdapContextSource;
 
 /**
@@ -133,16 +132,43 @@ public final class LdapDirectory implements Directory {
     }
 
     @Override
-    public Optional<SortedSet<UserName>> groupsOf(String name, @Nullable Origin origin) {
+    public Optional<Person> lookUp(String name, @Nullable Origin origin) {
         LoginName login = LoginName.of(origin == null ? name : Objects.requireNonNullElse(origin.login(), name),
                 settings.domain());
         return call(() -> {
             try (DirectoryConnection connection = new DirectoryConnection(source.getReadOnlyContext())) {
-                return findAgain(name, login, origin == null ? null : EntryId.of(origin).orElse(null), connection)
-                        .filter(user -> !DisabledAccounts.includes(user, clock.instant()))
-                        .map(user -> groups.of(user, account(user, login, name), connection));
+                Optional<Entry> found = findAgain(name, login, origin == null ? null : EntryId.of(origin).orElse(null),
+                        connection);
+                if (found.isEmpty()) {
+                    requireVisibleUsers(connection);
+                }
+                return found.filter(user -> !DisabledAccounts.includes(user, clock.instant()))
+                        .map(user -> new Person(settings.name(),
+                                user.first(nameAttribute).filter(text -> !text.isBlank()).map(LdapDirectory::nameOf)
+                                        .orElse(name),
+                                groups.of(user, account(user, login, name), connection),
+                                clock.instant().plus(settings.lifetime()),
+                                origin == null
+                                        ? null
+                                        : new Origin(origin.issuer(), origin.subject(), emails(user), origin.login())));
             }
         });
+    }
+
+    /** A reader that has lost its permissions finds nobody, which must not count as everyone leaving. */
+    private void requireVisibleUsers(DirectoryConnection connection) {
+        if (!connection.hasAny(layout.people().with("(|(" + nameAttribute + "=*)" + anyUserFilter() + ")"))) {
+            throw new UncategorizedLdapException(
+                    "no user is visible in " + layout.people().base() + "; check the reader's permissions");
+        }
+    }
+
+    private String anyUserFilter() {
+        return PLACEHOLDER.matcher(layout.people().filter()).replaceAll("*");
+    }
+
+    private static List<String> emails(Entry user) {
+        return Stream.of(MAIL, UPN).flatMap(attribute -> user.values(attribute).stream()).toList();
     }
 
     /**
@@ -155,7 +181,7 @@ public final class LdapDirectory implements Directory {
                 ? user.first(nameAttribute).map(found -> found.isBlank() || nameOf(found).equals(name)).orElse(true)
                 : EntryId.of(user).map(id::equals).orElse(true);
         Query anyName = layout.people().with("(&" + (id == null ? "(" + nameAttribute + "={0})" : id.filter())
-                + PLACEHOLDER.matcher(layout.people().filter()).replaceAll("*") + ")");
+                + anyUserFilter() + ")");
         return connection.findAll(layout.people(), login.filterArguments(), attributes()).stream().filter(isSame)
                 .findFirst()
                 .or(() -> connection.findAll(anyName, new Object[]{name}, attributes()).stream().findFirst());
@@ -214,12 +240,15 @@ public final class LdapDirectory implements Directory {
         if (user == null) {
             return Optional.empty();
         }
+        if (DisabledAccounts.includes(user, clock.instant())) {
+            return deny(login.typed(), "it is disabled by one of the attributes " + DisabledAccounts.ATTRIBUTES);
+        }
         // The directory's name for the user, since the typed one has several forms.
         String name = user.first(nameAttribute).orElse("");
         if (hasNameOfAnother(user, name, connection)) {
             return deny(login.typed(), "it is in another domain, and its " + nameAttribute + " is not unique");
         }
-        List<String> emails = Stream.of(MAIL, UPN).flatMap(attribute -> user.values(attribute).stream()).toList();
+        List<String> emails = emails(user);
         Origin origin = EntryId.of(user).map(id -> new Origin(id.issuer(), id.value(), emails, typed))
                 .orElseGet(() -> new Origin("ldap#name", nameOf(name), emails, typed));
         return Optional

@@ -38,16 +38,16 @@ class DirectoryLookupTest {
     }
 
     private Optional<SortedSet<UserName>> lookUp() {
-        return directory.groupsOf(eve.name(), eve.origin());
+        return directory.lookUp(eve.name(), eve.origin()).map(Person::groups);
     }
 
     @Test
     void followsTheEntryAndNotItsName() throws LDAPException {
-        assertThat(directory.groupsOf("eve", null)).isEqualTo(lookUp()).contains(eve.groups());
+        assertThat(directory.lookUp("eve", null).map(Person::groups)).isEqualTo(lookUp()).contains(eve.groups());
 
         ldap.entries().modifyDN(EVE, "uid=Eve Smith", true);
         ldap.add(EVE, "uid: eve");
-        assertThat(lookUp()).isPresent();
+        assertThat(directory.lookUp("eve", eve.origin())).map(Person::name).contains("eve smith");
         assertThat(directory.find("eve smith", PASSWORD).orElseThrow().origin().subject())
                 .isEqualTo(eve.origin().subject());
 
@@ -65,6 +65,15 @@ class DirectoryLookupTest {
         ldap.entries().modify(EVE, new Modification(ModificationType.REPLACE, attribute, value));
 
         assertThat(lookUp().isPresent()).isEqualTo(present);
+        assertThat(directory.find("eve", PASSWORD).isPresent()).isEqualTo(present);
+    }
+
+    @Test
+    void aDirectoryThatShowsNobodyIsInAnOutage() throws LDAPException {
+        ldap.entries().delete(EVE);
+        ldap.entries().delete("uid=ann,ou=people," + BASE);
+
+        assertThatThrownBy(this::lookUp).isInstanceOf(ProviderAwayException.class);
     }
 
     @Test

@@ -144,7 +144,7 @@ final class PeopleController {
     @Audited("console-session.revoke")
     @ResponseStatus(HttpStatus.NO_CONTENT)
     void endSessions(Caller caller, @PathVariable("account") String name, HttpServletResponse response) {
-        sessions.revokeAll(caller, name);
+        accounts.endSessions(caller, name);
         RevisionHeader.set(response, fence.current());
     }
 
