@@ -422,6 +422,10 @@ class ProviderConsoleTest {
                 .contains("Lost laptop");
         assertThat(admin.notice()).contains(odd);
         assertThat(statusAs("id-77", odd)).isEqualTo(401);
+        assertThat(admin.open("/console/accounts/account?name=maiden@ldap").text()).contains("different people")
+                .doesNotContain("Unblock");
+        assertThat(admin.open("/console/accounts/block?name=eve@example.org").text()).contains("@sso or @ldap");
+        admin.open(address);
         admin.press(admin.button("Unblock"), Map.of());
         assertThat(statusAs("id-77", odd)).isEqualTo(200);
 

@@ -61,8 +61,7 @@ class TwoRegistriesIT {
     enum Client {
         EUREKA("consul|cloud-config|starter-config", "eureka.client.register-with-eureka",
                 "eureka.client.service-url.defaultZone=http://127.0.0.1:" + EUREKA_PORT + "/eureka/",
-                "eureka.instance.hostname=127.0.0.1", "eureka.instance.ip-address=127.0.0.1",
-                // As the manual advises: without it, a race in Eureka's client can leave it DOWN after a refresh.
+                "eureka.instance.hostname=127.0.0.1", "eureka.instance.ip-address=127.0.0.1", // As the manual advises: without it, a race in Eureka's client can leave it DOWN after a refresh.
                 "eureka.client.healthcheck.enabled=true",
                 "eureka.client.registry-fetch-interval-seconds=1",
                 "eureka.instance.lease-renewal-interval-in-seconds=2",
