@@ -245,6 +245,10 @@ class BadChangesIT {
         Kiosks.SOON.until(() -> canary().actualPercent() > 0);
         act(CanaryAction.PROMOTE);
         begin(visitor);
+        // Its first responses can be so slow that the caller ejects it, and then no request would meet its death.
+        int served = requestsOf(promoted);
+        Kiosks.SOON.until(() -> requestsOf(promoted) > served + 20);
+        begin(visitor);
 
         promoted.close();
 
