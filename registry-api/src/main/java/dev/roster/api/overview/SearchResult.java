@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param revision the minimum store revision that this reflects
  * @param counts how many hits there are, those that are not listed included; by namespace, without those that have none
- * @param services those whose name contains the text; exact matches first, then prefix matches
+ * @param services the services with the text in their name; exact matches first, then prefix matches
  * @param instances whose id or {@code host:port} has it, by namespace, service and id
  * @param items whose name has it, ordered as services are
  * @param properties whose path or value has it, and lines of documents without properties; by namespace, item and line

@@ -67,7 +67,7 @@ public final class Blocks {
             }
             if (view.find(block.key()).isEmpty() && view.count(Block.ALL) >= MAX_BLOCKS) {
                 throw new AccessConflictException(
-                        MAX_BLOCKS + " people are blocked; unblock those whom their provider has removed");
+                        MAX_BLOCKS + " people are blocked; unblock people who no longer exist at their provider");
             }
             requireNotCovered(view, caller, new BlockIndex(SamePersonRule.read(view), List.of(block)));
             AuditContext.note("account " + name, view.find(block.key()).isEmpty() ? "not blocked" : "blocked",
