@@ -101,6 +101,7 @@ class OnePersonTest {
                 BodyPublishers.ofByteArray(backup))).asString(StandardCharsets.UTF_8).contains("backupRevision");
         assertThat(server.get("/api/v1/identity", leaver).body()).contains("is blocked");
         assertThat(call(server.admin(), "GET " + set, "").at("/verdicts/0/held").asString()).isEqualTo("blocked");
+        assertThat(call(server.admin(), "GET " + set, "").path("status").asString()).isEqualTo("in_review");
         assertThat(act(server.admin(), set, "publish").path("detail").asString()).contains("1 of 2");
 
         call(server.admin(), "DELETE /blocks/user5@sso", "");

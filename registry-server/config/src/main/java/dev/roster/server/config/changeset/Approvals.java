@@ -37,16 +37,19 @@ final class Approvals {
     }
 
     private static List<String> earlierAuthors(ReadView view, ChangeSetKey key) {
-        return view.find(ChangeSetKeys.authors(key)).map(stored -> new ValueReader(stored.value(), FORMAT).texts("authors"))
+        return view.find(ChangeSetKeys.authors(key))
+                .map(stored -> new ValueReader(stored.value(), FORMAT).texts("authors"))
                 .orElse(List.of());
     }
 
     /** Returns what remembers the author of a draft that is replaced or removed, since the text may live on. */
     static List<Operation> remember(ReadView view, ChangeSet set, ItemName item) {
         Set<String> earlier = new TreeSet<>(earlierAuthors(view, set.key()));
-        return set.find(item).filter(draft -> !draft.savedBy().equals(set.author()) && earlier.add(draft.savedBy())).isEmpty()
-                ? List.of()
-                : List.of(new Operation.PutKey(ChangeSetKeys.authors(set.key()), new ValueWriter(FORMAT).texts(earlier).toValue()));
+        return set.find(item).filter(draft -> !draft.savedBy().equals(set.author()) && earlier.add(draft.savedBy()))
+                .isEmpty()
+                        ? List.of()
+                        : List.of(new Operation.PutKey(ChangeSetKeys.authors(set.key()),
+                                new ValueWriter(FORMAT).texts(earlier).toValue()));
     }
 
     /** Returns the author who is the same person as a reviewer. */
@@ -60,10 +63,19 @@ final class Approvals {
         return judge(view, set, rules).stream().filter(Verdict::counts).count();
     }
 
-    /** Returns a change set for display: while it is pending, its verdicts say whether they are held. */
+    /**
+     * Returns a change set for display: while it is pending, its verdicts say whether they are held. One that cannot be
+     * published for that reason is in review again.
+     */
     static ChangeSet withHolds(ReadView view, ChangeSet set) {
-        return set.status().isFinal() || set.verdicts().isEmpty() ? set
-                : set.withVerdicts(judge(view, set, NamespaceRules.read(view, set.key().namespace())));
+        if (set.status().isFinal() || set.verdicts().isEmpty()) {
+            return set;
+        }
+        ReviewRules rules = NamespaceRules.read(view, set.key().namespace());
+        ChangeSet judged = set.withVerdicts(judge(view, set, rules));
+        boolean isHeld = set.status() == ChangeSet.Status.APPROVED
+                && judged.verdicts().stream().anyMatch(verdict -> verdict.held() != null) && !suffice(view, set, rules);
+        return isHeld ? judged.shownAs(ChangeSet.Status.IN_REVIEW) : judged;
     }
 
     private static List<Verdict> judge(ReadView view, ChangeSet set, ReviewRules rules) {
@@ -71,7 +83,8 @@ final class Approvals {
         BlockIndex blocks = BlockIndex.read(view);
         Set<String> counted = rules.ownApproval() ? new TreeSet<>() : authors(view, set);
         // The approval that is being added may be by a user who is newer than the stored change set.
-        List<Verdict> stored = view.find(ChangeSetKeys.set(set.key())).map(ChangeSetRecord::read).orElse(set).verdicts();
+        List<Verdict> stored = view.find(ChangeSetKeys.set(set.key())).map(ChangeSetRecord::read).orElse(set)
+                .verdicts();
         List<Verdict> judged = new ArrayList<>();
         for (Verdict verdict : set.verdicts()) {
             String reviewer = verdict.reviewer();

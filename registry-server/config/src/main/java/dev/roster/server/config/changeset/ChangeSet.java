@@ -69,7 +69,8 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
      * @param at when
      * @param held why an approval does not count at present, otherwise null; not stored
      */
-    public record Verdict(String reviewer, boolean approved, @Nullable String comment, Instant at, @Nullable Hold held) {
+    public record Verdict(String reviewer, boolean approved, @Nullable String comment, Instant at,
+            @Nullable Hold held) {
 
         /** Creates a verdict as it is stored. */
         public Verdict(String reviewer, boolean approved, @Nullable String comment, Instant at) {
@@ -120,6 +121,11 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
     ChangeSet with(Status next, String by, Instant now) {
         return new ChangeSet(key, number + 1, about, next, author, createdAt, by, now, drafts, verdicts, null, null,
                 published);
+    }
+
+    ChangeSet shownAs(Status shown) {
+        return new ChangeSet(key, number, about, shown, author, createdAt, updatedBy, updatedAt, drafts, verdicts,
+                schedule, failure, published);
     }
 
     ChangeSet withDrafts(List<DraftEntry> next) {

@@ -190,11 +190,11 @@ public final class ChangeSets {
         long oldest = oldest(view, namespace, before);
         while (id >= oldest && sets.size() <= limit) {
             view.find(ChangeSetKeys.set(new ChangeSetKey(namespace, id))).map(ChangeSetRecord::read)
-                    .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set)).filter(wanted)
-                    .ifPresent(sets::add);
+                    .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set))
+                    .map(set -> Approvals.withHolds(view, set)).filter(wanted).ifPresent(sets::add);
             id--;
         }
-        return new ChangeSetPage(view.revision().value(), sets.stream().limit(limit).map(set -> Approvals.withHolds(view, set)).toList(), sets.size() > limit);
+        return new ChangeSetPage(view.revision().value(), sets.stream().limit(limit).toList(), sets.size() > limit);
     }
 
     /** Returns the unfinished change sets that the caller may read, newest first. Does not scan finished ones. */
@@ -210,7 +210,8 @@ public final class ChangeSets {
     }
 
     /** Returns a change set in review or approved that has this title and makes exactly these changes. */
-    public Optional<ChangeSet> findRequested(Caller caller, NamespaceName namespace, String title, List<ItemChange> changes) {
+    public Optional<ChangeSet> findRequested(Caller caller, NamespaceName namespace, String title,
+            List<ItemChange> changes) {
         ReadView view = store.view();
         return pending(view, caller, namespace)
                 .filter(set -> (set.status() == Status.IN_REVIEW || set.status() == Status.APPROVED)
@@ -275,7 +276,9 @@ public final class ChangeSets {
         Key contentKey = ChangeSetKeys.draft(set.key(), draft.entry().item());
         String content = draft.content();
         List<Operation> operations = new ArrayList<>(Approvals.remember(view, set, draft.entry().item()));
-        operations.add(content == null ? new DeleteKeys(contentKey) : new PutKey(contentKey, ChangeSetRecord.writeText(content)));
+        operations.add(content == null
+                ? new DeleteKeys(contentKey)
+                : new PutKey(contentKey, ChangeSetRecord.writeText(content)));
         operations.addAll(Drafts.noteRepair(view, set, change));
         return new ChangeSetUpdate(set.withDrafts(drafts), sealed.compares(), operations);
     }
@@ -283,7 +286,8 @@ public final class ChangeSets {
     /** Validates the document of a change, and returns it with its secrets encrypted; an empty one if it has none. */
     private static SecretVault.Sealed sealed(ReadView view, ChangeSet set, ItemChange change, WriteRules.Judge judge) {
         return switch (change) {
-            case ItemChange.Publish(var item, var document, var _) -> judge.draft(item, document, Drafts.withSecrets(view, set, item.name()));
+            case ItemChange.Publish(var item, var document, var _) ->
+                judge.draft(item, document, Drafts.withSecrets(view, set, item.name()));
             case ItemChange.Repair repair -> judge.draft(repair);
             default -> new SecretVault.Sealed("", List.of());
         };
@@ -322,7 +326,8 @@ public final class ChangeSets {
             drafts.remove(draft);
             List<Operation> operations = new ArrayList<>(Approvals.remember(view, set, item));
             operations.add(new DeleteKeys(ChangeSetKeys.draft(key, item)));
-            return new ChangeSetUpdate(set.with(Status.OPEN, caller.name(), clock.instant()).withDrafts(drafts), List.of(),
+            return new ChangeSetUpdate(set.with(Status.OPEN, caller.name(), clock.instant()).withDrafts(drafts),
+                    List.of(),
                     operations);
         });
     }
@@ -336,7 +341,8 @@ public final class ChangeSets {
         operations.add(new PutKey(ChangeSetKeys.set(key), ChangeSetRecord.write(set)));
         operations.add(new PutKey(ChangeSetKeys.open(key), ChangeSetRecord.writeNumber(key.id())));
         finishedBefore(view, key.namespace(), key.id() - KEPT + 1)
-                .ifPresent(old -> operations.addAll(List.of(new DeleteKeys(ChangeSetKeys.set(old)), new DeleteKeys(ChangeSetKeys.authors(old)), new DeleteKeys(ChangeSetKeys.repairs(old)))));
+                .ifPresent(old -> operations.addAll(List.of(new DeleteKeys(ChangeSetKeys.set(old)),
+                        new DeleteKeys(ChangeSetKeys.authors(old)), new DeleteKeys(ChangeSetKeys.repairs(old)))));
         List<Compare> compares = new ArrayList<>();
         compares.add(
                 seen.map(found -> Compare.modifiedAt(last, found.modified())).orElseGet(() -> Compare.absent(last)));
