@@ -10,6 +10,7 @@ import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.delivery.ClientReport.BindingError;
 import dev.roster.server.config.delivery.ClientReport.ItemReport;
 import dev.roster.server.config.reference.ReferenceStatuses;
+import dev.roster.server.config.reference.Rotation;
 import dev.roster.server.platform.FairLimit;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
@@ -263,6 +264,21 @@ public final class DeliveryReports {
     public List<ItemReport> failures(ItemKey item) {
         return summary(store.view(), item, 0).named().stream().map(Adoption.Client::report)
                 .filter(report -> !report.errors().isEmpty()).toList();
+    }
+
+    /** Returns the last rotation after a time, in an item or another that its applications read. Goes by a sample of the clients. */
+    public Optional<Rotation> lastRotationForClients(ItemKey item, Instant after) {
+        ReadView view = store.view();
+        List<Rotation> recent = Rotation.in(view, item.namespace()).filter(one -> one.at().isAfter(after)).toList();
+        List<String> applications = summary(view, item, 0).applications();
+        Set<ItemKey> read = new HashSet<>(Set.of(item));
+        summaries(Set.copyOf(recent.stream().map(Rotation::item).toList())).forEach((other, own) -> {
+            DeliverySummary all = toldByOthers(view, other).stream().reduce(own, DeliverySummary::plus);
+            if (!Collections.disjoint(applications, all.applications())) {
+                read.add(other);
+            }
+        });
+        return recent.stream().filter(one -> read.contains(one.item())).max(Comparator.comparing(Rotation::at));
     }
 
     /** Returns a sample failure for a version of an item: a client and one error that it reports. */

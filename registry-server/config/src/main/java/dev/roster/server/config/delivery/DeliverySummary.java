@@ -75,6 +75,10 @@ record DeliverySummary(int clients, List<Count> versions, List<Client> named) {
         return first.stream().sorted(ORDER).toList();
     }
 
+    List<String> applications() {
+        return named.stream().flatMap(one -> Stream.ofNullable(one.application())).distinct().toList();
+    }
+
     boolean isEmpty() {
         return clients == 0;
     }

@@ -47,6 +47,9 @@ public final class GrayDriver {
     /** How long a new leader waits before advancing. Clients report again within a second of reconnecting. */
     static final Duration SETTLE = Duration.ofSeconds(15);
 
+    /** How long the health of all instances may take to follow a rotation, or its correction. */
+    private static final Duration ROTATION_LAG = Duration.ofMinutes(1);
+
     /** Maximum groups of gray releases evaluated per round. */
     private static final int MAX_OF_A_ROUND = 1_000;
 
@@ -131,6 +134,9 @@ public final class GrayDriver {
             Count count = releases.count(release);
             rejectedRotation(release, count).ifPresent(rotation -> pauses.put(release.item(),
                     cut("Applications reject the rotation of " + String.join(", ", rotation.references()))));
+            suspectRotation(release, count, now).ifPresent(rotation -> pauses.putIfAbsent(release.item(),
+                    cut("Applications are unhealthy after the rotation of "
+                            + String.join(", ", rotation.references()))));
             String fault = pauses.containsKey(release.item()) ? null : fault(release, count);
             GrayJudge.Ruling ruling = fault == null
                     ? judge.judge(release, held.baked(release))
@@ -193,6 +199,22 @@ public final class GrayDriver {
                     .filter(report -> report.fetched() == release.version()).count();
             return failures.stream().anyMatch(rejects) && !exceeds((int) others, count.fetched(), allowed);
         });
+    }
+
+    /** Returns the rotation that may have made its instances unhealthy. The instances without its version tell the two causes apart. */
+    private Optional<Rotation> suspectRotation(GrayRelease release, Count count, Instant now) {
+        if (!exceeds(count.unhealthy(), count.clients(), release.plan().maxUnhealthyPercentage())
+                || exceeds(count.failed(), count.fetched(), release.plan().maxErrorPercentage())) {
+            return Optional.empty();
+        }
+        Count others = reports.count(release.item(), release.baseVersion());
+        if (others.clients() == 0) {
+            return Optional.empty();
+        }
+        // At least half the share, so that one instance that is down for another reason excuses nothing.
+        boolean failAlike = 2L * others.unhealthy() * count.clients() >= (long) count.unhealthy() * others.clients();
+        return reports.lastRotationForClients(release.item(),
+                (failAlike ? release.startedAt() : now).minus(ROTATION_LAG));
     }
 
     /** Returns the reason to roll a gray release back, null if there is none. */

@@ -85,4 +85,55 @@ class GrayRotationTest extends ReferenceFixture {
         driver.round();
         return grays.get(ADMIN, ORDERS, 2);
     }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0, PAUSED", "false, 100, PAUSED", "true, 0, PAUSED", "true, 100, ROLLED_BACK"})
+    void anAcceptedRotationPausesItUnlessOtherInstancesStayHealthy(boolean otherIsHealthy, int seconds,
+            Status expected) {
+        local.pass(Duration.ofSeconds(seconds));
+        accept("a", 2, false);
+        accept("b", 1, otherIsHealthy);
+
+        GrayRelease release = drive(GrayJudge.NONE);
+
+        assertThat(release.status()).isEqualTo(expected);
+        assertThat(release.timeline().getLast().detail())
+                .contains(expected == Status.PAUSED ? "{vault}orders/db#password" : "1 of 1");
+    }
+
+    @Test
+    void unhealthyInstancesRollItBackIfThereAreNoOthers() {
+        accept("a", 2, false);
+
+        assertThat(drive(GrayJudge.NONE).status()).isEqualTo(Status.ROLLED_BACK);
+    }
+
+    @Test
+    void aRejectedVersionIsRolledBackWhileARotationMakesInstancesUnhealthy() {
+        accept("a", 2, false);
+        accept("b", 1, false);
+        reject("c", 1, local.revision());
+
+        assertThat(drive(GrayJudge.NONE).status()).isEqualTo(Status.ROLLED_BACK);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"orders, PAUSED", "billing, ROLLED_BACK"})
+    void theRotationOfAnotherItemCountsIfTheApplicationReadsIt(String reader, Status expected) {
+        remote.secrets.put("orders/mail", Map.of("password", "first"));
+        publish(ADMIN, item("orders-mail"), DocumentFormat.PROPERTIES, "mail={vault}orders/mail#password");
+        local.pass(Duration.ofMinutes(5));
+        remote.rotate(local, vault, "orders/mail", "second");
+        reports.add(ADMIN, new ClientReport(HERE, new ClientName("c"), reader, true,
+                List.of(new ItemReport(item("orders-mail").name(), 1, 1, List.of()))));
+        accept("a", 2, false);
+        accept("b", 1, true);
+
+        assertThat(drive(GrayJudge.NONE).status()).isEqualTo(expected);
+    }
+
+    private void accept(String client, long version, boolean healthy) {
+        reports.add(ADMIN, new ClientReport(HERE, new ClientName(client), "orders", healthy,
+                List.of(new ItemReport(ORDERS.name(), version, version, List.of()).at(local.revision()))));
+    }
 }
