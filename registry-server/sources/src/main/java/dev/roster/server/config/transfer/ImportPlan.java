@@ -36,6 +36,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -167,10 +168,12 @@ record ImportPlan(List<Step> steps, ConflictChoice choice) {
         return operations;
     }
 
-    /** Returns the operations that give drafted items the details that they lack. */
+    /** Returns the operations that give drafted items the details and environment-specific marks that they lack. */
     List<Operation> draftDetails(ReadView view) {
         return steps.stream().filter(Step::isChange)
-                .flatMap(step -> ItemNotes.complete(view, step.key, step.candidate.details()).stream()).toList();
+                .flatMap(step -> Stream.concat(ItemNotes.complete(view, step.key, step.candidate.details()).stream(),
+                        SpecificProperties.add(view, step.key, step.candidate.specific()).stream()))
+                .toList();
     }
 
     /** Returns the operations that add the environment-specific marks of imported items. No mark is removed. */

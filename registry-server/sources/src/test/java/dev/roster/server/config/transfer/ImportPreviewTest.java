@@ -63,4 +63,15 @@ class ImportPreviewTest extends ImportFixture {
                 new AuditChange("environment-specific properties of shop/orders", "none", "db.url, map[a \"b\"]"));
         assertThat(specific.get(EDITOR, orders)).containsExactly("db.url", "map[a \"b\"]", "zone");
     }
+
+    @Test
+    void carriesMarksIntoAChangeSet() {
+        SpecificProperties specific = new SpecificProperties(local.store);
+        publish(OTHER, "orders", DocumentFormat.YAML, "a: 2\n");
+        specific.change(EDITOR, new ItemKey(OTHER, new ItemName("orders")), List.of("db.url"), List.of());
+
+        assertThat(bring(export(OTHER), ImportOptions.DEFAULT.asChangeSet("Import")).changeSet()).isNotNull();
+
+        assertThat(specific.get(EDITOR, new ItemKey(SHOP, new ItemName("orders")))).containsExactly("db.url");
+    }
 }
