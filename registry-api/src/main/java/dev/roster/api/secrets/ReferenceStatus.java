@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A reference in an item's current or staged version.
  *
  * @param item the item's name
- * @param reference the normalized reference, such as <code>{vault}shop/db#password</code>
+ * @param reference the normalized reference, such as <code>{vault}shop/db#password</code>; of a malformed one, its store and version
  * @param store the store's name
  * @param state whether clients get the store's value
  * @param changedAt when Roster first read the present value, null if it has none

@@ -27,7 +27,7 @@ public record StoreFailure(Cause cause, String message, Instant since) {
         NOT_FOUND,
         /** The response is too large. */
         TOO_LARGE,
-        /** The response is not what this kind of store returns. */
+        /** The response is not what this kind of store returns, or the reference is malformed. */
         INVALID,
         /** The binding's access rules do not let the item refer to the path. */
         NOT_ALLOWED,

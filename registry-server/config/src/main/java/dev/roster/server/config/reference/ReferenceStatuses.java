@@ -14,11 +14,13 @@ import dev.roster.server.config.secret.SecretPlace;
 import dev.roster.server.config.secret.SecretReference;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.ReadView;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The references of current and staged versions, and their states, at one revision. Checks no access. Not thread-safe. */
 public final class ReferenceStatuses {
@@ -37,12 +39,22 @@ public final class ReferenceStatuses {
     }
 
     public List<ReferenceStatus> of(ItemKey item) {
-        return of(ReferenceValues.of(view, item.secretPlace()));
+        return Stream.concat(of(ReferenceValues.of(view, item.secretPlace())).stream(),
+                malformed(item.namespace()).filter(one -> one.item().equals(item.name().value()))).toList();
     }
 
     /** Returns those of a namespace, ordered by item. */
     public List<ReferenceStatus> all(NamespaceName namespace) {
-        return ReferenceValues.all(view, namespace).stream().flatMap(values -> of(values).stream()).toList();
+        return Stream
+                .concat(ReferenceValues.all(view, namespace).stream().flatMap(values -> of(values).stream()),
+                        malformed(namespace))
+                .sorted(Comparator.comparing(ReferenceStatus::item)).toList();
+    }
+
+    private Stream<ReferenceStatus> malformed(NamespaceName namespace) {
+        return StoreBinding.all(view, ReferenceReader.storeKeys(namespace)).stream()
+                .flatMap(binding -> MalformedVersion.delivered(view, state(binding)).entrySet().stream()
+                        .map(one -> one.getKey().status(binding.name(), one.getValue())));
     }
 
     /** Returns those that cannot be refreshed. Cheap while there are none. */

@@ -15,6 +15,7 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.secret.ReferenceReader;
 import dev.roster.server.config.secret.ReferenceValues;
+import dev.roster.server.config.secret.SecretReference;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
@@ -76,7 +77,8 @@ public final class SecretStores {
             List<ReferenceStatus> own = all.stream().filter(one -> one.store().equals(binding.name())).toList();
             return new SecretStore(binding.name(), binding.number(), binding.connection(), binding.access(),
                     binding.pollInterval(),
-                    (int) own.stream().map(one -> one.reference().split("#", 2)[0]).distinct().count(),
+                    (int) own.stream().flatMap(one -> SecretReference.parse(one.reference()).stream())
+                            .map(SecretReference::path).distinct().count(),
                     own.stream().flatMap(one -> Optional.ofNullable(one.failure()).stream())
                             .min(Comparator.comparing(StoreFailure::since)).orElse(null));
         }).toList();
@@ -242,6 +244,7 @@ public final class SecretStores {
         note(binding.name(), binding, null);
         // References that were never resolved are ordinary text again, so their items must stay editable.
         if (new ReferenceStatuses(view).all(binding.namespace()).stream()
+                .flatMap(one -> SecretReference.parse(one.reference()).stream())
                 .noneMatch(one -> one.store().equals(binding.name()))) {
             batch.operations
                     .add(new PutKey(ReferenceReader.removedKey(binding.namespace(), binding.name()), Value.EMPTY));

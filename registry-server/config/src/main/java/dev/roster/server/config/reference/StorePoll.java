@@ -85,6 +85,7 @@ final class StorePoll {
                     Integer.MAX_VALUE)
                     .forEach(item -> all.computeIfAbsent(item, _ -> ReferenceValues.of(view, item.secretPlace())));
         }
+        MalformedVersion.delivered(view, state).keySet().forEach(one -> keepFailure(one.subject()));
         all.forEach((item, stored) -> {
             ReferenceValues values = adopts ? adopted(view, item, stored, now) : stored;
             if (values.entries().stream().anyMatch(this::isOwn)) {
@@ -98,17 +99,29 @@ final class StorePoll {
         });
     }
 
-    private static ReferenceValues adopted(ReadView view, ItemKey item, ReferenceValues stored, Instant now) {
+    private ReferenceValues adopted(ReadView view, ItemKey item, ReferenceValues stored, Instant now) {
         ConfigView config = new ConfigView(view);
-        List<SecretReference> current = references(view, config.findRelease(item));
-        List<SecretReference> staged = references(view, config.findVersion(item, config.grayVersion(item).orElse(0)));
+        List<SecretReference> current = references(view, config.findRelease(item), now);
+        List<SecretReference> staged = references(view, config.findVersion(item, config.grayVersion(item).orElse(0)),
+                now);
         Set<SecretReference> known = stored.entries().stream().map(Entry::reference).collect(Collectors.toSet());
         return known.containsAll(current) && known.containsAll(staged)
                 ? stored
                 : stored.usedBy(current, Use.CURRENT, now).usedBy(staged, Use.STAGED, now);
     }
 
-    private static List<SecretReference> references(ReadView view, Optional<Release> version) {
+    private void noteMalformed(Release release, Instant now) {
+        SecretReference.firstMalformed(release.entry().format(), release.content(), binding.name())
+                .ifPresent(flaw -> fail(new MalformedVersion(release.item(), release.entry().version()).subject(),
+                        Cause.INVALID,
+                        "Line " + flaw.line() + " of item " + release.item().name() + " has " + flaw.problem()
+                                + ". Expected " + flaw.expected(),
+                        now));
+    }
+
+    /** Returns the valid references of a version, and notes a failure if it has another. */
+    private List<SecretReference> references(ReadView view, Optional<Release> version, Instant now) {
+        version.ifPresent(release -> noteMalformed(release, now));
         List<SecretReference> all = version.stream()
                 .flatMap(release -> SecretReference.allIn(release.entry().format(), release.content()).stream()
                         .filter(one -> view.find(ReferenceReader.storeKey(release.item().namespace(), one.store()))

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * What the polls of a store have failed to refresh.
  *
  * @param at when that last changed
- * @param failures by the text of a reference, or by the name of an item if only that item is affected
+ * @param failures by the text of a reference, by the name of an item if only that item is affected, or by a {@link MalformedVersion}
  * @param earlier when refreshing first failed, for the failures whose cause has changed since
  */
 public record StoreState(NamespaceName namespace, String store, Instant at, Map<String, StoreFailure> failures,

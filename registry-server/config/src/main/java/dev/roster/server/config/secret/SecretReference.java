@@ -1,6 +1,7 @@
 package dev.roster.server.config.secret;
 
 import dev.roster.internal.ReferenceSyntax;
+import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentTexts;
 import dev.roster.server.config.format.DocumentTexts.DocumentText;
@@ -63,6 +64,13 @@ public record SecretReference(String store, String path, String field) {
     /** Returns the valid references of a document, in order and with repetitions. */
     public static List<SecretReference> allIn(DocumentFormat format, String content) {
         return find(format, content).stream().flatMap(text -> at(text).stream()).toList();
+    }
+
+    /** Returns the first text that names a store, but is no valid reference. */
+    public static Optional<DocumentError> firstMalformed(DocumentFormat format, String content, String store) {
+        return find(format, content).stream()
+                .filter(text -> at(text).isEmpty() && text.value().contains('{' + store + '}'))
+                .findFirst().map(text -> DocumentError.at(content, text.start(), "a malformed reference", SYNTAX));
     }
 
     static Optional<SecretReference> at(DocumentText text) {
