@@ -81,7 +81,7 @@ class ProviderAccessTest {
     void givesThemNoTokensOfRosterAndNothingLater() {
         assertThat(server.post("/api/v1/tokens", eve(HOUR), "{\"description\":\"mine\"}"))
                 .satisfies(answer -> assertThat(answer.statusCode()).isEqualTo(403))
-                .satisfies(answer -> assertThat(answer.body()).contains("only to local users and applications"));
+                .satisfies(answer -> assertThat(answer.body()).contains("only for local and LDAP users"));
     }
 
     @Test

@@ -82,6 +82,13 @@ public abstract sealed class AccessException extends RuntimeException {
             return new ForbiddenException("an application's token may not " + action + ": use a user's credentials");
         }
 
+        /** Denies a personal token to a caller whose provider Roster cannot ask later. */
+        static ForbiddenException ofPersonalToken() {
+            return new ForbiddenException(
+                    "personal tokens are only for local and LDAP users: use your identity provider's tokens,"
+                            + " as 'roster login --sso' does, or issue an application token");
+        }
+
         /** Denies an attempt to grant rights that the caller does not have. */
         static ForbiddenException ofGiving(String what) {
             return new ForbiddenException("callers cannot grant permissions that they lack: " + what);
@@ -101,7 +108,7 @@ public abstract sealed class AccessException extends RuntimeException {
          */
         public ProviderAwayException(String provider, Duration retryAfter) {
             super("The credentials cannot be verified now, because " + provider
-                    + " does not respond to this member; local users, tokens and applications still work");
+                    + " does not respond to this member or denies its requests; local users, tokens and applications still work");
             this.retryAfter = retryAfter;
         }
 

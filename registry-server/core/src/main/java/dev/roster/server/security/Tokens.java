@@ -157,9 +157,7 @@ public final class Tokens {
         if (voucher instanceof Person person && caller.means() == Caller.Means.PASSWORD) {
             return person;
         }
-        throw ForbiddenException.ofGiving(
-                "tokens are issued only to local users and applications; other callers use their identity provider's"
-                        + " tokens");
+        throw ForbiddenException.ofPersonalToken();
     }
 
     /** Denies granting a secrets right that the caller could not grant to itself. */
