@@ -6046,7 +6046,7 @@ paths:
           content:
             application/json:
               schema: {$ref: '#/components/schemas/AccountPage'}
-              example: {revision: 42, items: [{name: eve@sso, issuer: 'https://sso.example.org', subject: '1234', formerNames: [], emails: [], samePerson: []}]}
+              example: {revision: 42, items: [{name: eve@sso, issuer: 'https://sso.example.org', subject: '1234', formerNames: [], emails: []}]}
         '400': {$ref: '#/components/responses/InvalidRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -13141,7 +13141,7 @@ components:
         problem: {type: string, description: What is wrong with it}
     Account:
       type: object
-      required: [name, formerNames, emails, samePerson]
+      required: [name, formerNames, emails]
       properties:
         name: {type: string}
         issuer: {type: string}
@@ -13151,7 +13151,8 @@ components:
         createdAt: {type: string, format: date-time}
         leftAt: {type: string, format: date-time, description: When the directory was found to have removed or disabled it}
         block: {$ref: '#/components/schemas/Block', description: It may name another account of the person}
-        samePerson: {type: array, items: {type: string}, description: The person's other accounts; empty in lists}
+        samePerson: {type: array, items: {type: string}, description: The person's other accounts; not in lists}
+        laterHolders: {type: array, items: {type: string}, description: Other people who have got this name from the provider; not in lists}
     Block:
       type: object
       required: [name, by, at]

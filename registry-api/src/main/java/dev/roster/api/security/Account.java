@@ -15,16 +15,18 @@ import org.jspecify.annotations.Nullable;
  * @param createdAt the first sign-in that was recorded; null if the issuer is
  * @param leftAt when the directory was found to have removed or disabled it, otherwise null
  * @param block the block that keeps it out, which may name another account of the person; otherwise null
- * @param samePerson the other accounts that count as the same person; empty in lists
+ * @param samePerson the other accounts that count as the same person; null in lists
+ * @param laterHolders the accounts of other people to whom the provider has given this name since; null in lists
  */
 public record Account(String name, @Nullable String issuer, @Nullable String subject, List<String> formerNames,
         List<String> emails, @Nullable Instant createdAt, @Nullable Instant leftAt, @Nullable Block block,
-        List<String> samePerson) {
+        @Nullable List<String> samePerson, @Nullable List<String> laterHolders) {
 
-    /** Copies the lists, and takes a missing one as empty. */
+    /** Copies the lists. */
     public Account {
         formerNames = formerNames == null ? List.of() : List.copyOf(formerNames);
         emails = emails == null ? List.of() : List.copyOf(emails);
-        samePerson = samePerson == null ? List.of() : List.copyOf(samePerson);
+        samePerson = samePerson == null ? null : List.copyOf(samePerson);
+        laterHolders = laterHolders == null ? null : List.copyOf(laterHolders);
     }
 }

@@ -40,13 +40,18 @@ public final class AccountCommand implements CommandGroup {
         return account.leftAt() == null ? "" : "left";
     }
 
+    private static List<String> orNone(@Nullable List<String> names) {
+        return names == null ? List.of() : names;
+    }
+
     private static Result describe(Account account) {
         Table table = new Table("Name", account.name());
         table.add("Issuer", account.issuer());
         table.add("Subject", account.subject());
         table.add("Former names", String.join(", ", account.formerNames()));
         table.add("Emails", String.join(", ", account.emails()));
-        table.add("Same person", String.join(", ", account.samePerson()));
+        table.add("Same person", String.join(", ", orNone(account.samePerson())));
+        table.add("Name reused by", String.join(", ", orNone(account.laterHolders())));
         table.add("First sign-in", account.createdAt());
         table.add("Left", account.leftAt());
         Block block = account.block();
@@ -110,6 +115,14 @@ public final class AccountCommand implements CommandGroup {
                 api.terminal().err().println("roster: warning: No sign-in of " + name
                         + " is recorded. Check the spelling with 'account list'.");
             }
+            orNone(account.laterHolders()).forEach(
+                    other -> api.terminal().err().println("roster: warning: The provider has given this name to "
+                            + other + " since. This block does not cover that account."));
+            orNone(account.samePerson()).stream()
+                    .filter(other -> !other.contains("@")
+                            && api.ask(ApiCall.get("/accounts/{name}", other), Account.class).block() == null)
+                    .forEach(other -> api.terminal().err().println("roster: warning: The local admin " + other
+                            + " counts as the same person, and is not blocked. Lower its role, or delete it."));
             return describe(account);
         }
     }

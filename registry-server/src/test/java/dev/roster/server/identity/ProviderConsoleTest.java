@@ -459,6 +459,14 @@ class ProviderConsoleTest {
     }
 
     @Test
+    void theBlockPageNamesTheNextHolderOfAName() {
+        assertThat(List.of(statusAs("id-80", "reused"), statusAs("id-81", "reused"))).containsOnly(200);
+
+        assertThat(admin().open("/console/accounts/block?name=reused@sso").select("#later-holders a").text())
+                .matches("reused\\+[0-9a-f]{6}@sso");
+    }
+
+    @Test
     void onlyAnAdminEndsOneSessionOrAll() {
         delete("/accounts/eve@sso/console-sessions");
         List<Browser> tabs = List.of(signedIn("eve"), signedIn("eve"), signedIn("eve"));

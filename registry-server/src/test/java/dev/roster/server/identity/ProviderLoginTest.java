@@ -237,4 +237,16 @@ class ProviderLoginTest {
         assertThat(server.get("/api/v1/identity", bearer).statusCode()).isEqualTo(200);
         assertThat(asAdmin("account block typo@sso")).contains("warning: No sign-in of typo@sso");
     }
+
+    @Test
+    void aBlockWarnsOfTheAccountsThatItLeavesOut() throws Exception {
+        server.put("/api/v1/users/boss", server.admin(),
+                "{\"role\":\"admin\",\"password\":\"" + TestProvider.PASSWORD + "\"}");
+        for (String subject : List.of("first", "next")) {
+            server.get("/api/v1/identity", "Bearer " + sso.token(Instant.now(), Duration.ofMinutes(5),
+                    claims -> claims.subject(subject).claim("preferred_username", "boss")));
+        }
+
+        assertThat(asAdmin("account block boss@sso")).contains("given this name to boss+", "The local admin boss");
+    }
 }

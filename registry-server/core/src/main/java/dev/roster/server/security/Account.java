@@ -63,6 +63,12 @@ public record Account(@Nullable Origin origin, List<String> names, Instant creat
                 || (origin != null && names.stream().map(Account::fold).anyMatch(fold(name)::equals));
     }
 
+    /** Returns whether one issuer says that this account and another are two. */
+    boolean isOtherThan(@Nullable Origin other) {
+        return origin != null && other != null && origin.issuer().equals(other.issuer())
+                && !origin.subject().equals(other.subject());
+    }
+
     /** Returns this account after a sign-in. Earlier addresses are kept, so that a new one makes no new person. */
     Account with(Origin seen, String name) {
         List<String> emails = Stream.concat(emails().stream(), seen.emails().stream()).toList();

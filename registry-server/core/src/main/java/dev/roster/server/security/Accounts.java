@@ -41,9 +41,11 @@ public final class Accounts {
      * An account and its state.
      *
      * @param block what keeps it out, null if nothing does
-     * @param samePerson the names of the person's other accounts; empty in lists
+     * @param samePerson the names of the person's other accounts; null in lists
+     * @param laterHolders other people's accounts that have got its name from the provider; null in lists
      */
-    public record Described(Account account, @Nullable Block block, List<String> samePerson) {}
+    public record Described(Account account, @Nullable Block block, @Nullable List<String> samePerson,
+            @Nullable List<String> laterHolders) {}
 
     /**
      * Lists external accounts by name.
@@ -56,7 +58,7 @@ public final class Accounts {
         List<Account> found = find(view, from == null ? "" : from.after(), limit + 1, containing(search));
         BlockIndex blocks = BlockIndex.read(view);
         return new Slice<>(view.revision().value(), found.stream().limit(limit)
-                .map(account -> new Described(account, blocks.find(view, account).orElse(null), List.of())).toList(),
+                .map(account -> new Described(account, blocks.find(view, account).orElse(null), null, null)).toList(),
                 found.size() > limit ? found.get(limit - 1).name() : null);
     }
 
@@ -72,7 +74,21 @@ public final class Accounts {
                 .filter(isSamePerson);
         return new Described(account, BlockIndex.read(view).find(view, account).orElse(null),
                 Stream.concat(local, find(view, "", MAX_SAME_PERSON, isSamePerson).stream()).map(Account::name)
-                        .toList());
+                        .toList(),
+                laterHolders(view, account.name(), account));
+    }
+
+    /** Returns the accounts of other people that use one of an account's names, with a suffix. */
+    static List<String> laterHolders(ReadView view, String name, Account account) {
+        SamePersonRule rule = SamePersonRule.read(view);
+        KeyRange suffixed = KeyRange.prefix(
+                StoredAccounts.NAMES + Account.fold(PersonNames.withSuffix(PersonNames.withoutProvider(name), "")));
+        return view.read(suffixed, MAX_SAME_PERSON).keys().stream()
+                .flatMap(binding -> StoredAccounts.bound(view, binding).stream())
+                .filter(other -> other.isOtherThan(account.origin()) && !rule.matches(account, other))
+                .filter(other -> Account.fold(PersonNames.withoutProvider(other.name()))
+                        .equals(Account.fold(PersonNames.ofNextHolder(PersonNames.withoutProvider(name), other.id()))))
+                .map(Account::name).distinct().toList();
     }
 
     /**
@@ -119,20 +135,32 @@ public final class Accounts {
         }
     }
 
-    /** Rejects an email address, whose domain would pass for a provider and whose first part for another person. */
     Account require(ReadView view, String name) {
         if (UserName.isValid(Account.checkName("name", name)) && StoredUser.find(view, new UserName(name)).isEmpty()) {
             throw new UserNotFoundException(new UserName(name));
         }
-        Account account = Account.named(view, name);
-        if (account.origin() == null && ExternalIdentity.isOfPerson(name)
-                && !providers.contains(PersonNames.provider(name))) {
+        requireProvider(view, "name", name);
+        return Account.named(view, name);
+    }
+
+    /**
+     * Rejects an email address, whose domain would pass for a provider and whose first part for another person, and a list
+     * of names that would pass for one.
+     */
+    void requireProvider(ReadView view, String field, String name) {
+        if (!ExternalIdentity.isOfPerson(name) || StoredAccounts.findByName(view, name).isPresent()) {
+            return;
+        }
+        if (providers.stream()
+                .anyMatch(provider -> name.contains('@' + provider + ',') || name.contains('@' + provider + ' '))) {
+            throw new InvalidArgumentException(field, name, "one name, not several");
+        }
+        if (!providers.contains(PersonNames.provider(name))) {
             List<String> similar = find(view, "", MAX_SUGGESTED, containing(name)).stream().map(Account::name).toList();
-            throw new InvalidArgumentException("name", name,
+            throw new InvalidArgumentException(field, name,
                     "a name that ends with its provider, @" + String.join(" or @", providers)
                             + (similar.isEmpty() ? "" : ", such as " + String.join(" or ", similar)));
         }
-        return account;
     }
 
     private static Predicate<Account> containing(String search) {

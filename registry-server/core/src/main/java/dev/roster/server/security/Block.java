@@ -34,6 +34,11 @@ public record Block(Account account, String by, Instant at, @Nullable String rea
         }).toList();
     }
 
+    /** Returns it with the names that its account has now. Those never widen it, since the blocked person may choose them. */
+    Block forDisplay(ReadView view) {
+        return new Block(StoredAccounts.find(view, account.id()).orElse(account), by, at, reason);
+    }
+
     Key key() {
         return Key.of(PREFIX + account.id());
     }

@@ -38,7 +38,7 @@ public final class BlockIndex {
     Optional<Block> find(ReadView view, Account account) {
         return rule.indexKeys(account).stream().flatMap(key -> candidates.getOrDefault(key, List.of()).stream())
                 .filter(block -> rule.matches(block.account(), account)).findFirst()
-                .filter(_ -> !isLocalAdmin(view, account));
+                .filter(_ -> !isLocalAdmin(view, account)).map(block -> block.forDisplay(view));
     }
 
     /** Local admins are never blocked, so one of them can always lift a block. */

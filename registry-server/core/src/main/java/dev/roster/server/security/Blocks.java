@@ -43,7 +43,8 @@ public final class Blocks {
     public Slice<Block> list(Caller caller, int limit, Slice.@Nullable Position from) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         ReadView view = Slice.view(store, from);
-        return Slice.of(view, Block.all(view).stream(), block -> block.account().name() + ' ' + block.account().id(),
+        return Slice.of(view, Block.all(view).stream().map(block -> block.forDisplay(view)),
+                block -> block.account().name() + ' ' + block.account().id(),
                 limit, from);
     }
 
@@ -61,6 +62,7 @@ public final class Blocks {
                         + ", because older members would ignore it. Finalize the upgrade with 'roster cluster finalize'");
             }
             Block block = new Block(accounts.require(view, name), caller.name(), clock.instant(), checked);
+            requireUnambiguous(view, name, block.account());
             if (BlockIndex.isLocalAdmin(view, block.account())) {
                 throw new AccessConflictException(name
                         + " is a local admin, and those cannot be blocked; lower the role first, or delete the user");
@@ -88,8 +90,10 @@ public final class Blocks {
         Account.checkName("name", name);
         return change(view -> {
             Account account = Account.named(view, name);
-            List<Block> own = Block.all(view).stream().filter(block -> block.account().id().equals(account.id())
-                    || block.account().hasName(name) || account.hasName(block.account().name())).toList();
+            List<Block> own = Block.all(view).stream().map(block -> block.forDisplay(view))
+                    .filter(block -> block.account().id().equals(account.id())
+                            || block.account().hasName(name) || account.hasName(block.account().name()))
+                    .toList();
             if (own.isEmpty()) {
                 BlockIndex.read(view).find(view, account).ifPresent(other -> {
                     throw new AccessConflictException(name + " counts as the same person as " + other.account().name()
@@ -114,12 +118,23 @@ public final class Blocks {
     public long setRule(Caller caller, SamePersonRule rule) {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         long revision = change(view -> {
+            rule.people().stream().flatMap(List::stream)
+                    .forEach(name -> accounts.requireProvider(view, "people", name));
             requireNotCovered(view, caller, new BlockIndex(rule, Block.all(view)));
             AuditContext.note("same-person rule", SamePersonRule.read(view).toString(), rule.toString());
             return List.of(rule.put());
         });
         endSessions();
         return revision;
+    }
+
+    private static void requireUnambiguous(ReadView view, String name, Account account) {
+        List<String> others = Accounts.laterHolders(view, name, account);
+        if (!others.isEmpty() && !Account.fold(name).equals(Account.fold(account.name()))) {
+            throw new AccessConflictException(
+                    name + " is a former name of " + account.name() + ", and the provider has since given it to "
+                            + String.join(" and ", others) + "; block one of these names");
+        }
     }
 
     private static void requireNotCovered(ReadView view, Caller caller, BlockIndex blocks) {

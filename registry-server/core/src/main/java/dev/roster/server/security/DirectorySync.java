@@ -82,9 +82,8 @@ public final class DirectorySync {
         Instant now = clock.instant();
         Map<String, List<StoredToken>> tokens = new TreeMap<>();
         TokenTable.scan(store.view(), StoredToken.ALL, stored -> {
-            Person person = stored.token().scope().person();
-            if (person != null && person.provider().equals(directory.name())
-                    && !stored.isExpired(now)) {
+            // Only directory users get such tokens, and the directory may have had another name then.
+            if (stored.token().scope().person() != null && !stored.isExpired(now)) {
                 tokens.computeIfAbsent(stored.token().user(), _ -> new ArrayList<>()).add(stored);
             }
             return true;
@@ -132,7 +131,9 @@ public final class DirectorySync {
             ReadView view = store.view();
             Token token = view.find(listed.key()).map(StoredToken::of).map(StoredToken::token).orElse(null);
             if (token != null && !person(token).groups().equals(groups)) {
-                Token next = token.of(new Person(directory.name(), person(token).name(), groups, token.expiresAt()));
+                AuditContext.note("groups of " + token.user(), person(token).groups().toString(), groups.toString());
+                Token next = token
+                        .of(new Person(person(token).provider(), person(token).name(), groups, token.expiresAt()));
                 changed |= Outcome.await(store.commit(Txn.when(List.of(Compare.unchanged(view, listed.key())),
                         StoredToken.put(listed.key(), next), StoredGrants.change()))).succeeded();
             }

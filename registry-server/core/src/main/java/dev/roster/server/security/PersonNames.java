@@ -9,6 +9,7 @@ public final class PersonNames {
 
     private static final int MAX_CHARACTERS = 128;
     private static final int MAX_BEFORE_SUFFIX = 90;
+    private static final int SUFFIX_DIGITS = 6;
 
     /** A caller name that begins with a parenthesis is one of Roster's own. */
     private static final String FIRST = "\\p{L}\\p{N}_+";
@@ -39,6 +40,11 @@ public final class PersonNames {
             throw new InvalidArgumentException("name", theirs, "a name that is not blank");
         }
         return isValid(theirs) ? theirs : withSuffix(INVALID.matcher(theirs).replaceAll("_"), Sha256.hex(theirs, 3));
+    }
+
+    /** Returns the name of an account whose own one belongs to another account. */
+    static String ofNextHolder(String name, String accountId) {
+        return withSuffix(name, accountId.substring(0, SUFFIX_DIGITS));
     }
 
     static String withSuffix(String name, String digits) {

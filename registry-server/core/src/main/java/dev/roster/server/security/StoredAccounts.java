@@ -45,7 +45,11 @@ final class StoredAccounts {
     }
 
     static Optional<Account> bound(ReadView view, KeyValue binding) {
-        return find(view, new ValueReader(binding.value(), FORMAT).text("account"));
+        return view.find(boundKey(binding)).map(StoredAccounts::of);
+    }
+
+    static Key boundKey(KeyValue binding) {
+        return key(new ValueReader(binding.value(), FORMAT).text("account"));
     }
 
     static Account of(KeyValue stored) {

@@ -77,4 +77,19 @@ class DirectorySyncTest extends PeopleFixture {
         assertThat(lookups).isEqualTo(2);
         assertThat(store.view().revision()).isEqualTo(before);
     }
+
+    @Test
+    void tokensStillFollowADirectoryThatHasGotAnotherName() {
+        openSession("eve");
+        String token = openSession("ann");
+        directoryName = "corporate";
+        entries.remove("eve");
+        groups = new TreeSet<>();
+
+        sync.round();
+
+        assertThat(signedIn()).containsExactly("ann@ldap");
+        assertThat(show(token).name()).isEqualTo("ann@ldap");
+        assertThat(show(token).rights().highest()).isEqualTo(Role.NONE);
+    }
 }

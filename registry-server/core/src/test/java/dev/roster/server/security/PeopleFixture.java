@@ -4,6 +4,8 @@ import dev.roster.server.platform.Sha256;
 import dev.roster.server.security.AccessException.ProviderAwayException;
 import dev.roster.server.security.ExternalIdentity.Origin;
 import dev.roster.server.security.ExternalIdentity.Person;
+import dev.roster.server.store.DataVersion;
+import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +46,7 @@ abstract class PeopleFixture implements Provider, Directory {
     final Set<String> unreadable = new HashSet<>();
     SortedSet<UserName> groups = EDITORS;
     String issuer = "https://sso.example.org";
+    String directoryName = "ldap";
     int lookups;
 
     PeopleFixture() {
@@ -63,6 +66,11 @@ abstract class PeopleFixture implements Provider, Directory {
         String token = fixture.tokens.issue(logIn(name), "console", null, null).secret();
         sessions.open(show(token), Sha256.hex(token).substring(0, 43), "data", Duration.ofHours(12));
         return token;
+    }
+
+    void block(String name) {
+        Outcome.await(store.agreeOn(DataVersion.REFERENCES));
+        blocks.block(SecurityFixture.ADMIN, name, "left");
     }
 
     List<String> signedIn() {
@@ -89,13 +97,13 @@ abstract class PeopleFixture implements Provider, Directory {
 
     @Override
     public String name() {
-        return "ldap";
+        return directoryName;
     }
 
     @Override
     public Optional<Person> find(String name, String password) {
         return Optional.ofNullable(entries.get(name))
-                .map(id -> new Person("ldap", name, groups, fixture.instant().plus(RECHECK),
+                .map(id -> new Person(directoryName, name, groups, fixture.instant().plus(RECHECK),
                         new Origin("ldap#entryUUID", id, List.of("user" + id + "@example.org"), name)));
     }
 

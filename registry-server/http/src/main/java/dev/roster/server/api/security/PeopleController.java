@@ -161,7 +161,8 @@ final class PeopleController {
                 origin == null ? null : origin.subject(),
                 account.names().subList(0, account.names().size() - 1), account.emails(),
                 origin == null ? null : account.createdAt(),
-                account.leftAt(), block == null ? null : block(block), described.samePerson());
+                account.leftAt(), block == null ? null : block(block), described.samePerson(),
+                described.laterHolders());
     }
 
     private static Block block(dev.roster.server.security.Block block) {
