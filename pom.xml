@@ -46,15 +46,24 @@
         <module>registry-server/raft</module>
         <module>registry-server/core</module>
         <module>registry-server/registry</module>
+        <module>registry-server/formats</module>
         <module>registry-server/config</module>
         <module>registry-server/sources</module>
+        <module>registry-server/environments</module>
         <module>registry-server/rollout</module>
         <module>registry-server/kv</module>
-        <module>registry-server/operations</module>
+        <module>registry-server/feed</module>
+        <module>registry-server/federation</module>
+        <module>registry-server/manifests</module>
+        <module>registry-server/monitoring</module>
+        <module>registry-server/identity</module>
+        <module>registry-server/cloud</module>
+        <module>registry-server/telemetry</module>
         <module>registry-server/http</module>
         <module>registry-server/protocols</module>
         <module>registry-server/etcd</module>
         <module>registry-server/agent</module>
+        <module>registry-server/operations</module>
         <module>registry-server</module>
         <module>registry-test</module>
         <module>kubernetes-controller</module>
@@ -231,12 +240,22 @@
             </dependency>
             <dependency>
                 <groupId>dev.roster</groupId>
+                <artifactId>registry-server-formats</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
                 <artifactId>registry-server-config</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
                 <groupId>dev.roster</groupId>
                 <artifactId>registry-server-sources</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-environments</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>
@@ -251,7 +270,37 @@
             </dependency>
             <dependency>
                 <groupId>dev.roster</groupId>
-                <artifactId>registry-server-operations</artifactId>
+                <artifactId>registry-server-feed</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-federation</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-manifests</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-monitoring</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-identity</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-cloud</artifactId>
+                <version>${project.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>dev.roster</groupId>
+                <artifactId>registry-server-telemetry</artifactId>
                 <version>${project.version}</version>
             </dependency>
             <dependency>

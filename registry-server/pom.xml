@@ -51,11 +51,19 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>registry-server-formats</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>registry-server-config</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
             <artifactId>registry-server-sources</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-environments</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
@@ -67,7 +75,31 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
-            <artifactId>registry-server-operations</artifactId>
+            <artifactId>registry-server-feed</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-federation</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-manifests</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-monitoring</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-identity</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-cloud</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-telemetry</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
@@ -489,7 +521,14 @@
                 </dependency>
                 <dependency>
                     <groupId>dev.roster</groupId>
-                    <artifactId>registry-server-operations</artifactId>
+                    <artifactId>registry-server-identity</artifactId>
+                    <version>${project.version}</version>
+                    <type>test-jar</type>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>dev.roster</groupId>
+                    <artifactId>registry-server-telemetry</artifactId>
                     <version>${project.version}</version>
                     <type>test-jar</type>
                     <scope>test</scope>

@@ -77,7 +77,12 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
-            <artifactId>registry-server-operations</artifactId>
+            <artifactId>registry-server-formats</artifactId>
+            <scope>test</scope>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-cloud</artifactId>
             <scope>test</scope>
         </dependency>
         <dependency>

@@ -26,7 +26,7 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
-            <artifactId>registry-server-config</artifactId>
+            <artifactId>registry-server-formats</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>

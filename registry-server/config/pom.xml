@@ -13,7 +13,7 @@
 
     <artifactId>registry-server-config</artifactId>
     <name>Roster server: configuration center</name>
-    <description>Versioned configuration, its formats, checks and secrets</description>
+    <description>Versioned configuration, its review, gray releases and secrets</description>
 
     <dependencies>
         <dependency>
@@ -29,8 +29,8 @@
             <artifactId>registry-server-core</artifactId>
         </dependency>
         <dependency>
-            <groupId>com.networknt</groupId>
-            <artifactId>json-schema-validator</artifactId>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-formats</artifactId>
         </dependency>
         <dependency>
             <groupId>io.micrometer</groupId>
@@ -39,26 +39,6 @@
         <dependency>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework.boot</groupId>
-            <artifactId>spring-boot</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.springframework</groupId>
-            <artifactId>spring-core</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>org.yaml</groupId>
-            <artifactId>snakeyaml</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>tools.jackson.core</groupId>
-            <artifactId>jackson-core</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>tools.jackson.core</groupId>
-            <artifactId>jackson-databind</artifactId>
         </dependency>
     </dependencies>
 

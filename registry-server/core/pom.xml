@@ -13,7 +13,7 @@
 
     <artifactId>registry-server-core</artifactId>
     <name>Roster server: core</name>
-    <description>Security, admission, errors, jobs, backup files and the view of the cluster</description>
+    <description>Security, admission, errors, jobs, backups and the view of the cluster</description>
 
     <dependencies>
         <dependency>

@@ -26,15 +26,15 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
-            <artifactId>registry-server-protocols</artifactId>
-        </dependency>
-        <dependency>
-            <groupId>dev.roster</groupId>
             <artifactId>registry-server-kv</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
-            <artifactId>registry-server-operations</artifactId>
+            <artifactId>registry-server-feed</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-protocols</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>

@@ -30,11 +30,19 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>registry-server-formats</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>registry-server-config</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
             <artifactId>registry-server-sources</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-environments</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
@@ -46,7 +54,19 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
-            <artifactId>registry-server-operations</artifactId>
+            <artifactId>registry-server-feed</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-federation</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-manifests</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-monitoring</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>

@@ -30,6 +30,10 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>registry-server-formats</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>registry-server-config</artifactId>
         </dependency>
         <dependency>
@@ -38,11 +42,15 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>registry-server-environments</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>registry-server-kv</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
-            <artifactId>registry-server-operations</artifactId>
+            <artifactId>registry-server-feed</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
@@ -180,6 +188,20 @@
                 <dependency>
                     <groupId>dev.roster</groupId>
                     <artifactId>registry-server-core</artifactId>
+                    <version>${project.version}</version>
+                    <type>test-jar</type>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>dev.roster</groupId>
+                    <artifactId>registry-server-config</artifactId>
+                    <version>${project.version}</version>
+                    <type>test-jar</type>
+                    <scope>test</scope>
+                </dependency>
+                <dependency>
+                    <groupId>dev.roster</groupId>
+                    <artifactId>registry-server-sources</artifactId>
                     <version>${project.version}</version>
                     <type>test-jar</type>
                     <scope>test</scope>

@@ -13,7 +13,7 @@
 
     <artifactId>registry-server-sources</artifactId>
     <name>Roster server: configuration sources</name>
-    <description>Git sources, import and export, promotion, and the effective configuration of applications</description>
+    <description>Git sources, import and export</description>
 
     <dependencies>
         <dependency>
@@ -27,6 +27,10 @@
         <dependency>
             <groupId>dev.roster</groupId>
             <artifactId>registry-server-core</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
+            <artifactId>registry-server-formats</artifactId>
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
