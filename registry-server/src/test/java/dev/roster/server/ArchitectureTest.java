@@ -121,17 +121,26 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void onlyChecksKnowHowInstancesAreCalled() {
         check(classes().that().resideInAPackage(in("registry.check")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
-                        platformAnd(in("registry"), in("registry.check"), in("store"), in("argument"), in("security"),
+                        platformAnd(in("registry"), in("registry.name"), in("registry.instance"), in("registry.check"),
+                                in("store"), in("argument"), in("security"),
                                 "io.micrometer.core..", "javax.net.ssl..", "io.grpc..", "io.netty.channel..",
                                 "io.netty.handler.ssl.."))
                 .because("a check speaks the protocol of the instance, which is no business of the registry"));
     }
 
     @Test
+    void onlyTheRegistryAndItsHealthKnowHowInstancesAreStored() {
+        check(noClasses().that().resideOutsideOfPackages(in("registry"), in("registry.health")).should()
+                .dependOnClassesThat().haveNameMatching(in("registry.(RegistryKeys|InstanceRecord)"))
+                .because("all others read through RegistryView, and do not depend on the stored format"));
+    }
+
+    @Test
     void theIndexKnowsTheRegistryAndNoProtocol() {
         check(classes().that().resideInAPackage(in("registry.index")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
-                        platformAnd(in("registry"), in("registry.index"), in("store"), in("argument"), in("security"),
+                        platformAnd(in("registry"), in("registry.name"), in("registry.instance"), in("registry.index"),
+                                in("store"), in("argument"), in("security"),
                                 "io.micrometer.core..", "org.pcollections.."))
                 .because("all protocols of a member share one decoded copy of the registry"));
     }
@@ -140,6 +149,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void theFeedJoinsFeaturesAndKnowsNoHttp() {
         check(classes().that().resideInAPackage(in("feed")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("feed"), in("store"), in("argument"), in("security"), in("registry"),
+                        in("registry.name"), in("registry.instance"),
                         in("config"),
                         in("config.gray"), in("kv"), in("loglevel")))
                 .because("one stream tells changes of services and configuration, and edges must not know the store"));
@@ -149,7 +159,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void flagsShareTheClientsEvaluatorAndKnowNoHttp() {
         check(classes().that().resideInAPackage(in("rollout.flags")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("rollout.flags"), in("store"), in("argument"), in("security"),
-                        in("registry"), in("config.."), "dev.roster.api.flags", "dev.roster.client.flags",
+                        in("registry"), in("registry.name"), in("registry.instance"), in("config.."),
+                        "dev.roster.api.flags", "dev.roster.client.flags",
                         "com.github.benmanes.caffeine.."))
                 .because("a flag must give the same result on the server as in an application"));
     }
@@ -158,7 +169,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void logLevelsJoinTheRegistryWithTheReviewRules() {
         check(classes().that().resideInAPackage(in("loglevel")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("loglevel"), in("store"), in("argument"), in("security"),
-                        in("problem"), in("registry"), in("config"), "dev.roster.api.logging"))
+                        in("problem"), in("registry"), in("registry.name"), in("registry.instance"), in("config"),
+                        "dev.roster.api.logging"))
                 .because("the registry must not know the review rules of configuration"));
     }
 
@@ -176,7 +188,7 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
         check(classes().that().resideInAPackage(in("subscriber")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         platformAnd(in("subscriber"), in("inventory"), in("store"), in("argument"), in("security"),
-                                in("registry"),
+                                in("registry"), in("registry.name"), in("registry.instance"), in("registry.health"),
                                 in("cluster"), "io.micrometer.core.."))
                 .because("who follows a service is known by all members together, which features must not know"));
     }
@@ -193,7 +205,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void theMirrorJoinsZnodesWithTheRegistry() {
         check(classes().that().resideInAPackage(in("curator")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("curator"), in("store"), in("argument"), in("security"),
-                        in("registry"), in("kv"), in("kv.znodes"), "io.micrometer.core..", "tools.jackson.."))
+                        in("registry"), in("registry.name"), in("registry.instance"), in("kv"), in("kv.znodes"),
+                        "io.micrometer.core..", "tools.jackson.."))
                 .because("features must not know one another, and edges must not follow the store"));
     }
 
@@ -201,7 +214,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void federationJoinsFeaturesWithOtherClusters() {
         check(classes().that().resideInAPackage(in("federation")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("federation"), in("store"), in("argument"), in("security"),
-                        in("cluster"), in("registry"), in("config.."), "dev.roster.api.federation", "javax.net.ssl..",
+                        in("cluster"), in("registry"), in("registry.name"), in("registry.instance"), in("config.."),
+                        "dev.roster.api.federation", "javax.net.ssl..",
                         "io.micrometer.core..", "tools.jackson.."))
                 .because("features must not know that there are other data centers, and it is a client of their API"));
     }
@@ -210,7 +224,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
     void theOverviewJoinsFeaturesAndKnowsNoHttp() {
         check(classes().that().resideInAPackage(in("overview")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(platformAnd(in("overview"), in("store"), in("argument"), in("security"),
-                        in("registry"), in("config.."), in("coordination"), in("rollout.."), in("loglevel"),
+                        in("registry"), in("registry.name"), in("registry.instance"), in("registry.health"),
+                        in("config.."), in("coordination"), in("rollout.."), in("loglevel"),
                         "dev.roster.api.overview", "dev.roster.api.secrets", "dev.roster.api.logging",
                         "dev.roster.routing",
                         "com.github.benmanes.caffeine.."))
@@ -249,7 +264,8 @@ class ArchitectureTest implements EdgeRules, CodeConventions {
         check(classes().that().resideInAPackage(in("notification")).should().onlyDependOnClassesThat()
                 .resideInAnyPackage(
                         platformAnd(in("notification"), in("capacity"), in("store"), in("argument"), in("security"),
-                                in("cluster"), in("registry"), in("config.."), "javax.net.ssl..", "tools.jackson..",
+                                in("cluster"), in("registry"), in("registry.name"), in("registry.instance"),
+                                in("config.."), "javax.net.ssl..", "tools.jackson..",
                                 in("rollout.."), "dev.roster.api.canary", "dev.roster.api.rollout",
                                 "dev.roster.api.secrets",
                                 "io.micrometer.core.."))

@@ -4,7 +4,7 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.config.undo.Undos;
 import dev.roster.server.job.Job;
-import dev.roster.server.registry.MissingServices;
+import dev.roster.server.registry.health.MissingServices;
 import dev.roster.server.rollout.analysis.GrayAnalysis;
 import dev.roster.server.rollout.analysis.MetricQueries;
 import dev.roster.server.rollout.analysis.PrometheusClient;

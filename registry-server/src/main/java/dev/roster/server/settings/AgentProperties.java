@@ -2,7 +2,7 @@ package dev.roster.server.settings;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.instance.Endpoint;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;

@@ -19,7 +19,7 @@ import dev.roster.client.RosterClientBuilder;
 import dev.roster.server.ServerTest;
 import dev.roster.server.cli.OperatorCommand;
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.name.ForeignNames;
 import dev.roster.server.render.FileReport.Outcome;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.io.ByteArrayOutputStream;

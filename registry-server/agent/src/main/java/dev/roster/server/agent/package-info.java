@@ -21,7 +21,7 @@
  *     it reports.
  * <li>Consul's and etcd's requests go to the servers' ports for those protocols, past the same guards. A server parses
  *     and authorizes a Consul registration, and its response assigns the checks: see
- *     {@link dev.roster.server.registry.AgentChecks}.
+ *     {@link dev.roster.server.registry.instance.AgentChecks}.
  * </ul>
  *
  * <p>Rejected alternatives: One copy by the agent's token, filtered for each caller would need a second implementation

@@ -3,7 +3,7 @@ package dev.roster.server.federation;
 import dev.roster.server.federation.FederationRecords.Serving;
 import dev.roster.server.registry.FailoverInstances;
 import dev.roster.server.registry.RegistryChanges;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;

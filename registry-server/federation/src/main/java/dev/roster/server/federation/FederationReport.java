@@ -11,7 +11,7 @@ import dev.roster.server.config.changeset.ProposedChangeSet;
 import dev.roster.server.federation.FederationRecords.Arrival;
 import dev.roster.server.federation.FederationRecords.Position;
 import dev.roster.server.federation.FederationRecords.Serving;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;

@@ -7,16 +7,16 @@ import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.federation.ServiceFailover;
 import dev.roster.server.platform.Sha256;
-import dev.roster.server.registry.Endpoint;
 import dev.roster.server.registry.FailoverInstances;
 import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.HostMaintenances;
-import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.RegistryRules;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.InstanceStatus;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.ForwardingStore;
 import dev.roster.server.store.Key;

@@ -10,7 +10,7 @@ import dev.roster.api.federation.FollowRequest;
 import dev.roster.api.federation.FollowedChanges;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.fixture.Callers;
-import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.instance.InstanceStatus;
 import dev.roster.server.security.AccessException.ForbiddenException;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Grant;

@@ -2,8 +2,8 @@ package dev.roster.server.loglevel;
 
 import dev.roster.api.logging.TemporaryLogLevel;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyRange;

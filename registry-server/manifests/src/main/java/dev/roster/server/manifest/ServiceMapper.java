@@ -2,12 +2,12 @@ package dev.roster.server.manifest;
 
 import dev.roster.server.manifest.SectionMapper.Desired;
 import dev.roster.server.registry.CanaryShareEntry;
-import dev.roster.server.registry.FlapRules;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceDefinition;
 import dev.roster.server.registry.ServiceDefinitions;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.instance.FlapRules;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.Store;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.roster.server.notification;
 
-import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.RegistryView;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.KeyEvent;
 import java.time.Duration;
 import java.time.Instant;

@@ -6,8 +6,8 @@ import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.gray.GrayRelease;
-import dev.roster.server.registry.InstanceChange;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
+import dev.roster.server.registry.health.InstanceChange;
 import java.time.Instant;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.roster.server.overview;
 
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.Onset;
 import dev.roster.server.rollout.analysis.RequestHistory;
 import java.util.Objects;

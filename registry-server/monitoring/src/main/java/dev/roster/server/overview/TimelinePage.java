@@ -4,7 +4,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.overview.ApplicationScope.Relation;
 import dev.roster.server.overview.TimelineEntry.Topic;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;

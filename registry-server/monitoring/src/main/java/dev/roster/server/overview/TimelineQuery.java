@@ -1,7 +1,7 @@
 package dev.roster.server.overview;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.name.ServiceName;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Set;

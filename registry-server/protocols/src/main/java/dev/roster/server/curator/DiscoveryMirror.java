@@ -2,13 +2,13 @@ package dev.roster.server.curator;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.kv.znodes.Znodes;
-import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.RegistryException;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;

@@ -3,6 +3,8 @@ package dev.roster.server.registry;
 import dev.roster.routing.CanaryShare;
 import dev.roster.routing.KnownVersions;
 import dev.roster.server.registry.RegisteredService.DefinedService;
+import dev.roster.server.registry.name.FreeText;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation;

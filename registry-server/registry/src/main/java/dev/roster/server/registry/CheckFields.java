@@ -1,5 +1,11 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.instance.Check;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckRequest;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.instance.CheckTls;
+import dev.roster.server.registry.name.CheckId;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.List;

@@ -1,5 +1,8 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.instance.Check;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckStatus;
 import java.time.Instant;
 
 /**

@@ -1,5 +1,7 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.name.ForeignNames;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -1,6 +1,7 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;

@@ -1,5 +1,6 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -8,8 +9,8 @@ import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.store.StoreException;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.store.Txn;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -1,13 +1,17 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.instance.Check;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
-import dev.roster.server.store.StoreException.RevisionCompactedException;
 import dev.roster.server.store.StoreException;
+import dev.roster.server.store.StoreException.RevisionCompactedException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

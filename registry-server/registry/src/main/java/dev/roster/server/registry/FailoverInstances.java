@@ -2,6 +2,13 @@ package dev.roster.server.registry;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.FlapRules;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.FreeText;
+import dev.roster.server.registry.name.InstanceId;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.LeaseId;

@@ -2,6 +2,12 @@ package dev.roster.server.registry;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.ForeignNames;
+import dev.roster.server.registry.name.FreeText;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,15 +2,16 @@ package dev.roster.server.registry;
 
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
-import dev.roster.server.store.Operation.ReadKeys;
 import dev.roster.server.store.Operation;
-import dev.roster.server.store.OperationResult.KeysRead;
+import dev.roster.server.store.Operation.ReadKeys;
 import dev.roster.server.store.OperationResult;
+import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Revision;

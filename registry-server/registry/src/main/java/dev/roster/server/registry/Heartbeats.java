@@ -1,6 +1,7 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;

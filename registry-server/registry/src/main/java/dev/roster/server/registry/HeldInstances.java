@@ -1,5 +1,6 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.KeyValue;

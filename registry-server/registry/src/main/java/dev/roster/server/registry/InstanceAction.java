@@ -2,6 +2,7 @@ package dev.roster.server.registry;
 
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
+import dev.roster.server.registry.instance.InstanceStatus;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,6 +1,10 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.InstanceId;
+import dev.roster.server.registry.name.ServiceKey;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,13 @@ package dev.roster.server.registry;
 
 import dev.roster.server.registry.RegistryException.CheckNotFoundException;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
+import dev.roster.server.registry.instance.Check;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.instance.FlapRules;
+import dev.roster.server.registry.name.CheckId;
+import dev.roster.server.registry.name.FreeText;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Command.GrantLease;

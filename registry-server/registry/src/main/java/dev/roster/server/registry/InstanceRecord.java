@@ -3,6 +3,10 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
+import dev.roster.server.registry.instance.Check;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.instance.Traits;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
@@ -30,7 +34,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>as 3, with the origin after the checks, which may have a method and headers. Needs {@link DataVersion#ORIGINS}.
  * </ol> The oldest version that can hold the instance is written, to allow rolling upgrades.
  */
-final class InstanceRecord {
+public final class InstanceRecord {
     private static final int VERSION = 4;
 
     private InstanceRecord() {}
@@ -95,7 +99,7 @@ final class InstanceRecord {
                 && instance.registration().checks().stream().map(Check::method).allMatch(CheckFields::isSaidByVersion2);
     }
 
-    static RegisteredInstance read(KeyValue stored) {
+    public static RegisteredInstance read(KeyValue stored) {
         if (RegistryKeys.isUnhealthy(stored.key())) {
             return UnhealthyRecord.read(stored);
         }

@@ -2,6 +2,9 @@ package dev.roster.server.registry;
 
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
+import dev.roster.server.registry.instance.FlapRules;
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Store;

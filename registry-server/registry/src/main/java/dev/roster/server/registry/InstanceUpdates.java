@@ -2,6 +2,7 @@ package dev.roster.server.registry;
 
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.store.Operation.UpdateKey;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;

@@ -3,14 +3,15 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.RegistryException.ServiceInUseException;
 import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
-import dev.roster.server.store.Operation;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Store;
@@ -85,7 +86,7 @@ public final class KnownServices {
     }
 
     /** Returns the original name with which a service was first registered, if it had one. */
-    static @Nullable String originalName(ReadView view, ServiceKey service) {
+    public static @Nullable String originalName(ReadView view, ServiceKey service) {
         return view.find(RegistryKeys.known(service)).filter(stored -> !stored.value().equals(RECORD))
                 .map(stored -> new ValueReader(stored.value(), NAMED).text("originalName")).orElse(null);
     }

@@ -2,6 +2,8 @@ package dev.roster.server.registry;
 
 import dev.roster.server.registry.LoadBalancing.Share;
 import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
+import dev.roster.server.registry.name.FreeText;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.ReadView;

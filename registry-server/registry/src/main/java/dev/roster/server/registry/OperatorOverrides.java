@@ -1,6 +1,10 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.FreeText;
+import dev.roster.server.registry.name.HostName;
 import java.time.Instant;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,7 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.registry.name.FreeText;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.name.ServiceKey;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the name by which clients of another protocol know a service, for display and search. */
@@ -7,6 +8,9 @@ public final class OriginalNames {
 
     /** Holds Nacos' {@code group@@name} in an instance's origin, and in a definition's metadata. */
     public static final String NACOS_ENTRY = "nacos.service";
+
+    /** Longer names are cut. */
+    public static final int MAX_CHARACTERS = 200;
 
     private static final String NACOS_DEFAULT_GROUP = "DEFAULT_GROUP@@";
 
@@ -27,7 +31,7 @@ public final class OriginalNames {
         return ifDifferent(service, nacos == null ? origin.declared().service() : ofNacos(nacos));
     }
 
-    static @Nullable String of(RegisteredService service) {
+    public static @Nullable String of(RegisteredService service) {
         for (RegisteredInstance instance : service.instances()) {
             String name = of(service.key(), instance.registration());
             if (name != null) {
@@ -42,8 +46,8 @@ public final class OriginalNames {
         if (name.isBlank() || name.equalsIgnoreCase(service.name().value())) {
             return null;
         }
-        int end = HealthQuery.MAX_CHARACTERS - 1;
-        return name.length() <= HealthQuery.MAX_CHARACTERS
+        int end = MAX_CHARACTERS - 1;
+        return name.length() <= MAX_CHARACTERS
                 ? name
                 : name.substring(0, Character.isLowSurrogate(name.charAt(end)) ? end - 1 : end) + '…';
     }

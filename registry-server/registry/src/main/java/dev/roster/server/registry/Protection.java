@@ -1,5 +1,6 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.instance.InstanceStatus;
 import java.util.Collection;
 
 /**

@@ -1,5 +1,7 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.name.CheckId;
+import dev.roster.server.registry.name.InstanceKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -2,6 +2,12 @@ package dev.roster.server.registry;
 
 import dev.roster.routing.InstanceLabels;
 import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.instance.FailingIndicator;
+import dev.roster.server.registry.instance.FlapRules;
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.name.CheckId;
+import dev.roster.server.registry.name.InstanceKey;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;

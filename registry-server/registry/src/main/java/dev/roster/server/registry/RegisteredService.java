@@ -1,5 +1,6 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.name.ServiceKey;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,11 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.registry.instance.Check;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.CheckId;
 import dev.roster.server.store.Command.GrantLease;
 import java.time.Duration;
 import java.util.HashSet;

@@ -2,6 +2,7 @@ package dev.roster.server.registry;
 
 import dev.roster.server.registry.RegistryException.NamespaceFullException;
 import dev.roster.server.registry.RegistryException.ServiceFullException;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.NamespaceQuota;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.KeyRange;

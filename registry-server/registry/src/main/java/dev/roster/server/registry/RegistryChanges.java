@@ -2,6 +2,8 @@ package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.RegisteredService.DefinedService;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyRange;

@@ -1,5 +1,7 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyEvent;

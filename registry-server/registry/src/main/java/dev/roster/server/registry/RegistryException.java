@@ -1,6 +1,9 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.name.CheckId;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
 
 /** A rejected registry operation. Nothing was changed. */
 public abstract sealed class RegistryException extends RuntimeException {

@@ -1,13 +1,18 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.name.CheckId;
+import dev.roster.server.registry.name.InstanceId;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.ApplicationItems;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.LeaseId;
 
 /** The keys of the registry, see the package's description. */
-final class RegistryKeys {
+public final class RegistryKeys {
     private static final String ROOT = "registry/";
     private static final String REPORTS = "registry-reports/";
     private static final String HOSTS = "registry-hosts/";
@@ -22,7 +27,7 @@ final class RegistryKeys {
 
     private RegistryKeys() {}
 
-    static Key of(InstanceKey instance) {
+    public static Key of(InstanceKey instance) {
         return Key.of(service(instance.service()) + instance.id());
     }
 
@@ -40,15 +45,15 @@ final class RegistryKeys {
         return KeyRange.prefix(service(UNHEALTHY, service));
     }
 
-    static KeyRange unhealthy(NamespaceName namespace) {
+    public static KeyRange unhealthy(NamespaceName namespace) {
         return KeyRange.prefix(UNHEALTHY + namespace + '/');
     }
 
-    static KeyRange unhealthy() {
+    public static KeyRange unhealthy() {
         return KeyRange.prefix(UNHEALTHY);
     }
 
-    static boolean isUnhealthy(Key key) {
+    public static boolean isUnhealthy(Key key) {
         return key.startsWith(UNHEALTHY_PREFIX);
     }
 
@@ -76,7 +81,7 @@ final class RegistryKeys {
         return Key.of(service(KNOWN, service));
     }
 
-    static KeyRange known(NamespaceName namespace) {
+    public static KeyRange known(NamespaceName namespace) {
         return KeyRange.prefix(KNOWN + namespace + '/');
     }
 
@@ -85,7 +90,7 @@ final class RegistryKeys {
     }
 
     /** Returns the key of the definition of a service, which comes before those of its instances. */
-    static Key of(ServiceKey service) {
+    public static Key of(ServiceKey service) {
         return Key.of(service(service));
     }
 
@@ -132,23 +137,23 @@ final class RegistryKeys {
     }
 
     /** Returns the range of all services of a namespace, with their instances. */
-    static KeyRange all(NamespaceName namespace) {
+    public static KeyRange all(NamespaceName namespace) {
         return KeyRange.prefix(namespace(namespace));
     }
 
     /** Returns the range of everything that the registry holds. */
-    static KeyRange all() {
+    public static KeyRange all() {
         return KeyRange.prefix(ROOT);
     }
 
     /** Returns whether a key of the registry is that of the definition of a service, and not of an instance. */
-    static boolean isDefinition(Key key) {
+    public static boolean isDefinition(Key key) {
         String text = key.utf8();
         return text.charAt(text.length() - 1) == BEFORE_ID;
     }
 
     /** Reads the key of an instance. */
-    static InstanceKey read(Key key) {
+    public static InstanceKey read(Key key) {
         String text = key.utf8();
         return new InstanceKey(service(text), new InstanceId(text.substring(text.indexOf(BEFORE_ID) + 1)));
     }
@@ -160,7 +165,7 @@ final class RegistryKeys {
     }
 
     /** Returns the service to which a definition key or instance key belongs. */
-    static ServiceKey service(Key key) {
+    public static ServiceKey service(Key key) {
         return service(key.utf8());
     }
 

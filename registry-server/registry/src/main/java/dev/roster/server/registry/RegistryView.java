@@ -3,6 +3,10 @@ package dev.roster.server.registry;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.RegisteredService.DefinedService;
 import dev.roster.server.registry.ServiceCatalog.ServicePage;
+import dev.roster.server.registry.instance.FlapRules;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
@@ -99,7 +103,7 @@ public final class RegistryView {
     }
 
     /** Decodes a service from all its keys. */
-    static RegisteredService service(ServiceKey key, long revision, List<KeyValue> keys) {
+    public static RegisteredService service(ServiceKey key, long revision, List<KeyValue> keys) {
         @Nullable
         DefinedService defined = null;
         List<RegisteredInstance> instances = new ArrayList<>();

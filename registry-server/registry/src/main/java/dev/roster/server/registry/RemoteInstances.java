@@ -1,6 +1,7 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.name.ServiceKey;
 import java.util.List;
 
 /** The healthy instances of other data centers, whether or not a service has failed over. Does no access check. */

@@ -1,6 +1,8 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;

@@ -6,6 +6,7 @@ import dev.roster.server.registry.SelfReport.Health;
 import dev.roster.server.registry.SelfReport.Imports;
 import dev.roster.server.registry.SelfReport.Item;
 import dev.roster.server.registry.SelfReport.Lookups;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;

@@ -1,5 +1,7 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.InstanceStatus;
 import dev.roster.server.store.KeyValue;
 import java.util.Arrays;
 import java.util.Collections;

@@ -2,6 +2,8 @@ package dev.roster.server.registry;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NameForm;
+import dev.roster.server.registry.instance.FlapRules;
+import dev.roster.server.registry.name.FreeText;
 import java.time.Duration;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *     the checks are then probably wrong; 0 disables this
  * @param owner who is responsible, 1 to {@value #MAX_OWNER_CHARACTERS} characters, or null
  * @param persistent whether it stays when it has no instance
- * @param metadata free text by name, with the bounds of {@link Traits#metadata}
+ * @param metadata free text by name, with the bounds of {@link dev.roster.server.registry.instance.Traits#metadata}
  * @param selectors named filters in the syntax of {@link InstanceFilter#parse}, up to {@value #MAX_SELECTORS}
  * @param slowStart time for a newly healthy instance to reach its full weight, {@link #MIN_SLOW_START} to
  *     {@link #MAX_SLOW_START}; zero disables it

@@ -2,6 +2,7 @@ package dev.roster.server.registry;
 
 import dev.roster.server.registry.RegisteredService.DefinedService;
 import dev.roster.server.registry.RegistryException.ServiceNotFoundException;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;

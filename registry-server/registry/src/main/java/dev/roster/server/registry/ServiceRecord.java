@@ -2,6 +2,7 @@ package dev.roster.server.registry;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.registry.RegisteredService.DefinedService;
+import dev.roster.server.registry.instance.FlapRules;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;

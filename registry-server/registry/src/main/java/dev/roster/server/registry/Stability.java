@@ -1,5 +1,6 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.instance.FlapRules;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,9 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.instance.FailingIndicator;
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;

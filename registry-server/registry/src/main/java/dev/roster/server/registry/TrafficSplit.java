@@ -1,6 +1,8 @@
 package dev.roster.server.registry;
 
 import dev.roster.routing.RoutingRule.Share;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.InstanceKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,7 @@
 package dev.roster.server.registry;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;

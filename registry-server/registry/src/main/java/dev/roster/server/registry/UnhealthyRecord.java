@@ -1,5 +1,6 @@
 package dev.roster.server.registry;
 
+import dev.roster.server.registry.instance.FailingIndicator;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;

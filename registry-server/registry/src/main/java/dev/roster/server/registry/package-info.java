@@ -30,8 +30,8 @@
  * keys is the order of service names ({@code orders} before {@code orders-archive}) and a page of services needs no
  * sorting. The values are records of {@link dev.roster.server.store.ValueWriter}, described where they are written.
  *
- * <p>Limits: names as {@link dev.roster.server.registry.ServiceName} and {@link dev.roster.server.registry.InstanceId}
- * say, records as {@link dev.roster.server.registry.Endpoint}, {@link dev.roster.server.registry.Traits} and
+ * <p>Limits: names as {@link dev.roster.server.registry.name.ServiceName} and {@link dev.roster.server.registry.name.InstanceId}
+ * say, records as {@link dev.roster.server.registry.instance.Endpoint}, {@link dev.roster.server.registry.instance.Traits} and
  * {@link dev.roster.server.registry.ServiceDefinition} say,
  * {@link dev.roster.server.registry.ServiceCatalog#MAX_INSTANCES} instances of a service.
  *

@@ -3,7 +3,7 @@ package dev.roster.server.subscriber;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.cluster.Peers;
 import dev.roster.server.platform.Pause;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;
 import dev.roster.server.security.Role;

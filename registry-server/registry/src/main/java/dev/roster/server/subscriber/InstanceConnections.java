@@ -1,6 +1,6 @@
 package dev.roster.server.subscriber;
 
-import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.name.InstanceKey;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,7 +1,7 @@
 package dev.roster.server.subscriber;
 
 import dev.roster.server.inventory.ProtocolReads;
-import dev.roster.server.registry.ServiceHealth;
+import dev.roster.server.registry.health.ServiceHealth;
 import dev.roster.server.subscriber.ClusterSubscribers.Subscriber;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package dev.roster.server.subscriber;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.platform.FairLimit;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.store.Revision;
 import dev.roster.server.subscriber.ClusterSubscribers.Subscriber;

@@ -1,8 +1,8 @@
 package dev.roster.server.subscriber;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.Set;

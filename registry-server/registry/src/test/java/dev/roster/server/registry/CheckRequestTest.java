@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.registry.instance.CheckRequest;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

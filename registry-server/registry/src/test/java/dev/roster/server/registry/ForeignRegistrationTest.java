@@ -7,6 +7,8 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.Origins;
 import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.ForeignNames;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;

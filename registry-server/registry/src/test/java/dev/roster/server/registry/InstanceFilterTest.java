@@ -5,6 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.InstanceId;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

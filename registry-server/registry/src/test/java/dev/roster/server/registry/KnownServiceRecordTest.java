@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.fixture.LocalStore;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.store.Txn;
 import dev.roster.server.store.Value;
 import java.util.HexFormat;

@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.InvalidArgumentException;
+import dev.roster.server.registry.name.FreeText;
+import dev.roster.server.registry.name.HostName;
+import dev.roster.server.registry.name.InstanceId;
+import dev.roster.server.registry.name.ServiceName;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

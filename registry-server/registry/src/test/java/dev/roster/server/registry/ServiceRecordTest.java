@@ -5,6 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.RegisteredService.DefinedService;
+import dev.roster.server.registry.instance.FlapRules;
+import dev.roster.server.registry.name.InstanceId;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.LeaseId;

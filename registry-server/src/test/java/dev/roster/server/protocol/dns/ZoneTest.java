@@ -3,7 +3,7 @@ package dev.roster.server.protocol.dns;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.registry.ConsulTraits;
-import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.instance.InstanceStatus;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

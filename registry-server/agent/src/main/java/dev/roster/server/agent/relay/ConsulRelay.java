@@ -1,7 +1,7 @@
 package dev.roster.server.agent.relay;
 
 import dev.roster.server.agent.services.ConsulServices;
-import dev.roster.server.registry.AgentChecks;
+import dev.roster.server.registry.instance.AgentChecks;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 

@@ -2,7 +2,7 @@ package dev.roster.server.agent.relay;
 
 import dev.roster.server.agent.Wire;
 import dev.roster.server.agent.services.ConsulServices;
-import dev.roster.server.registry.AgentChecks;
+import dev.roster.server.registry.instance.AgentChecks;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package dev.roster.server.agent.relay;
 import dev.roster.server.agent.cache.AnswerCache;
 import dev.roster.server.agent.cache.SavedList;
 import dev.roster.server.agent.cache.TokenIdentity;
-import dev.roster.server.registry.AgentChecks;
+import dev.roster.server.registry.instance.AgentChecks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

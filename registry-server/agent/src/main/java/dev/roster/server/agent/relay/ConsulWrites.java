@@ -6,7 +6,7 @@ import dev.roster.server.agent.cache.AnswerCache;
 import dev.roster.server.agent.cache.TokenIdentity;
 import dev.roster.server.agent.relay.ConsulWriteQueue.Entry;
 import dev.roster.server.agent.services.ConsulServices;
-import dev.roster.server.registry.AgentChecks;
+import dev.roster.server.registry.instance.AgentChecks;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.ByteBuffer;

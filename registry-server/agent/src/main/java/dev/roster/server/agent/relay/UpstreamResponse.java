@@ -1,7 +1,7 @@
 package dev.roster.server.agent.relay;
 
 import dev.roster.server.agent.Wire;
-import dev.roster.server.registry.AgentChecks;
+import dev.roster.server.registry.instance.AgentChecks;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.IOException;

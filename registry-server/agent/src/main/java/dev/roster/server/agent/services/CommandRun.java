@@ -1,7 +1,7 @@
 package dev.roster.server.agent.services;
 
-import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.check.Result;
+import dev.roster.server.registry.instance.CheckStatus;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

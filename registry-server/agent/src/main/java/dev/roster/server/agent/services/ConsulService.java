@@ -1,10 +1,10 @@
 package dev.roster.server.agent.services;
 
 import dev.roster.server.agent.cache.TokenIdentity;
-import dev.roster.server.registry.AgentChecks;
-import dev.roster.server.registry.CheckId;
-import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.check.Result;
+import dev.roster.server.registry.instance.AgentChecks;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.name.CheckId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

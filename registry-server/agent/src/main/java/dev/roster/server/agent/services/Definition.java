@@ -3,13 +3,13 @@ package dev.roster.server.agent.services;
 import dev.roster.api.registry.CheckRegistration;
 import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.api.registry.InstanceStatus;
-import dev.roster.server.registry.Check;
-import dev.roster.server.registry.CheckMethod;
-import dev.roster.server.registry.CheckStatus;
-import dev.roster.server.registry.Endpoint;
-import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.Registration;
-import dev.roster.server.registry.Traits;
+import dev.roster.server.registry.instance.Check;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.InstanceKey;
 import java.time.Duration;
 import java.util.List;
 
@@ -23,7 +23,7 @@ record Definition(InstanceKey key, Endpoint endpoint, Traits traits, InstanceSta
     Definition {
         checks = List.copyOf(checks);
         CheckMethod anyMethod = new CheckMethod.Report(Registration.DEFAULT_TTL);
-        var _ = new Registration(endpoint, ttl, dev.roster.server.registry.InstanceStatus.UP, traits,
+        var _ = new Registration(endpoint, ttl, dev.roster.server.registry.instance.InstanceStatus.UP, traits,
                 checks.stream().map(check -> new Check(check.id(), anyMethod, CheckStatus.CRITICAL, null)).toList());
     }
 

@@ -5,7 +5,7 @@ import dev.roster.internal.MalformedTextException;
 import dev.roster.server.agent.FailureSource;
 import dev.roster.server.agent.services.DefinitionReader.Found;
 import dev.roster.server.platform.TypingHints;
-import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.name.InstanceKey;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

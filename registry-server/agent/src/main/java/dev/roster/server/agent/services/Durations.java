@@ -1,7 +1,7 @@
 package dev.roster.server.agent.services;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.registry.CheckMethod.Schedule;
+import dev.roster.server.registry.instance.CheckMethod.Schedule;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.time.temporal.ChronoUnit;

@@ -1,9 +1,9 @@
 package dev.roster.server.agent.services;
 
-import dev.roster.server.registry.CheckId;
-import dev.roster.server.registry.CheckMethod;
-import dev.roster.server.registry.CheckMethod.Schedule;
-import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckMethod.Schedule;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.name.CheckId;
 import java.util.List;
 
 /** A check that the agent runs. */

@@ -2,11 +2,11 @@ package dev.roster.server.agent.services;
 
 import dev.roster.client.RosterClient;
 import dev.roster.server.agent.FailureSource;
-import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.check.AddressPolicy;
 import dev.roster.server.registry.check.CallPolicy;
 import dev.roster.server.registry.check.Probe;
 import dev.roster.server.registry.check.Result;
+import dev.roster.server.registry.name.InstanceKey;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.time.Duration;

@@ -1,9 +1,9 @@
 package dev.roster.server.agent.services;
 
-import dev.roster.server.registry.CheckId;
-import dev.roster.server.registry.CheckMethod.Schedule;
-import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.check.Result;
+import dev.roster.server.registry.instance.CheckMethod.Schedule;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.name.CheckId;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;

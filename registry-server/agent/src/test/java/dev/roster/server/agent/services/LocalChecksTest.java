@@ -3,10 +3,10 @@ package dev.roster.server.agent.services;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.roster.server.registry.CheckId;
-import dev.roster.server.registry.CheckMethod.Schedule;
-import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.check.Result;
+import dev.roster.server.registry.instance.CheckMethod.Schedule;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.name.CheckId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

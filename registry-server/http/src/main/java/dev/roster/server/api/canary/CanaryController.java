@@ -7,7 +7,7 @@ import dev.roster.api.canary.ServiceCalls;
 import dev.roster.api.rollout.RequestReportRequest;
 import dev.roster.api.rollout.RequestReportResult;
 import dev.roster.server.feed.ReadFence;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.ServedRequests;
 import dev.roster.server.rollout.canary.CallStatistics;
 import dev.roster.server.rollout.canary.Canaries;

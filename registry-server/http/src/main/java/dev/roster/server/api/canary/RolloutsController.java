@@ -13,7 +13,7 @@ import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.gray.GrayWarnings;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.GrayAnalysis;
 import dev.roster.server.rollout.canary.Canaries;
 import dev.roster.server.security.Caller;

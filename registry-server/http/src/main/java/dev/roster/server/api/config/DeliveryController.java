@@ -23,7 +23,7 @@ import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.NotAudited;

@@ -5,7 +5,7 @@ import dev.roster.api.logging.LogLevelReportRequest;
 import dev.roster.api.logging.LogLevelRequest;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.loglevel.LogLevels;
-import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;

@@ -11,7 +11,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.overview.Change;
 import dev.roster.server.overview.Timeline;
-import dev.roster.server.registry.InstanceHistory;
+import dev.roster.server.registry.health.InstanceHistory;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Heavy;

@@ -1,10 +1,10 @@
 package dev.roster.server.api.registry;
 
-import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.OperatorActions.Changes;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
 import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
 import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import java.util.LinkedHashMap;

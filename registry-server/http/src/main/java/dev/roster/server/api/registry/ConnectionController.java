@@ -1,7 +1,7 @@
 package dev.roster.server.api.registry;
 
 import dev.roster.server.registry.HeldInstances;
-import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.subscriber.CrashDetector;

@@ -6,7 +6,7 @@ import dev.roster.api.registry.ServiceDefinitionRequest;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.registry.ServiceDefinitions;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;
@@ -80,11 +80,11 @@ final class DefinitionController {
                 slowStart == null ? Duration.ZERO : slowStart, flapping(sent.flapping()));
     }
 
-    private static dev.roster.server.registry.FlapRules flapping(@Nullable FlapRules sent) {
-        dev.roster.server.registry.FlapRules usual = dev.roster.server.registry.FlapRules.DEFAULT;
+    private static dev.roster.server.registry.instance.FlapRules flapping(@Nullable FlapRules sent) {
+        dev.roster.server.registry.instance.FlapRules usual = dev.roster.server.registry.instance.FlapRules.DEFAULT;
         return sent == null
                 ? usual
-                : new dev.roster.server.registry.FlapRules(
+                : new dev.roster.server.registry.instance.FlapRules(
                         Objects.requireNonNullElse(sent.changes(), usual.changes()),
                         Objects.requireNonNullElse(sent.window(), usual.window()),
                         Objects.requireNonNullElse(sent.quiet(), usual.quiet()));

@@ -3,7 +3,7 @@ package dev.roster.server.api.registry;
 import dev.roster.api.registry.ServiceDependencies;
 import dev.roster.api.registry.ServiceDependency;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.rollout.canary.CallStatistics;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;

@@ -4,7 +4,7 @@ import dev.roster.server.inventory.ProtocolReaders;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
-import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.subscriber.ClusterSubscribers;
 import dev.roster.server.subscriber.ClusterSubscribers.AckStatus;

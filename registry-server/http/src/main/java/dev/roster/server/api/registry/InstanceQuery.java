@@ -7,7 +7,7 @@ import dev.roster.server.registry.InstanceFilter.Equal;
 import dev.roster.server.registry.InstanceFilter.Named;
 import dev.roster.server.registry.InstanceFilter.Tagged;
 import dev.roster.server.registry.InstanceOrder;
-import dev.roster.server.registry.InstanceStatus;
+import dev.roster.server.registry.instance.InstanceStatus;
 import dev.roster.server.web.FromQuery;
 import java.util.ArrayList;
 import java.util.Arrays;

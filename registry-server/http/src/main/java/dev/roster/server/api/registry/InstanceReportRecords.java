@@ -20,7 +20,7 @@ import dev.roster.server.registry.SelfReport.Imports;
 import dev.roster.server.registry.SelfReport.Item;
 import dev.roster.server.registry.SelfReport.Lookups;
 import dev.roster.server.registry.SelfReports;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.name.ServiceName;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

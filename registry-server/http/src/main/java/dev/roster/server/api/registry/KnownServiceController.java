@@ -6,7 +6,7 @@ import dev.roster.server.cluster.ExpiryNotice;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.registry.Discovery;
 import dev.roster.server.registry.KnownServices;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Audited;

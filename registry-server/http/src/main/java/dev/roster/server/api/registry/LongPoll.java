@@ -8,7 +8,7 @@ import dev.roster.server.feed.WatchSelection;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.routing.RoutingItems;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Reauthorization;

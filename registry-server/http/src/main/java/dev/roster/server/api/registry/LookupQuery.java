@@ -1,6 +1,6 @@
 package dev.roster.server.api.registry;
 
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import org.jspecify.annotations.Nullable;
 
 /** The cache key of a lookup. The hash is precomputed, since repeated requests reuse the same instance. */

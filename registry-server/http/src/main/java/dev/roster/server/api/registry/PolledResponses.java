@@ -2,7 +2,7 @@ package dev.roster.server.api.registry;
 
 import dev.roster.server.api.registry.PreparedResponses.Fresh;
 import dev.roster.server.cluster.ExpiryNotice;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.web.RevisionHeader;
 import jakarta.servlet.http.HttpServletRequest;

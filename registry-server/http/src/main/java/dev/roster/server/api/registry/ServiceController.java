@@ -9,7 +9,7 @@ import dev.roster.server.feed.ReadFence;
 import dev.roster.server.problem.ProblemException;
 import dev.roster.server.registry.ServiceCatalog;
 import dev.roster.server.registry.ServiceCatalog.ServicePage;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.Cursor;

@@ -3,15 +3,16 @@ package dev.roster.server.api.registry;
 import dev.roster.api.registry.ServiceHistory;
 import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.InstanceHistory;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.health.InstanceHistory;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.web.RequiresRole;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
+
 /** What happened to the instances of a service. */
 @RestController
 final class ServiceHistoryController {

@@ -6,7 +6,7 @@ import dev.roster.server.api.wire.RegistryRecords;
 import dev.roster.server.inventory.ProtocolReaders;
 import dev.roster.server.inventory.ProtocolReads;
 import dev.roster.server.registry.RegisteredInstance;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.subscriber.ClusterSubscribers.AckStatus;
 import dev.roster.server.subscriber.ClusterSubscribers.Subscriber;
 import dev.roster.server.subscriber.SubscriberName;

@@ -3,7 +3,7 @@ package dev.roster.server.api.watch;
 import dev.roster.api.watch.WatchRequest;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.problem.ProblemException;
-import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.subscriber.SubscriberName;
 import java.util.List;

@@ -8,8 +8,8 @@ import dev.roster.api.registry.SharedTrait;
 import dev.roster.api.registry.TraitKind;
 import dev.roster.api.registry.ValueCount;
 import dev.roster.api.registry.ValueCounts;
-import dev.roster.server.registry.HealthIssue;
-import dev.roster.server.registry.ServiceHealth.Distribution;
+import dev.roster.server.registry.health.HealthIssue;
+import dev.roster.server.registry.health.ServiceHealth.Distribution;
 import org.jspecify.annotations.Nullable;
 
 /** Maps service health to API records. Enum constants have the same names on both sides. */
@@ -21,7 +21,7 @@ public final class HealthRecords {
      *
      * @param subscribers how many streams watch it
      */
-    public static ServiceHealth service(dev.roster.server.registry.ServiceHealth service, int subscribers) {
+    public static ServiceHealth service(dev.roster.server.registry.health.ServiceHealth service, int subscribers) {
         return new ServiceHealth(service.key().name().value(), need(service.need()), concern(service.concern()),
                 service.instances(), service.healthy(), counts(service.versions()), counts(service.zones()),
                 subscribers, service.changedAt(), service.owner(), service.originalName());

@@ -24,13 +24,9 @@ import dev.roster.api.registry.StatusSource;
 import dev.roster.api.registry.TcpProbe;
 import dev.roster.api.registry.WeightedInstance;
 import dev.roster.server.config.changeset.ChangeSet.Schedule;
-import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckState;
-import dev.roster.server.registry.CheckTls;
 import dev.roster.server.registry.Discovery.SelectedService;
-import dev.roster.server.registry.Endpoint;
 import dev.roster.server.registry.ForeignRegistration;
-import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.LoadBalancing;
 import dev.roster.server.registry.OperatorActions;
 import dev.roster.server.registry.OperatorOverrides;
@@ -41,8 +37,12 @@ import dev.roster.server.registry.RegisteredService;
 import dev.roster.server.registry.RegisteredService.DefinedService;
 import dev.roster.server.registry.Registration;
 import dev.roster.server.registry.ServiceCatalog.ServicePage;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.Traits;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckTls;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import java.time.Duration;
@@ -168,7 +168,7 @@ public final class RegistryRecords {
                 service.revision());
     }
 
-    private static FlapRules flapping(dev.roster.server.registry.FlapRules rules) {
+    private static FlapRules flapping(dev.roster.server.registry.instance.FlapRules rules) {
         return new FlapRules(rules.changes(), rules.window(), rules.quiet());
     }
 
@@ -205,7 +205,7 @@ public final class RegistryRecords {
         if (override == null) {
             return null;
         }
-        dev.roster.server.registry.InstanceStatus status = override.status();
+        dev.roster.server.registry.instance.InstanceStatus status = override.status();
         return new InstanceOverride(status == null ? null : status(status), override.weight(), override.metadata(),
                 override.reason(), override.by(), override.at());
     }
@@ -248,9 +248,9 @@ public final class RegistryRecords {
     }
 
     /** Returns what happened to an instance. */
-    public static InstanceChange change(dev.roster.server.registry.InstanceChange change) {
-        dev.roster.server.registry.InstanceStatus before = change.before();
-        dev.roster.server.registry.InstanceChange.Cause cause = change.cause();
+    public static InstanceChange change(dev.roster.server.registry.health.InstanceChange change) {
+        dev.roster.server.registry.instance.InstanceStatus before = change.before();
+        dev.roster.server.registry.health.InstanceChange.Cause cause = change.cause();
         return new InstanceChange(change.at(), change.key().id().value(),
                 InstanceChange.Kind.valueOf(change.kind().name()),
                 before == null ? null : status(before), status(change.status()), source(change.source()),
@@ -260,7 +260,7 @@ public final class RegistryRecords {
     }
 
     /** Returns a status. */
-    public static InstanceStatus status(dev.roster.server.registry.InstanceStatus status) {
+    public static InstanceStatus status(dev.roster.server.registry.instance.InstanceStatus status) {
         return switch (status) {
             case UP -> InstanceStatus.UP;
             case WARNING -> InstanceStatus.WARNING;

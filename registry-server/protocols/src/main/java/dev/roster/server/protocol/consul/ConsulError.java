@@ -6,7 +6,7 @@ import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.problem.ProblemTable;
 import dev.roster.server.protocol.CallPipeline;
 import dev.roster.server.protocol.port.Response;
-import dev.roster.server.registry.AgentChecks;
+import dev.roster.server.registry.instance.AgentChecks;
 
 /** An error in Consul's format: a status and a message. An expected response, so it has no stack trace. */
 public final class ConsulError extends RuntimeException {

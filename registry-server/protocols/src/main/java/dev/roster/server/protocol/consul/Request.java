@@ -1,9 +1,9 @@
 package dev.roster.server.protocol.consul;
 
 import dev.roster.server.protocol.port.HttpExchange;
-import dev.roster.server.registry.AgentChecks;
 import dev.roster.server.registry.ConsulTraits;
-import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.instance.AgentChecks;
+import dev.roster.server.registry.name.ForeignNames;
 import dev.roster.server.security.Credentials;
 import java.time.Duration;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package dev.roster.server.protocol.dns;
 
 import dev.roster.server.protocol.plugin.NamedQueries;
 import dev.roster.server.registry.ConsulTraits;
-import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.index.IndexedService;
 import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.registry.name.ForeignNames;
 import java.io.ByteArrayOutputStream;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

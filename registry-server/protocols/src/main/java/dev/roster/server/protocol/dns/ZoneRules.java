@@ -1,6 +1,6 @@
 package dev.roster.server.protocol.dns;
 
-import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.name.ForeignNames;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

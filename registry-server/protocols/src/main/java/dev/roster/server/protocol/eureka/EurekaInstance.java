@@ -1,11 +1,11 @@
 package dev.roster.server.protocol.eureka;
 
 import dev.roster.server.protocol.Protocol;
-import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
-import dev.roster.server.registry.Traits;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.ForeignNames;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.roster.server.protocol.eureka;
 
-import dev.roster.server.registry.ForeignNames;
-import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.index.IndexedService;
 import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.registry.name.ForeignNames;
+import dev.roster.server.registry.name.ServiceKey;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,12 +1,12 @@
 package dev.roster.server.protocol.eureka;
 
-import dev.roster.server.registry.Endpoint;
-import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.ForeignRegistration;
 import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegisteredInstance.StatusSource;
-import dev.roster.server.registry.Traits;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.ForeignNames;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.roster.server.protocol.eureka;
 
-import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.index.IndexedService;
 import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.registry.name.ServiceKey;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 

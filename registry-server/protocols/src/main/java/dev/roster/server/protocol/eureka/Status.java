@@ -1,8 +1,8 @@
 package dev.roster.server.protocol.eureka;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.instance.InstanceStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

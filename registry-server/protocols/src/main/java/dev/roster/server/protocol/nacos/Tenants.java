@@ -3,7 +3,7 @@ package dev.roster.server.protocol.nacos;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.protocol.CallPipeline;
-import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.name.ForeignNames;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.server.argument.InvalidArgumentException;
-import dev.roster.server.registry.Endpoint;
-import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.Registration;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.InstanceStatus;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

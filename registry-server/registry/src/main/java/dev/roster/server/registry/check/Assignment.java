@@ -1,6 +1,6 @@
 package dev.roster.server.registry.check;
 
-import dev.roster.server.registry.InstanceKey;
+import dev.roster.server.registry.name.InstanceKey;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;

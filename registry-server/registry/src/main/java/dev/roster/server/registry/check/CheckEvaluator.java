@@ -1,14 +1,14 @@
 package dev.roster.server.registry.check;
 
-import dev.roster.server.registry.Check;
-import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckState;
-import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.InstanceHealth;
-import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryException.InstanceNotFoundException;
 import dev.roster.server.registry.RegistryException.RegistrationContendedException;
+import dev.roster.server.registry.instance.Check;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException;

@@ -1,9 +1,9 @@
 package dev.roster.server.registry.check;
 
-import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.RegistryView;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.store.ChangeCursor;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.ReadView;

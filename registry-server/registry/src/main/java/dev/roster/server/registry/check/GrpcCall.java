@@ -1,8 +1,8 @@
 package dev.roster.server.registry.check;
 
-import dev.roster.server.registry.CheckMethod;
-import dev.roster.server.registry.CheckStatus;
-import dev.roster.server.registry.CheckTls;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.instance.CheckTls;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;

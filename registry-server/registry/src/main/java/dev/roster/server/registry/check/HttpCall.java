@@ -1,9 +1,9 @@
 package dev.roster.server.registry.check;
 
-import dev.roster.server.registry.CheckMethod;
-import dev.roster.server.registry.CheckRequest;
-import dev.roster.server.registry.CheckStatus;
-import dev.roster.server.registry.CheckTls;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckRequest;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.instance.CheckTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Socket;

@@ -1,7 +1,7 @@
 package dev.roster.server.registry.check;
 
 import dev.roster.server.registry.CheckState;
-import dev.roster.server.registry.CheckStatus;
+import dev.roster.server.registry.instance.CheckStatus;
 
 /**
  * The result of a probe.

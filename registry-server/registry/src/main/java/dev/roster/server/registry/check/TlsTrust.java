@@ -1,6 +1,6 @@
 package dev.roster.server.registry.check;
 
-import dev.roster.server.registry.CheckTls;
+import dev.roster.server.registry.instance.CheckTls;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;

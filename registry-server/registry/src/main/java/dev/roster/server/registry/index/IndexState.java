@@ -1,9 +1,9 @@
 package dev.roster.server.registry.index;
 
-import dev.roster.server.registry.ForeignNames;
-import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ForeignNames;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;

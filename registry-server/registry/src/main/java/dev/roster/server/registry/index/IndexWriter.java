@@ -1,18 +1,18 @@
 package dev.roster.server.registry.index;
 
-import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.ForeignRegistration;
-import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegisteredService.DefinedService;
 import dev.roster.server.registry.RegistryChanges;
 import dev.roster.server.registry.RegistryChanges.InstanceEvent;
 import dev.roster.server.registry.RegistryChanges.ServiceEvent;
-import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.TrafficSplit;
 import dev.roster.server.registry.index.IndexState.Alias;
 import dev.roster.server.registry.index.RecentChange.Kind;
+import dev.roster.server.registry.name.ForeignNames;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.KeyEvent;
 import dev.roster.server.store.KeyValue;

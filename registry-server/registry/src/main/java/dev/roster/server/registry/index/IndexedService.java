@@ -1,12 +1,12 @@
 package dev.roster.server.registry.index;
 
 import dev.roster.server.registry.ForeignRegistration;
-import dev.roster.server.registry.InstanceId;
 import dev.roster.server.registry.Protection;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.ServiceDefinition;
-import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.TrafficSplit;
+import dev.roster.server.registry.name.InstanceId;
+import dev.roster.server.registry.name.ServiceKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package dev.roster.server.registry.index;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegisteredService;
 import dev.roster.server.registry.RegistryChanges.InstanceEvent;
 import dev.roster.server.registry.RegistryChanges.ServiceEvent;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import java.util.List;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package dev.roster.server.registry.index;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.ForeignNames;
-import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ForeignNames;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.AccessScope.Kind;
 import dev.roster.server.security.Caller;

@@ -3,10 +3,10 @@ package dev.roster.server.registry.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.InstanceId;
-import dev.roster.server.registry.InstanceKey;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.name.InstanceId;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

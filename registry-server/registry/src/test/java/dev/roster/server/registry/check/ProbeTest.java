@@ -2,11 +2,11 @@ package dev.roster.server.registry.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.roster.server.registry.CheckMethod;
-import dev.roster.server.registry.CheckRequest;
-import dev.roster.server.registry.CheckStatus;
-import dev.roster.server.registry.CheckTls;
-import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckRequest;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.instance.CheckTls;
+import dev.roster.server.registry.instance.Endpoint;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -2,10 +2,10 @@ package dev.roster.server.registry.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.roster.server.registry.CheckMethod;
-import dev.roster.server.registry.CheckStatus;
-import dev.roster.server.registry.CheckTls;
-import dev.roster.server.registry.Endpoint;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.instance.CheckTls;
+import dev.roster.server.registry.instance.Endpoint;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -1,7 +1,7 @@
 package dev.roster.server.rollout.analysis;
 
 import dev.roster.server.config.ItemKey;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.Set;

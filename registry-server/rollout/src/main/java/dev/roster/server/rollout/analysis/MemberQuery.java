@@ -2,8 +2,8 @@ package dev.roster.server.rollout.analysis;
 
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.store.CorruptStateException;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.StoreException;

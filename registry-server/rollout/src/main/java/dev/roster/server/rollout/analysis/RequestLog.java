@@ -2,7 +2,7 @@ package dev.roster.server.rollout.analysis;
 
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.platform.FairLimit;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

@@ -6,7 +6,7 @@ import dev.roster.server.cluster.Peers;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ReleaseEntry;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.ReadView;

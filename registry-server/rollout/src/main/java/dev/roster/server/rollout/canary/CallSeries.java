@@ -1,7 +1,7 @@
 package dev.roster.server.rollout.canary;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.CallCounts;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;

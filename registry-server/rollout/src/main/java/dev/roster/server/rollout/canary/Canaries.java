@@ -18,7 +18,7 @@ import dev.roster.server.problem.ProblemException;
 import dev.roster.server.problem.ProblemKind;
 import dev.roster.server.problem.ProblemReport;
 import dev.roster.server.registry.CanaryShareEntry;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.routing.CanaryKeys;
 import dev.roster.server.rollout.routing.RoutingItems;
 import dev.roster.server.rollout.routing.RoutingReports;

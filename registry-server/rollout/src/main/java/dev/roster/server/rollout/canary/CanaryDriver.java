@@ -6,7 +6,7 @@ import dev.roster.routing.RoutingRules;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigChanges;
 import dev.roster.server.config.ConfigView;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.Stalls;
 import dev.roster.server.rollout.canary.StepJudge.Running;
 import dev.roster.server.rollout.routing.CanaryKeys;

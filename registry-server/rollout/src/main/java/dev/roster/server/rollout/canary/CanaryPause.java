@@ -1,6 +1,6 @@
 package dev.roster.server.rollout.canary;
 
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;

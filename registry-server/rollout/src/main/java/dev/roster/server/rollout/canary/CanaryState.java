@@ -8,7 +8,7 @@ import dev.roster.routing.CanaryPlan;
 import dev.roster.routing.CanaryShare;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.registry.RegistryView;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.Change;
 import dev.roster.server.rollout.routing.CanaryKeys;
 import dev.roster.server.store.Key;

@@ -2,7 +2,7 @@ package dev.roster.server.rollout.canary;
 
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryView;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.Change;
 import dev.roster.server.rollout.analysis.Evidence;
 import dev.roster.server.rollout.analysis.Traffic;

@@ -1,9 +1,9 @@
 package dev.roster.server.rollout.canary;
 
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.registry.MissingServices;
-import dev.roster.server.registry.MissingServices.Dependency;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.health.MissingServices;
+import dev.roster.server.registry.health.MissingServices.Dependency;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.rollout.analysis.MemberQuery;
 import java.util.List;
 import java.util.Set;

@@ -6,7 +6,7 @@ import dev.roster.routing.CanaryPlan;
 import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryView;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.Change;
 import dev.roster.server.rollout.analysis.Evidence;
 import dev.roster.server.rollout.analysis.Judgement;

@@ -2,7 +2,7 @@ package dev.roster.server.rollout.canary;
 
 import dev.roster.routing.RoutingRules;
 import dev.roster.server.cluster.Peers;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.CallCounts;
 import dev.roster.server.rollout.analysis.Change;
 import dev.roster.server.rollout.analysis.Limits;

@@ -2,7 +2,7 @@ package dev.roster.server.rollout.canary;
 
 import dev.roster.routing.KnownVersions;
 import dev.roster.server.registry.RegistryView;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.routing.CanaryKeys;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;

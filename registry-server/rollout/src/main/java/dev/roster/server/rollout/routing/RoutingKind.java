@@ -14,7 +14,7 @@ import dev.roster.server.config.check.ItemKind;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegisteredService;
 import dev.roster.server.registry.RegistryView;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -7,7 +7,7 @@ import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.config.reference.Rotation;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.Analysis;
 import dev.roster.server.rollout.analysis.Change;
 import dev.roster.server.rollout.analysis.Evidence;

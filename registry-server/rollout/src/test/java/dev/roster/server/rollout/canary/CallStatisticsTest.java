@@ -7,7 +7,7 @@ import dev.roster.api.canary.CallReportRequest;
 import dev.roster.api.canary.CallReportRequest.CallCountRequest;
 import dev.roster.api.canary.CallSummary;
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.rollout.analysis.CallCounts;
 import dev.roster.server.store.Revision;
 import java.time.Duration;

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.api.canary.CallReportRequest;
-import dev.roster.server.registry.ServiceHealth;
+import dev.roster.server.fixture.Callers;
+import dev.roster.server.registry.health.ServiceHealth;
 import dev.roster.server.security.AccessScope;
 import dev.roster.server.security.Caller;
-import dev.roster.server.fixture.Callers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

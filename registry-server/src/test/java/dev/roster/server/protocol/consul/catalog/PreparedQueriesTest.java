@@ -7,7 +7,7 @@ import dev.roster.server.protocol.Protocol;
 import dev.roster.server.protocol.consul.Fields;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RemoteInstances;
-import dev.roster.server.registry.ServiceKey;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import java.io.IOException;

@@ -1,12 +1,12 @@
 package dev.roster.server.protocol.consul.catalog;
 
-import dev.roster.server.registry.Check;
-import dev.roster.server.registry.CheckId;
-import dev.roster.server.registry.CheckMethod;
-import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.ConsulTraits;
-import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.instance.Check;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.name.CheckId;
+import dev.roster.server.registry.name.ForeignNames;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import dev.roster.internal.DecodedText;
 import dev.roster.internal.MalformedTextException;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Fields;
-import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.name.ForeignNames;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

@@ -2,11 +2,11 @@ package dev.roster.server.protocol.consul.catalog;
 
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.registry.ConsulTraits;
-import dev.roster.server.registry.ForeignNames;
-import dev.roster.server.registry.InstanceKey;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.RegistryException;
 import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.registry.name.ForeignNames;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;

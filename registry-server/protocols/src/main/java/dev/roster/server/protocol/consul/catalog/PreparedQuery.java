@@ -4,7 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.kv.consul.StoredQueries;
 import dev.roster.server.protocol.consul.ConsulError;
 import dev.roster.server.protocol.consul.Fields;
-import dev.roster.server.registry.ForeignNames;
+import dev.roster.server.registry.name.ForeignNames;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;

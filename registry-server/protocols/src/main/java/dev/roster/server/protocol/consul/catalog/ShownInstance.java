@@ -1,16 +1,16 @@
 package dev.roster.server.protocol.consul.catalog;
 
-import dev.roster.server.registry.CheckId;
-import dev.roster.server.registry.CheckMethod;
 import dev.roster.server.registry.CheckState;
-import dev.roster.server.registry.CheckStatus;
 import dev.roster.server.registry.ConsulTraits;
-import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.ForeignRegistration;
-import dev.roster.server.registry.InstanceStatus;
 import dev.roster.server.registry.Origin;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.name.CheckId;
+import dev.roster.server.registry.name.ForeignNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

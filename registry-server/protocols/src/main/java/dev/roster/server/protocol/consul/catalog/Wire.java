@@ -6,7 +6,7 @@ import dev.roster.server.protocol.consul.Responses;
 import dev.roster.server.protocol.consul.filter.Filter;
 import dev.roster.server.protocol.port.Response;
 import dev.roster.server.registry.CheckState;
-import dev.roster.server.registry.CheckStatus;
+import dev.roster.server.registry.instance.CheckStatus;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -11,7 +11,7 @@ import dev.roster.server.protocol.consul.Request;
 import dev.roster.server.protocol.consul.Responses;
 import dev.roster.server.protocol.consul.catalog.NodeChecks;
 import dev.roster.server.protocol.port.Response;
-import dev.roster.server.registry.AgentChecks;
+import dev.roster.server.registry.instance.AgentChecks;
 import dev.roster.server.security.Caller;
 import java.time.Duration;
 import java.util.List;

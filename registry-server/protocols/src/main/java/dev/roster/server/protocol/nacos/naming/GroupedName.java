@@ -3,11 +3,11 @@ package dev.roster.server.protocol.nacos.naming;
 import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.protocol.nacos.Fields;
-import dev.roster.server.registry.ForeignNames;
 import dev.roster.server.registry.OriginalNames;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
 import dev.roster.server.registry.index.IndexedService;
+import dev.roster.server.registry.name.ForeignNames;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 
 /** A service as Nacos names it. The names that it has in Roster are in stored keys, so they must never change. */
 record GroupedName(String group, String name) {

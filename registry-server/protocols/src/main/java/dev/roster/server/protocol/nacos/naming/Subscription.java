@@ -1,8 +1,8 @@
 package dev.roster.server.protocol.nacos.naming;
 
-import dev.roster.server.registry.ServiceKey;
 import dev.roster.server.registry.index.RegistryIndex;
 import dev.roster.server.registry.index.RegistrySnapshot;
+import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.security.Caller;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;

@@ -3,8 +3,8 @@ package dev.roster.server.protocol.nacos.naming;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.argument.NamespaceName;
-import dev.roster.server.registry.ServiceKey;
-import dev.roster.server.registry.ServiceName;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,0 +1,79 @@
+package dev.roster.server.registry.health;
+
+import dev.roster.server.registry.health.HealthIssue.Need;
+import dev.roster.server.registry.name.ServiceKey;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The health summary of a service, for lists.
+ *
+ * @param key which one
+ * @param concern its worst issue, null if it has none
+ * @param instances how many it has
+ * @param healthy how many of them take traffic
+ * @param versions what they run
+ * @param zones where they are
+ * @param changedAt the latest timestamp in its current state; null if there is none
+ * @param owner its owner, or null
+ * @param words the text that a service search matches, in lower case
+ * @param addresses the text that an instance search matches
+ * @param originalName see {@link dev.roster.server.registry.OriginalNames}
+ */
+public record ServiceHealth(ServiceKey key, @Nullable HealthIssue concern, int instances, int healthy,
+        Distribution versions,
+        Distribution zones, @Nullable Instant changedAt, @Nullable String owner, String words,
+        InstanceAddresses addresses, @Nullable String originalName) {
+
+    /** Returns whether it needs attention. */
+    public Need need() {
+        return concern == null ? Need.WELL : concern.kind().need();
+    }
+
+    /** Returns whether instances are down or missing, as opposed to a warning. */
+    public boolean isDown() {
+        return concern != null && concern.kind().compareTo(HealthIssue.Kind.DOWN) <= 0;
+    }
+
+    /** Returns the health of this service, which has no instance, while others call it. */
+    ServiceHealth calledBy(List<String> callers) {
+        boolean lost = concern != null && concern.kind() == HealthIssue.Kind.LOST;
+        return new ServiceHealth(key,
+                new HealthIssue(lost ? HealthIssue.Kind.LOST : HealthIssue.Kind.MISSING, 0, 0, null, "", null, null,
+                        List.of(), callers),
+                instances, healthy, versions, zones, changedAt, owner, words, addresses, originalName);
+    }
+
+    /**
+     * The distribution of an attribute over instances.
+     *
+     * @param values number of distinct values; instances without one are ignored
+     * @param most the most frequent values in descending order, up to {@value #MAX_PARTS}
+     */
+    public record Distribution(int values, List<Part> most) {
+
+        /** Maximum number of values reported; a list has no room for more. */
+        public static final int MAX_PARTS = 10;
+
+        public Distribution {
+            most = List.copyOf(most);
+        }
+
+        /** Returns the most frequent values; ties keep the order of the map. */
+        public static Distribution of(Map<String, Integer> counts) {
+            return new Distribution(counts.size(), counts.entrySet().stream()
+                    .sorted(Map.Entry.<String, Integer>comparingByValue().reversed()).limit(MAX_PARTS)
+                    .map(entry -> new Part(entry.getKey(), entry.getValue())).toList());
+        }
+
+        /**
+         * A value.
+         *
+         * @param value the value
+         * @param instances how many have it
+         */
+        public record Part(String value, int instances) {}
+    }
+}
