@@ -1,4 +1,4 @@
-/** Rules that the server and the command line share. Not for applications: any release may change them. */
+/** Rules that server, starter and command line share. Not for applications: any release may change them. */
 @NullMarked
 package dev.roster.internal;
 

@@ -1,73 +1,12 @@
 package dev.roster.spring.config;
 
-/**
- * Converts JSON to YAML, because Spring Boot's YAML loader reports lines and columns. JSON is a subset of YAML with a
- * few exceptions: YAML allows no tabs between values (the only place where JSON does) and no escaped slash, requires
- * some characters to be escaped, and needs a key's colon on the same line, within a limited distance. Values keep their
- * line numbers.
- */
+/** Converts JSON to YAML for Spring Boot's YAML loader. Values keep their line numbers. */
 public final class JsonAsYaml {
 
-    /** Longest name with which YAML does without a mark in front. */
-    private static final int LONGEST_NAME = 1_000;
-
-    private final String json;
-    private final StringBuilder yaml;
-    private int start;
-    private int end;
-
-    private JsonAsYaml(String json) {
-        this.json = json;
-        this.yaml = new StringBuilder(json.length());
-    }
+    private JsonAsYaml() {}
 
     /** Returns the same document; the text must be JSON. */
     public static String of(String json) {
-        JsonAsYaml writer = new JsonAsYaml(json);
-        int at = 0;
-        while (at < json.length()) {
-            at = writer.write(at);
-        }
-        return writer.yaml.toString();
-    }
-
-    /** Writes what begins at a place outside of strings, and returns where the next begins. */
-    private int write(int at) {
-        char c = json.charAt(at);
-        if (c == '"') {
-            return string(at);
-        }
-        if (c == ':') {
-            String blanks = yaml.substring(end);
-            yaml.setLength(end);
-            yaml.append(c).append(blanks);
-            if (end - start > LONGEST_NAME) {
-                yaml.insert(start, "? ");
-            }
-        } else {
-            yaml.append(c == '\t' ? ' ' : c);
-        }
-        return at + 1;
-    }
-
-    private int string(int from) {
-        start = yaml.length();
-        yaml.append('"');
-        int at = from + 1;
-        while (json.charAt(at) != '"') {
-            char c = json.charAt(at);
-            if (c == '\\') {
-                at++;
-                yaml.append(json.charAt(at) == '/' ? "" : "\\").append(json.charAt(at));
-            } else if ((c >= 0x7F && c <= 0x9F) || c == 0x2028 || c == 0x2029 || c == 0xFFFE || c == 0xFFFF) {
-                yaml.append("\\u%04x".formatted((int) c));
-            } else {
-                yaml.append(c);
-            }
-            at++;
-        }
-        yaml.append('"');
-        end = yaml.length();
-        return at + 1;
+        return dev.roster.internal.JsonAsYaml.of(json);
     }
 }

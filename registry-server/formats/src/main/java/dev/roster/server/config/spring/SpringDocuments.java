@@ -1,5 +1,6 @@
 package dev.roster.server.config.spring;
 
+import dev.roster.internal.JsonAsYaml;
 import dev.roster.server.config.format.DocumentError;
 import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.format.DocumentProperties;

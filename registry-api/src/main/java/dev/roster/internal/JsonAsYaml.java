@@ -1,11 +1,11 @@
-package dev.roster.server.config.spring;
+package dev.roster.internal;
 
 /**
- * Rewrites JSON for Spring Boot's YAML loader, as the starter does. JSON is almost a subset of YAML, but YAML forbids
+ * Rewrites JSON for Spring Boot's YAML loader, which reports lines. JSON is almost a subset of YAML, but YAML forbids
  * tabs between tokens and escaped slashes, needs some characters escaped, and needs a key's colon on the same line and
  * within a limited distance. Values keep their line numbers.
  */
-final class JsonAsYaml {
+public final class JsonAsYaml {
 
     /** Longer keys get YAML's explicit key indicator. */
     private static final int LONGEST_NAME = 1_000;
@@ -21,7 +21,7 @@ final class JsonAsYaml {
     }
 
     /** Returns the same document; the text must be JSON. */
-    static String of(String json) {
+    public static String of(String json) {
         JsonAsYaml writer = new JsonAsYaml(json);
         int at = 0;
         while (at < json.length()) {
