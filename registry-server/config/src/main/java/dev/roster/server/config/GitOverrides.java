@@ -57,9 +57,7 @@ public record GitOverrides(NamespaceName namespace, List<Disabled> flags) {
 
     /** Returns the compare that holds while a namespace's overrides are unchanged. */
     public static Compare unchanged(ReadView view, NamespaceName namespace) {
-        Key key = key(namespace);
-        return view.find(key).map(stored -> Compare.modifiedAt(key, stored.modified()))
-                .orElseGet(() -> Compare.absent(key));
+        return Compare.unchanged(view, key(namespace));
     }
 
     /** Returns the names of an item's overridden flags. */

@@ -54,8 +54,7 @@ public final class HistoryPolicies {
         Optional<KeyValue> stored = Outcome.await(store.linearizableView()).find(key);
         long number = stored.map(HistoryPolicies::read).orElse(HistoryPolicy.DEFAULT).number();
         HistoryPolicy next = new HistoryPolicy(policy.maxVersions(), policy.maxAge(), expectedNumber + 1);
-        Compare unchanged = stored.map(found -> Compare.modifiedAt(key, found.modified()))
-                .orElseGet(() -> Compare.absent(key));
+        Compare unchanged = Compare.unchanged(key, stored.orElse(null));
         PutKey put = new PutKey(key, new ValueWriter(VERSION).number(next.maxVersions())
                 .optionalDuration(next.maxAge()).number(next.number()).toValue());
         AuditContext.note("history policy of " + namespace,

@@ -83,8 +83,7 @@ public final class HistoryPurges {
     private Optional<List<Purged>> tryToPurge(ReadView view, NamespaceName namespace, boolean deletedItems,
             Map<ItemName, Set<Long>> listed) {
         Key policy = ConfigKeys.historyPolicy(namespace);
-        List<Compare> unchanged = new ArrayList<>(List.of(view.find(policy)
-                .map(found -> Compare.modifiedAt(policy, found.modified())).orElseGet(() -> Compare.absent(policy))));
+        List<Compare> unchanged = new ArrayList<>(List.of(Compare.unchanged(view, policy)));
         List<Operation> operations = new ArrayList<>();
         List<Purged> purged = new ArrayList<>();
         listed.forEach((name, versions) -> {

@@ -5,7 +5,6 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
@@ -118,9 +117,7 @@ public final class ItemNotes {
 
     /** Returns the compare that holds while an item's details are unchanged. */
     public static Compare unchanged(ReadView view, ItemKey item) {
-        Key key = ConfigKeys.details(item);
-        return view.find(key).map(found -> Compare.modifiedAt(key, found.modified()))
-                .orElseGet(() -> Compare.absent(key));
+        return Compare.unchanged(view, ConfigKeys.details(item));
     }
 
     private static ItemDetails numbered(ItemDetails details, long number) {

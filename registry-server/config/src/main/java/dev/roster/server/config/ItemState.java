@@ -52,8 +52,9 @@ record ItemState(ItemKey item, @Nullable KeyValue head, @Nullable KeyValue delet
 
     /** Returns the compares that hold while the item is in this state. */
     List<Compare> unchanged() {
-        return List.of(unchanged(ConfigKeys.head(item), head), unchanged(ConfigKeys.deleted(item), deleted),
-                unchanged(ConfigKeys.staged(item), staged), unchanged(GrayMark.of(item), gray));
+        return List.of(Compare.unchanged(ConfigKeys.head(item), head),
+                Compare.unchanged(ConfigKeys.deleted(item), deleted),
+                Compare.unchanged(ConfigKeys.staged(item), staged), Compare.unchanged(GrayMark.of(item), gray));
     }
 
     /** Returns whether a version needs an empty one before it, which the clients outside its gray release get. */
@@ -90,9 +91,5 @@ record ItemState(ItemKey item, @Nullable KeyValue head, @Nullable KeyValue delet
             changes.add(new DeleteKeys(deletedKey));
         }
         return changes;
-    }
-
-    private static Compare unchanged(Key key, @Nullable KeyValue seen) {
-        return seen == null ? Compare.absent(key) : Compare.modifiedAt(key, seen.modified());
     }
 }

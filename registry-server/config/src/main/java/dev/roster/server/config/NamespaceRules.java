@@ -136,7 +136,7 @@ public final class NamespaceRules {
     }
 
     private static Compare unchanged(Key key, Optional<KeyValue> seen) {
-        return seen.map(found -> Compare.modifiedAt(key, found.modified())).orElseGet(() -> Compare.absent(key));
+        return Compare.unchanged(key, seen.orElse(null));
     }
 
     static Value write(ReviewRules rules) {

@@ -176,7 +176,7 @@ public final class Grants {
                     present == null ? "none" : StoredGrants.of(present).grants().toString(),
                     grants.isEmpty() ? "none" : grants.toString());
             List<Compare> compares = new ArrayList<>(
-                    List.of(present == null ? Compare.absent(key) : Compare.modifiedAt(key, present.modified())));
+                    List.of(Compare.unchanged(key, present)));
             if (!grants.isEmpty()) {
                 compares.add(Compare.exists(holder.key()));
             }

@@ -206,9 +206,9 @@ public final class Failover {
         }
         List<Compare> compares = new ArrayList<>(step.compares());
         compares.add(ownHealthy == null ? FailoverInstances.nothingWritten(view, service) : ownHealthy);
-        compares.add(FederationKeys.unchanged(view, mark));
+        compares.add(Compare.unchanged(view, mark));
         topology.follows().forEach(
-                source -> compares.add(FederationKeys.unchanged(view, FederationKeys.position(source.name()))));
+                source -> compares.add(Compare.unchanged(view, FederationKeys.position(source.name()))));
         return new Decision(service, new Txn(compares, operations, List.of()), news);
     }
 

@@ -7,10 +7,8 @@ import dev.roster.server.registry.name.InstanceId;
 import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.registry.name.ServiceName;
-import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.ReadView;
 
 /** The keys of this package, see its description. */
 final class FederationKeys {
@@ -113,12 +111,6 @@ final class FederationKeys {
 
     static Key link(Partner partner) {
         return Key.of(LINK + partner.role() + '/' + partner.name());
-    }
-
-    /** Returns a guard that a key is as in the view. */
-    static Compare unchanged(ReadView view, Key key) {
-        return view.find(key).map(found -> Compare.modifiedAt(key, found.modified()))
-                .orElseGet(() -> Compare.absent(key));
     }
 
     private static String from(String datacenter, String rest) {

@@ -154,7 +154,7 @@ public final class Link {
 
     private boolean exchange() throws IOException, InterruptedException {
         ReadView view = store.view();
-        Compare stored = FederationKeys.unchanged(view, FederationKeys.position(source.name()));
+        Compare stored = Compare.unchanged(view, FederationKeys.position(source.name()));
         long asked = contacts.nanoTime();
         if (progress == null || !progress.stored.equals(stored)) {
             progress = new Progress(stored, Position.findWhole(view, source).orElse(null), asked);

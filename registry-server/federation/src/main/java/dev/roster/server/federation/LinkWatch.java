@@ -4,6 +4,7 @@ import dev.roster.api.federation.DataCenterLink;
 import dev.roster.api.federation.DataCenterLink.State;
 import dev.roster.server.federation.FederationRecords.LinkState;
 import dev.roster.server.federation.LastContacts.Contact;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -133,7 +134,7 @@ public final class LinkWatch {
         writtenAt.put(partner, contacts.nanoTime());
         return Outcome
                 .await(store.commit(
-                        Txn.when(List.of(FederationKeys.unchanged(view, key)), new PutKey(key, state.toValue()))))
+                        Txn.when(List.of(Compare.unchanged(view, key)), new PutKey(key, state.toValue()))))
                 .succeeded();
     }
 
@@ -185,7 +186,7 @@ public final class LinkWatch {
 
     private boolean drop(ReadView view, Key guard, KeyRange range) {
         return Outcome.await(store.commit(
-                Txn.when(List.of(FederationKeys.unchanged(view, guard)), new DeleteKeys(range).withoutPrevious())))
+                Txn.when(List.of(Compare.unchanged(view, guard)), new DeleteKeys(range).withoutPrevious())))
                 .succeeded();
     }
 

@@ -196,7 +196,7 @@ public final class Barriers {
         BarrierDefinition next = stored.map(BarrierDefinition::read).orElse(new BarrierDefinition(parties, 0, false))
                 .next();
         List<Compare> compares = new ArrayList<>(List.of(
-                stored.map(present -> Compare.modifiedAt(key, present.modified())).orElseGet(() -> Compare.absent(key)),
+                Compare.unchanged(key, stored.orElse(null)),
                 Compare.absent(arrival), Compare.exists(CoordinationKeys.of(barrier.namespace(), session.id()))));
         if (next.open()) {
             // Open only if all others are still present: a session can end at any time, deleting only its arrival.

@@ -133,8 +133,7 @@ public final class Counters {
             long value = change.applyAsLong(read(counter, stored).value());
             checkRoom(counter.namespace(), view, stored.isPresent());
             TxnResult result = Outcome.await(store.commit(Txn.when(
-                    List.of(stored.map(present -> Compare.modifiedAt(key, present.modified()))
-                            .orElseGet(() -> Compare.absent(key))),
+                    List.of(Compare.unchanged(key, stored.orElse(null))),
                     new PutKey(key, new ValueWriter(VERSION).number(value).toValue()).withoutPrevious())));
             if (result.succeeded()) {
                 return Optional.of(new Counted(counter, value, result.revision().value()));

@@ -101,8 +101,7 @@ public final class Queues {
             if (view.count(CoordinationKeys.items(queue)) < next.capacity()) {
                 Key itemKey = CoordinationKeys.item(queue, next.last());
                 TxnResult result = Outcome.await(store.commit(Txn.when(
-                        List.of(stored.map(present -> Compare.modifiedAt(key, present.modified()))
-                                .orElseGet(() -> Compare.absent(key))),
+                        List.of(Compare.unchanged(key, stored.orElse(null))),
                         new PutKey(key, next.write()).withoutPrevious(),
                         new PutKey(itemKey, item).withoutPrevious())));
                 if (result.succeeded()) {

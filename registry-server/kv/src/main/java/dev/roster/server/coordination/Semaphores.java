@@ -78,8 +78,7 @@ public final class Semaphores {
             Operation operation = change.apply(OrderedClaims.read(view, target));
             TxnResult result = Outcome.await(store.commit(Txn.when(List.of(
                     noneSince(CoordinationKeys.claims(target), view),
-                    view.find(definition).map(present -> Compare.modifiedAt(definition, present.modified()))
-                            .orElseGet(() -> Compare.absent(definition))),
+                    Compare.unchanged(view, definition)),
                     operation)));
             if (result.succeeded()) {
                 return Optional.of(result.revision().value());

@@ -27,8 +27,7 @@ public final class CanaryShareEntry {
 
     /** Returns the precondition of {@link #write}. */
     public static Compare unchanged(ReadView view, ServiceKey service) {
-        Key key = RegistryKeys.of(service);
-        return view.find(key).map(found -> Compare.modifiedAt(key, found.modified())).orElse(Compare.absent(key));
+        return Compare.unchanged(view, RegistryKeys.of(service));
     }
 
     /** Returns the operation that sets the entries; empty if they are up to date, or if the service does not exist. */

@@ -73,19 +73,14 @@ final class GuardedWrite {
 
     /** Applies the operation if the key is unchanged, and otherwise reads the key. */
     static Txn ifUnchanged(Key key, @Nullable KeyValue seen, Operation change) {
-        return new Txn(List.of(unchanged(key, seen)), List.of(change), List.of(read(key)));
+        return new Txn(List.of(Compare.unchanged(key, seen)), List.of(change), List.of(read(key)));
     }
 
     /** Applies the operations if both keys are unchanged, and otherwise reads both. */
     static Txn ifUnchanged(Key key, @Nullable KeyValue seen, Key other, @Nullable KeyValue otherSeen,
             Operation... changes) {
-        return new Txn(List.of(unchanged(key, seen), unchanged(other, otherSeen)), List.of(changes),
+        return new Txn(List.of(Compare.unchanged(key, seen), Compare.unchanged(other, otherSeen)), List.of(changes),
                 List.of(read(key), read(other)));
-    }
-
-    /** Compares that a key is unchanged; null means that it was absent. */
-    static Compare unchanged(Key key, @Nullable KeyValue seen) {
-        return seen == null ? Compare.absent(key) : Compare.modifiedAt(key, seen.modified());
     }
 
     static Operation read(Key key) {

@@ -174,7 +174,7 @@ final class InstanceLeases {
                 shared.id().value(), null);
         List<Operation> moves = List.of(UpdateKey.keepingValue(instance.key(), own).withoutPrevious(),
                 Txn.when(List.of(hasReport), UpdateKey.keepingValue(report, own).withoutPrevious()));
-        Txn txn = new Txn(List.of(GuardedWrite.unchanged(instance.key(), instance)), moves, List.of(),
+        Txn txn = new Txn(List.of(Compare.unchanged(instance.key(), instance)), moves, List.of(),
                 new TxnLeases(new GrantLease(own, shared.ttl()), LeaseId.NONE, List.of(shared.id())));
         return Outcome.await(AuditContext.outside(() -> store.commit(txn))).succeeded();
     }
@@ -196,7 +196,7 @@ final class InstanceLeases {
                     new TxnLeases(lease.grant(), LeaseId.NONE, List.of()));
         }
         List<Compare> compares = new ArrayList<>(txn.compares());
-        compares.add(GuardedWrite.unchanged(shared.markerKey, lease.marker()));
+        compares.add(Compare.unchanged(shared.markerKey, lease.marker()));
         List<Operation> then = new ArrayList<>(txn.then());
         if (lease.marker() == null) {
             then.add(new PutKey(shared.markerKey, shared.marker, shared.id).withoutPrevious());

@@ -6,6 +6,7 @@ import dev.roster.server.registry.RegistryException.RegistrationContendedExcepti
 import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation.PutKey;
@@ -78,7 +79,7 @@ public final class SelfReports {
             return Optional.of(report);
         }
         SelfReportRecord record = new SelfReportRecord(clock.instant(), startTime(owner), report);
-        Txn write = new Txn(List.of(GuardedWrite.unchanged(owner.key(), owner)),
+        Txn write = new Txn(List.of(Compare.unchanged(owner.key(), owner)),
                 List.of(new PutKey(RegistryKeys.details(instance), record.write(), owner.lease()).withoutPrevious()),
                 List.of());
         try {

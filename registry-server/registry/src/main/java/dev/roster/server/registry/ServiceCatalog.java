@@ -421,8 +421,8 @@ public final class ServiceCatalog {
     /** Writes if the keys are as seen, and otherwise reads those of the instance and its host. */
     private static Txn transaction(PutKey write, Key host, Seen seen, @Nullable Key removed) {
         List<Compare> compares = new ArrayList<>(3);
-        compares.add(GuardedWrite.unchanged(write.key(), seen.instance()));
-        compares.add(GuardedWrite.unchanged(host, seen.host()));
+        compares.add(Compare.unchanged(write.key(), seen.instance()));
+        compares.add(Compare.unchanged(host, seen.host()));
         List<Operation> changes = new ArrayList<>(4);
         changes.add(write);
         if (removed != null) {
@@ -430,7 +430,7 @@ public final class ServiceCatalog {
         }
         KeyValue unhealthy = seen.unhealthy();
         if (unhealthy != null) {
-            compares.add(GuardedWrite.unchanged(unhealthy.key(), unhealthy));
+            compares.add(Compare.unchanged(unhealthy.key(), unhealthy));
             changes.add(new DeleteKeys(unhealthy.key()).withoutPrevious());
         }
         if (seen.room() != null) {

@@ -95,7 +95,7 @@ public final class SuspectedInstances {
         // Both bounds hold against other members: one instance must stay, and no other may have been suspected since.
         Key stays = RegistryKeys.of(
                 all.stream().filter(one -> serves(one) && !one.key().equals(key)).findFirst().orElseThrow().key());
-        List<Compare> bounds = List.of(GuardedWrite.unchanged(stays, view.find(stays).orElseThrow()),
+        List<Compare> bounds = List.of(Compare.unchanged(stays, view.find(stays).orElseThrow()),
                 new Compare(RegistryKeys.unhealthy(key.service()), Compare.Field.MODIFIED, Compare.Relation.LESS,
                         view.revision().value() + 1, null));
         return Optional.of(move(stored, with(instance, InstanceStatus.DOWN, List.of(CONNECTION), since), bounds));
@@ -173,7 +173,7 @@ public final class SuspectedInstances {
 
     private static Txn move(KeyValue from, RegisteredInstance to, List<Compare> conditions) {
         List<Compare> compares = new ArrayList<>(conditions);
-        compares.add(GuardedWrite.unchanged(from.key(), from));
+        compares.add(Compare.unchanged(from.key(), from));
         return new Txn(compares,
                 List.of(new PutKey(RegistryKeys.of(to), InstanceRecord.write(to), from.lease()).withoutPrevious(),
                         new DeleteKeys(from.key()).withoutPrevious()),

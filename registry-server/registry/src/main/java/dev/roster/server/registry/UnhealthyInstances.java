@@ -10,6 +10,7 @@ import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
+import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
@@ -118,8 +119,8 @@ public final class UnhealthyInstances {
                 new PutKey(key, InstanceRecord.write(instance), lease.id()).withoutPrevious(),
                 new DeleteKeys(liveKey).withoutPrevious()));
         limits.remember(which.service(), registration, view).ifPresent(changes::add);
-        Txn txn = new Txn(List.of(GuardedWrite.unchanged(key, earlier), GuardedWrite.unchanged(liveKey, live),
-                GuardedWrite.unchanged(hostKey, host)), changes, List.of());
+        Txn txn = new Txn(List.of(Compare.unchanged(key, earlier), Compare.unchanged(liveKey, live),
+                Compare.unchanged(hostKey, host)), changes, List.of());
         return leases.commit(txn, lease, Stream.of(live, earlier).filter(Objects::nonNull).toList())
                 .filter(TxnResult::succeeded).map(result -> instance.at(result.revision().value()));
     }

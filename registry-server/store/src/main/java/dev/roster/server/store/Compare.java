@@ -40,7 +40,12 @@ public record Compare(KeyRange range, Field field, Relation relation, long numbe
 
     /** Holds while a key is as it is in a view, present or not. */
     public static Compare unchanged(ReadView view, Key key) {
-        return view.find(key).map(stored -> modifiedAt(key, stored.modified())).orElseGet(() -> absent(key));
+        return unchanged(key, view.find(key).orElse(null));
+    }
+
+    /** Holds while a key is as it was read; null means that it was absent. */
+    public static Compare unchanged(Key key, @Nullable KeyValue seen) {
+        return seen == null ? absent(key) : modifiedAt(key, seen.modified());
     }
 
     /** Holds when the key exists. */

@@ -228,9 +228,7 @@ final class DataKeys {
 
     /** Returns the compare that holds while the current key is unchanged. */
     Compare unchanged(ReadView view, NamespaceName namespace) {
-        Key pointer = pointer(namespace);
-        return view.find(pointer).map(found -> Compare.modifiedAt(pointer, found.modified()))
-                .orElseGet(() -> Compare.absent(pointer));
+        return Compare.unchanged(view, pointer(namespace));
     }
 
     private static Optional<DataKey> find(ReadView view, NamespaceName namespace, String id) {

@@ -96,8 +96,7 @@ public final class SpecificProperties {
 
     /** Returns the compare that holds while an item's marks are unchanged. */
     public static Compare unchanged(ReadView view, ItemKey item) {
-        return view.find(key(item)).map(found -> Compare.modifiedAt(key(item), found.modified()))
-                .orElseGet(() -> Compare.absent(key(item)));
+        return Compare.unchanged(view, key(item));
     }
 
     /** Rejects too many or invalid names with {@link InvalidArgumentException}. */

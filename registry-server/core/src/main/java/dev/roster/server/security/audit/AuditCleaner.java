@@ -274,6 +274,6 @@ final class AuditCleaner {
     }
 
     static Compare unchanged(Key key, Optional<KeyValue> seen) {
-        return seen.map(found -> Compare.modifiedAt(key, found.modified())).orElseGet(() -> Compare.absent(key));
+        return Compare.unchanged(key, seen.orElse(null));
     }
 }

@@ -52,8 +52,7 @@ public final class ApplicationMetadatas {
                     .orElse(new ApplicationMetadata(refuse, 0, Map.of()));
             ApplicationMetadata next = new ApplicationMetadata(refuse, before.number() + 1,
                     ApplicationMetadata.merge(append ? before.properties() : Map.of(), properties));
-            Compare unchanged = stored.map(found -> Compare.modifiedAt(key, found.modified()))
-                    .orElseGet(() -> Compare.absent(key));
+            Compare unchanged = Compare.unchanged(key, stored.orElse(null));
             PutKey put = new PutKey(key, next.write()).withoutPrevious();
             Descriptions earlier = stored.filter(_ -> append)
                     .map(upload -> descriptions(view, namespace, application, upload).map(Descriptions::read)

@@ -68,8 +68,7 @@ public final class ItemSchemas {
             throw new CheckMismatchException("the schema of " + item, number);
         }
         SchemaText next = new SchemaText(text, number + 1);
-        Compare unchanged = stored.map(found -> Compare.modifiedAt(key, found.modified()))
-                .orElseGet(() -> Compare.absent(key));
+        Compare unchanged = Compare.unchanged(key, stored.orElse(null));
         Operation put = put(namespace, item, stored.map(found -> read(found.value())).orElse(new SchemaText("", 0)),
                 text);
         if (!Outcome.await(store.commit(Txn.when(List.of(unchanged), put))).succeeded()) {

@@ -330,8 +330,7 @@ public final class MetadataSupply {
             throw MetadataSupplyException.full("the cluster", clusterQuota);
         }
         Key guard = CheckKeys.SUPPLY_GUARD;
-        Compare unchanged = view.find(guard).map(found -> Compare.modifiedAt(guard, found.modified()))
-                .orElseGet(() -> Compare.absent(guard));
+        Compare unchanged = Compare.unchanged(view, guard);
         operations.add(new PutKey(guard, Value.EMPTY).withoutPrevious());
         return Outcome.await(store.commit(new Txn(List.of(unchanged), operations, List.of()))).succeeded();
     }

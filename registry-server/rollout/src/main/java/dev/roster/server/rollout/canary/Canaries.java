@@ -193,14 +193,10 @@ public final class Canaries {
         }
         CanaryShareEntry.write(view, service, history.known(state), clock.instant()).ifPresent(operations::add);
         List<Compare> unchanged = List.of(CanaryShareEntry.unchanged(view, service),
-                unchanged(view, CanaryState.key(service)), unchanged(view, CanaryKeys.history(service)),
-                unchanged(view, CanaryPause.key(service)));
+                Compare.unchanged(view, CanaryState.key(service)), Compare.unchanged(view, CanaryKeys.history(service)),
+                Compare.unchanged(view, CanaryPause.key(service)));
         return operations.isEmpty()
                 || Outcome.await(store.commit(new Txn(unchanged, operations, List.of()))).succeeded();
-    }
-
-    private static Compare unchanged(ReadView view, Key key) {
-        return view.find(key).map(found -> Compare.modifiedAt(key, found.modified())).orElse(Compare.absent(key));
     }
 
     private static CanaryPlan plan(ReadView view, ServiceKey service) {

@@ -113,8 +113,7 @@ public final class FlagUses {
 
     /** Conditional, so that one member does not overwrite the uses that another has stored. */
     private void commit(ReadView view, Key key, Operation operation) {
-        Compare unchanged = view.find(key).map(stored -> Compare.modifiedAt(key, stored.modified()))
-                .orElseGet(() -> Compare.absent(key));
+        Compare unchanged = Compare.unchanged(view, key);
         Outcome.await(store.commit(new Txn(List.of(unchanged), List.of(operation), List.of())));
     }
 }

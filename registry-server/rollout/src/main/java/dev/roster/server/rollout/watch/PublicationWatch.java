@@ -147,7 +147,7 @@ public final class PublicationWatch {
         Regression regression = new Regression(item, version.version(), service.name(), clock.instant(),
                 judgement.message(), result.undone(), result.obstacle());
         Key key = Regression.key(item);
-        commit(view.find(key).map(old -> Compare.modifiedAt(key, old.modified())).orElse(Compare.absent(key)),
+        commit(Compare.unchanged(view, key),
                 new Operation.PutKey(key, regression.write()));
         log.warn("Requests of {} fail after version {} of {}{}: {}", service, version.version(), item,
                 regression.undone() ? ", which is undone" : "", judgement.message());

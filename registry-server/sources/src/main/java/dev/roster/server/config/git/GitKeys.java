@@ -54,7 +54,6 @@ final class GitKeys {
 
     /** Returns the compares that hold while the keys are unchanged. */
     static List<Compare> unchanged(ReadView view, Key... keys) {
-        return Stream.of(keys).map(key -> view.find(key).map(found -> Compare.modifiedAt(key, found.modified()))
-                .orElseGet(() -> Compare.absent(key))).toList();
+        return Stream.of(keys).map(key -> Compare.unchanged(view, key)).toList();
     }
 }
