@@ -173,6 +173,28 @@ class CrashDetectionIT {
         assertThat(registrationTimes(Set.of("single", "pair"))).isEqualTo(registered);
     }
 
+    @Test
+    void instancesThatExpireWhileTheirKilledAgentIsDownReturnAndStay() throws Exception {
+        List<String> services = IntStream.range(0, 20).mapToObj(n -> "shared-" + n).toList();
+        startClients(Route.AGENT, "a", services);
+        startClients(Route.AGENT, "b", services);
+        Absences outage = observe(Set.copyOf(services), 40);
+        cause(Fault.AGENT_RESTART, new Random(0));
+
+        agent.close();
+        await().atMost(PATIENCE).until(() -> outage.offered() < 40);
+        startAgent();
+        Instant back = Instant.now();
+        await().atMost(PATIENCE).until(() -> outage.offered() == 40);
+        System.out.printf("All were offered %d ms after the agent%n", Duration.between(back, Instant.now()).toMillis());
+        Absences later = observe(Set.copyOf(services), 40);
+        // Until only heartbeats can have kept them.
+        waitFor(Duration.ofSeconds(45));
+
+        assertThat(later.offered()).isEqualTo(40);
+        assertThat(later.of(Cause.values())).isEmpty();
+    }
+
     private Absences observe(Set<String> services, int instances) {
         Absences absences = new Absences();
         services.forEach(service -> cluster.client().watch().service(service, state -> absences.see(service, state)));
