@@ -140,6 +140,8 @@ auth:
     authorizationParameters: []
     # string: the provider's name in Roster; eve of sso is eve@sso.
     name: ""
+    # string: the provider's original issuer, if it has moved and kept its users' ids.
+    firstIssuer: ""
     # string: the claim with the user's name.
     nameClaim: ""
     # string: the claim with the user's groups, or several with commas.

@@ -40,7 +40,7 @@
 {{- if $oidc.enabled -}}
 {{- $shared := pick $oidc "issuer" "opaqueAccessTokens" -}}
 {{- if $oidc.caSecret -}}{{- $_ := set $shared "sslBundle" "oidc" -}}{{- end -}}
-{{- $settings := pick $oidc "name" "nameClaim" "groupsClaim" "groups" "keysUri" "accessTokenClaim" "userinfoUri" -}}
+{{- $settings := pick $oidc "name" "firstIssuer" "nameClaim" "groupsClaim" "groups" "keysUri" "accessTokenClaim" "userinfoUri" -}}
 {{- $_ := set $settings "audience" ($oidc.audience | default $oidc.clientId) -}}
 {{- $_ = set $properties "roster.security.oidc" (merge $settings $shared) -}}
 {{- $_ = set $properties "roster.security.oidc.cli" ($oidc.cli | default dict) -}}

@@ -72,7 +72,8 @@ class ProviderConfiguration {
                     ? new TokenPairs(issuer, properties.userinfoUri(), clock)
                     : null;
             return new TokenProvider(issuer, new UserTokens(properties.nameClaim(), properties.groupsClaims(),
-                    GroupNames.of(properties.groups()), properties.accessTokenClaim(), pairs), clock, meters);
+                    GroupNames.of(properties.groups()), properties.accessTokenClaim(), pairs, properties.firstIssuer()),
+                    clock, meters);
         }
 
         @Bean

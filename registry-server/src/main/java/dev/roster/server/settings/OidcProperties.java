@@ -18,6 +18,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * People whom an identity provider knows (OpenID Connect).
  *
  * @param issuer Issuer URL of the provider, also used to discover signing keys. Setting it enables OpenID Connect.
+ * @param firstIssuer The provider's original issuer URL, if it has moved and kept its users' ids. Accounts stay
+ *     stored under it. Its tokens are not accepted.
  * @param audience Accepted values of the {@code aud} claim; one must match.
  * @param name What the provider is called in Roster: {@code eve} of the provider {@code sso} is {@code eve@sso}.
  * @param nameClaim Claim with the name of the person. It should be one that people cannot choose.
@@ -35,7 +37,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param cli The client for {@code roster login --sso} and {@code --device}.
  */
 @ConfigurationProperties("roster.security.oidc")
-public record OidcProperties(@Nullable URI issuer, @DefaultValue List<String> audience,
+public record OidcProperties(@Nullable URI issuer, @Nullable URI firstIssuer, @DefaultValue List<String> audience,
         @DefaultValue("sso") String name, @DefaultValue("preferred_username") String nameClaim,
         @DefaultValue("groups") String groupsClaim, @DefaultValue List<GroupRule> groups, @Nullable URI keysUri,
         @Nullable String sslBundle, @Nullable String accessTokenClaim,

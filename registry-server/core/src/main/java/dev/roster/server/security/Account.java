@@ -8,6 +8,7 @@ import java.text.Normalizer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public record Account(@Nullable Origin origin, List<String> names, Instant createdAt, @Nullable Instant leftAt) {
 
     private static final int ID_BYTES = 16;
+
+    /** Two providers that count their users have such ids in common by chance. */
+    private static final Pattern SERIAL_NUMBER = Pattern.compile("\\d{1,9}");
 
     public Account {
         names = List.copyOf(names);
@@ -67,6 +71,13 @@ public record Account(@Nullable Origin origin, List<String> names, Instant creat
     boolean isOtherThan(@Nullable Origin other) {
         return origin != null && other != null && origin.issuer().equals(other.issuer())
                 && !origin.subject().equals(other.subject());
+    }
+
+    /** Returns whether another account has this one's id, as after a move of the provider to another issuer. */
+    boolean hasSubjectOf(Account other) {
+        return origin != null && other.origin != null && origin.subject().equals(other.origin.subject())
+                && PersonNames.provider(name()).equals(PersonNames.provider(other.name()))
+                && !SERIAL_NUMBER.matcher(origin.subject()).matches();
     }
 
     /** Returns this account after a sign-in. Earlier addresses are kept, so that a new one makes no new person. */

@@ -15,7 +15,6 @@ import dev.roster.server.store.Txn;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +56,7 @@ final class AccountRecorder {
     /** Returns a caller with its account's name, if that takes no write. */
     Optional<Caller> known(Caller asserted) {
         ReadView view = store.view();
-        return Optional.of(named(view, asserted)).filter(caller -> !needsStoring(view, asserted, caller));
+        return Optional.of(named(view, asserted)).filter(caller -> !needsStoring(view, caller));
     }
 
     /** Returns a caller with its account's name; may block on the store. */
@@ -66,12 +65,10 @@ final class AccountRecorder {
     }
 
     private static Caller named(ReadView view, Caller caller) {
-        Origin seen = caller.origin();
-        if (seen == null || !(caller.voucher() instanceof Person asserted)) {
+        Origin origin = caller.origin();
+        if (origin == null || !(caller.voucher() instanceof Person person)) {
             return caller;
         }
-        Origin origin = MovedIssuers.resolve(view, seen, asserted.callerName());
-        Person person = new Person(asserted.provider(), asserted.name(), asserted.groups(), asserted.end(), origin);
         String id = Account.id(origin);
         Person named = Stream.of(person.name(), PersonNames.ofNextHolder(person.name(), id))
                 .map(person::named).filter(candidate -> isFreeFor(view, candidate.callerName(), origin)).findFirst()
@@ -81,20 +78,19 @@ final class AccountRecorder {
                 .map(account -> person.named(PersonNames.withoutProvider(account.name()))).orElse(named));
     }
 
-    /** A name of another issuer is free: the provider was replaced, and people keep their names. */
+    /** A name of another issuer is free: the provider has moved or was replaced, and people keep their names. */
     private static boolean isFreeFor(ReadView view, String name, Origin origin) {
         return StoredAccounts.findByName(view, name).filter(holder -> holder.isOtherThan(origin)).isEmpty();
     }
 
-    private boolean needsStoring(ReadView view, Caller asserted, Caller caller) {
+    private boolean needsStoring(ReadView view, Caller caller) {
         Origin origin = caller.origin();
         if (origin == null || clock.instant().isBefore(pausedUntil)) {
             return false;
         }
         Account stored = StoredAccounts.find(view, Account.id(origin)).orElse(null);
         Account holder = StoredAccounts.findByName(view, caller.name()).orElse(null);
-        if (stored == null || holder == null || stored.leftAt() != null || !stored.hasName(caller.name())
-                || MovedIssuers.unstored(view, asserted.origin(), origin).isPresent()) {
+        if (stored == null || holder == null || stored.leftAt() != null || !stored.hasName(caller.name())) {
             return true;
         }
         Account next = stored.with(origin, caller.name());
@@ -110,7 +106,7 @@ final class AccountRecorder {
         try {
             return AuditContext.asStep(asserted, "account.store", () -> OptimisticChange.byThePresent(store, view -> {
                 Caller caller = named(view, asserted);
-                return !needsStoring(view, asserted, caller) || commit(view, asserted, Account.of(view, caller))
+                return !needsStoring(view, caller) || commit(view, Account.of(view, caller))
                         ? Optional.of(caller)
                         : Optional.empty();
             }));
@@ -122,23 +118,28 @@ final class AccountRecorder {
         }
     }
 
-    private boolean commit(ReadView view, Caller asserted, Account seen) {
+    private boolean commit(ReadView view, Account seen) {
         boolean isNew = StoredAccounts.find(view, seen.id()).isEmpty();
         if (isNew && view.count(StoredAccounts.ALL) >= MAX_ACCOUNTS) {
             throw new AccessConflictException(
                     "there are " + MAX_ACCOUNTS + " accounts; delete those of people who have left");
         }
         Account account = isNew ? new Account(seen.origin(), seen.names(), clock.instant(), null) : seen;
+        if (isNew) {
+            StoredAccounts.findByName(view, account.name()).filter(account::hasSubjectOf).map(Account::origin)
+                    .ifPresent(earlier -> log.warn(
+                            "{} had the same id at the issuer {}. If the provider has only moved, set"
+                                    + " roster.security.oidc.first-issuer, so that each name stays with its account.",
+                            account.name(), earlier.issuer()));
+        }
         PutKey put = StoredAccounts.put(account);
         PutKey bind = StoredAccounts.bind(account);
         storedAt.values().removeIf(this::isLongAgo);
         storedAt.put(account.id(), clock.instant());
-        List<Operation> operations = new ArrayList<>(List.of(put, bind));
-        MovedIssuers.unstored(view, asserted.origin(), account.origin()).ifPresent(operations::add);
         // A new name or address can bring the account under a block, which open streams must notice.
-        if (BlockIndex.read(view).find(view, account).isPresent()) {
-            operations.add(StoredGrants.change());
-        }
+        List<Operation> operations = BlockIndex.read(view).find(view, account).isPresent()
+                ? List.of(put, bind, StoredGrants.change())
+                : List.of(put, bind);
         List<Compare> unchanged = List.of(Compare.unchanged(view, put.key()), Compare.unchanged(view, bind.key()));
         return Outcome.await(store.commit(new Txn(unchanged, operations, List.of()))).succeeded();
     }

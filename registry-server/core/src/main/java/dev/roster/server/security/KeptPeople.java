@@ -35,7 +35,6 @@ public final class KeptPeople implements BackupAmendment {
     public Map<Key, Value> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
             Revision amended) {
         Map<Key, Value> kept = new HashMap<>();
-        read(present, MovedIssuers.ALL).forEach(stored -> kept.put(stored.key(), stored.value()));
         if (present.count(Block.ALL) > 0) {
             read(present, Block.ALL, KeyRange.of(SamePersonRule.KEY), StoredGrants.changes())
                     .forEach(stored -> kept.put(stored.key(), stored.value()));
@@ -46,7 +45,7 @@ public final class KeptPeople implements BackupAmendment {
         return kept;
     }
 
-    /** A name that the backup's history uses for another person stays theirs, and this account gets a suffix. */
+    /** A name that another cluster's backup has for another person stays theirs, and this account gets a suffix. */
     private static Stream<PutKey> keep(Account account, Map<Key, KeyValue> backup, ReadView present) {
         Origin origin = Objects.requireNonNull(account.origin());
         Account merged = find(backup, StoredAccounts.key(account.id())).map(StoredAccounts::of)
@@ -54,6 +53,7 @@ public final class KeptPeople implements BackupAmendment {
         List<PutKey> puts = new ArrayList<>();
         for (String name : account.names()) {
             boolean isTaken = find(backup, StoredAccounts.nameKey(name))
+                    .filter(binding -> !isOwn(binding, present))
                     .flatMap(binding -> find(backup, StoredAccounts.boundKey(binding))).map(StoredAccounts::of)
                     .filter(holder -> holder.isOtherThan(origin)).isPresent();
             merged = merged.with(origin, isTaken
@@ -67,6 +67,11 @@ public final class KeptPeople implements BackupAmendment {
         puts.add(
                 StoredAccounts.put(new Account(merged.origin(), merged.names(), merged.createdAt(), account.leftAt())));
         return puts.stream();
+    }
+
+    /** Within one cluster, a name passes on only because an admin has deleted its account. */
+    private static boolean isOwn(KeyValue binding, ReadView present) {
+        return present.find(binding.key()).filter(now -> now.created().equals(binding.created())).isPresent();
     }
 
     private static Optional<KeyValue> find(Map<Key, KeyValue> backup, Key key) {

@@ -99,12 +99,14 @@ public final class SamePersonRule {
         // An issuer that gives two ids to one name says that these are two people.
         return hasOneIssuer(one, other)
                 ? byEmail && overlap(one.emails(), other.emails())
-                : overlap(traits(one), traits(other));
+                : one.hasSubjectOf(other) || overlap(traits(one), traits(other));
     }
 
     /** Returns keys for an index: two accounts that match share at least one. */
     List<Object> indexKeys(Account account) {
-        return Stream.of(List.of(account.id()), callerNames(account), lists(account), traits(account))
+        Origin origin = account.origin();
+        List<String> subject = origin == null ? List.of() : List.of(origin.subject());
+        return Stream.of(List.of(account.id()), subject, callerNames(account), lists(account), traits(account))
                 .<Object>flatMap(List::stream).toList();
     }
 

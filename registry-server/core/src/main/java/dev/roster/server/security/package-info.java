@@ -16,7 +16,6 @@
  *   <li>{@code security/application/<namespace>:<name>}: an application identity
  *   <li>{@code security/grant/<holder>/<namespace>}: a grantee's grants in a namespace
  *   <li>{@code security/account/<id>}, {@code security/account-name/<name>}: external accounts, and their names
- *   <li>{@code security/moved-issuer/<issuer>}: the earlier issuer under which its accounts are stored
  *   <li>{@code security/block/<id>}, {@code security/same-person}: blocks, and the rule that links accounts
  *   <li>{@code security/granted}: written with every change of rights
  * </ul> Access is decided in one place, {@link dev.roster.server.security.Caller#require}.

@@ -4,7 +4,6 @@ import static dev.roster.server.security.SecurityFixture.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation.PutKey;
@@ -167,29 +166,18 @@ class AccountsTest extends PeopleFixture {
     }
 
     @Test
-    void accountsAndBlocksFollowAProviderThatMovesAndKeepsItsIds() {
-        List<String> names = Stream.of("a,ike", "b,ike", "c,ann").map(token -> show(token).name()).toList();
-        block("ike@sso");
-        String first = issuer;
+    void anIdThatANewIssuerKeepsIsOnePersonUnlessItIsASerialNumber() {
+        Caller author = show("a,cat");
+        Caller counted = show("2,eve");
+        block(show("b,bob").name());
+        block(show("c,hal").name());
 
-        for (String next : List.of("https://login.example.org", "https://id.example.org", first)) {
-            issuer = next;
-
-            assertThat(show("b,ike").name()).isEqualTo(names.get(1));
-            assertThatThrownBy(() -> show("a,renamed" + next.length())).hasMessageContaining("is blocked");
-            assertThat(show("d,ann").name()).startsWith("ann+");
-            assertThat(show("c,ann").name()).isEqualTo("ann@sso");
-        }
-    }
-
-    @Test
-    void equalSerialNumbersDoNotMakeTwoProvidersOne() {
-        List.of("1,first", "2,eve").forEach(this::show);
         issuer = "https://login.example.org";
-        show("1,first");
 
-        assertThat(samePerson(show("2,ann"), show("3,eve"))).isFalse();
-        assertThat(accounts.get(ADMIN, "ann@sso").account().names()).containsExactly("ann@sso");
+        assertThat(samePerson(author, show("a,cat@corp.test"))).isTrue();
+        assertThat(samePerson(counted, show("2,ann"))).isFalse();
+        assertThatThrownBy(() -> show("b,bob@corp.test")).hasMessageContaining("is blocked");
+        assertThatThrownBy(() -> show("new,hal")).hasMessageContaining("is blocked");
     }
 
     @Test
@@ -198,16 +186,5 @@ class AccountsTest extends PeopleFixture {
             assertThatThrownBy(() -> blocks.setRule(ADMIN, new SamePersonRule(true, true, List.of(List.of(name)))))
                     .hasMessageContaining("people").hasFieldOrPropertyWithValue("value", name);
         }
-    }
-
-    @Test
-    void writesAMovedIssuerInFormatOne() {
-        issuer = "i";
-        show("a,eve");
-        issuer = "j";
-        show("a,eve");
-
-        assertThat(store.view().find(Key.of("security/moved-issuer/j")).orElseThrow().value().toBytes()).asHexString()
-                .isEqualTo("010169");
     }
 }

@@ -126,10 +126,22 @@ class BlocksTest extends PeopleFixture {
     }
 
     @Test
-    void aNameInTheBackupStaysWithItsAccountAndEachBlockWithItsPerson() {
+    void aRestoreLeavesANameWithTheAccountThatAnAdminHasPassedItTo() {
         show("a,eve");
         ReadView backup = store.view();
         accounts.delete(ADMIN, "eve@sso");
+        show("b,eve");
+
+        restore(backup);
+
+        assertThat(show("b,eve").name()).isEqualTo("eve@sso");
+    }
+
+    @Test
+    void aNameInAnotherClustersBackupStaysWithItsAccountAndEachBlockWithItsPerson() {
+        show("a,eve");
+        ReadView backup = store.view();
+        Outcome.await(store.commit(Txn.of(new DeleteKeys(KeyRange.prefix("security/account")))));
         block(show("b,eve").name());
 
         restore(backup);

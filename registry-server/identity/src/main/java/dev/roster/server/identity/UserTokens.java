@@ -4,6 +4,7 @@ import dev.roster.server.security.ExternalIdentity;
 import dev.roster.server.security.ExternalIdentity.Origin;
 import dev.roster.server.security.ExternalIdentity.Person;
 import dev.roster.server.security.PersonNames;
+import java.net.URI;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,9 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param groups maps these to Roster groups
  * @param accessTokenClaim a claim that only the provider's access tokens have, null if the usual ones suffice
  * @param pairs validates opaque access tokens, null to reject them
+ * @param firstIssuer the issuer that identifies accounts, null for that of the token
  */
 public record UserTokens(String nameClaim, List<String> groupsClaims, GroupNames groups,
-        @Nullable String accessTokenClaim, @Nullable TokenPairs pairs) implements Subject {
+        @Nullable String accessTokenClaim, @Nullable TokenPairs pairs, @Nullable URI firstIssuer) implements Subject {
 
     public UserTokens {
         groupsClaims = List.copyOf(groupsClaims);
@@ -59,8 +61,8 @@ public record UserTokens(String nameClaim, List<String> groupsClaims, GroupNames
                 origin(name, claims, token));
     }
 
-    private static Origin origin(String name, Map<String, Object> claims, SignedToken token) {
-        String issuer = token.claims().getIssuer();
+    private Origin origin(String name, Map<String, Object> claims, SignedToken token) {
+        String issuer = firstIssuer == null ? token.claims().getIssuer() : firstIssuer.toString();
         List<String> emails = TokenPairs.hasVerifiedEmail(claims, token) ? texts(claims.get("email")) : List.of();
         Map<String, Object> signed = token.claims().getClaims();
         String claim = idClaim(signed);

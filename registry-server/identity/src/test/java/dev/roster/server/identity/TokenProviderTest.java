@@ -58,7 +58,8 @@ class TokenProviderTest {
     private TokenProvider provider(GroupNames groups) {
         Issuer issuer = new Issuer("sso", URI.create(sso.issuer()), Set.of("roster"), null, null, null);
         IssuerDocuments documents = new IssuerDocuments(issuer);
-        return new TokenProvider(issuer, new UserTokens("preferred_username", List.of("groups"), groups, null, null),
+        return new TokenProvider(issuer,
+                new UserTokens("preferred_username", List.of("groups"), groups, null, null, null),
                 () -> {
                     fetched.incrementAndGet();
                     return documents.keys();

@@ -41,7 +41,7 @@ class UserTokensTest {
     private final List<String> asked = new ArrayList<>();
     private String issuer = GOOGLE;
     private UserTokens users = new UserTokens("email", List.of("email", "hd"),
-            rules("example.org=staff", "eve@example.org=platform", "ann@gmail.com=guests"), null, pairs);
+            rules("example.org=staff", "eve@example.org=platform", "ann@gmail.com=guests"), null, pairs, null);
 
     private static GroupNames rules(String... rules) {
         return GroupNames.of(Stream.of(rules).map(GroupRule::valueOf).toList());
@@ -75,7 +75,7 @@ class UserTokensTest {
                 new TokenPairs(Set.of("roster"), new UserInfo("sso", token -> {
                     asked.add(token);
                     return source.fetch(token);
-                }, clock)));
+                }, clock)), null);
     }
 
     @Test
@@ -110,7 +110,7 @@ class UserTokensTest {
 
     @Test
     void rejectsPairsUnlessSwitchedOn() {
-        users = new UserTokens("email", List.of("hd"), rules("example.org=staff"), null, null);
+        users = new UserTokens("email", List.of("hd"), rules("example.org=staff"), null, null, null);
 
         rejects(pair(claims -> claims), "opaque-access-tokens is false");
     }
@@ -120,7 +120,7 @@ class UserTokensTest {
         rejects(pair(claims -> claims.claim("email", "bob@gmail.com").claim("hd", null)), "has no group");
         rejects(pair(claims -> claims.claim("email", "bob@other.org").claim("hd", "other.org")), "has no group");
 
-        users = new UserTokens("email", List.of("groups"), rules(), null, pairs);
+        users = new UserTokens("email", List.of("groups"), rules(), null, pairs, null);
         rejects(pair(claims -> claims), "has no group");
     }
 
@@ -131,7 +131,7 @@ class UserTokensTest {
         rejects(pair(claims -> claims.claim("hd", null)), "not verified");
 
         issuer = OKTA;
-        users = new UserTokens("sub", List.of("email"), rules("eve@example.org=platform"), null, pairs);
+        users = new UserTokens("sub", List.of("email"), rules("eve@example.org=platform"), null, pairs, null);
         rejects(pair(claims -> claims.claim("email_verified", false)), "has no group");
         assertThat(identify(pair(claims -> claims.claim("hd", null))).groups()).hasSize(1);
     }
@@ -145,7 +145,7 @@ class UserTokensTest {
     @Test
     void knowsAccessTokensByAConfiguredClaim() {
         issuer = OKTA;
-        users = new UserTokens("email", List.of("groups"), rules(), "api", null);
+        users = new UserTokens("email", List.of("groups"), rules(), "api", null, null);
 
         assertThat(identify(identity(claims -> claims.claim("at_hash", null).claim("api", true))).name())
                 .isEqualTo("eve@example.org");
@@ -206,7 +206,7 @@ class UserTokensTest {
     void findsNestedClaimsAndThoseWithDotsInTheirNames() {
         users = new UserTokens("email",
                 List.of("realm_access.roles", "https://example.org/groups", "resource_access.a.b.roles"), rules(), null,
-                pairs);
+                pairs, null);
 
         assertThat(identify(pair(claims -> claims.claim("realm_access", Map.of("roles", List.of("a")))
                 .claim("https://example.org/groups", "b")
@@ -225,5 +225,14 @@ class UserTokensTest {
         assertThat(identify(identity(
                 claims -> claims.claim("at_hash", null).claim("scope", "openid").claim("email_verified", false)))
                 .origin().emails()).isEmpty();
+    }
+
+    @Test
+    void aProviderThatHasMovedKeepsItsAccounts() {
+        ExternalIdentity.Origin before = identify(pair(claims -> claims)).origin();
+        issuer = OKTA;
+        users = new UserTokens("email", List.of("hd"), rules("example.org=staff"), null, pairs, URI.create(GOOGLE));
+
+        assertThat(identify(pair(claims -> claims)).origin()).isEqualTo(before);
     }
 }
