@@ -1,13 +1,4 @@
-# Three members in containers on one machine. From the project's folder:
-#
-#   bin/roster build
-#   bin/roster certificates docker/certificates member-1 member-2 member-3
-#   bin/roster master-key docker/certificates/master-key
-#   (umask 077; echo "ROSTER_SECRETS_MASTERKEY=$(cat docker/certificates/master-key)" >docker/.env)
-#   docker compose -f docker/compose.yaml up --build
-#
-# Then http://127.0.0.1:7400, :7410 and :7420 answer. 'docker compose … down' keeps the data, 'down --volumes' removes it. Neither touches
-# the master key: without it nobody can read secrets of configuration, nor those in backups.
+# Three members in containers on one machine. README.md says how to start them.
 name: roster
 
 x-member: &member
@@ -36,7 +27,7 @@ x-environment: &environment
   ROSTER_CLUSTER_TLS_PRIVATEKEY: /etc/roster/tls.key
   ROSTER_CLUSTER_TLS_CA: /etc/roster/ca.crt
   # Not as a file: that would have to belong to the container's user, who is nobody outside.
-  ROSTER_SECRETS_MASTERKEY: ${ROSTER_SECRETS_MASTERKEY:?make a master key as the top of docker/compose.yaml says}
+  ROSTER_SECRETS_MASTERKEY: ${ROSTER_SECRETS_MASTERKEY:?make a master key as docker/README.md says}
 
 services:
   member-1:
