@@ -3,6 +3,9 @@ package dev.roster.console.services;
 import dev.roster.api.config.ClientState;
 import dev.roster.api.config.ItemClient;
 import dev.roster.api.config.ItemClients;
+import dev.roster.api.config.ItemProperties;
+import dev.roster.api.config.ItemProperty;
+import dev.roster.api.config.PropertyReport;
 import dev.roster.api.overview.ApplicationStatus;
 import dev.roster.api.secrets.ReferenceStatus;
 import dev.roster.api.security.Grant.Kind;
@@ -13,9 +16,11 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.gateway.RefusedException;
 import dev.roster.console.session.Rights;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,13 +34,14 @@ import java.util.stream.Stream;
 public record ReferenceAdoption(String item, List<ReferenceStatus> references,
         Map<Standing, List<ItemClient>> instances, boolean complete) {
     private static final int MAX_ITEMS = 10;
+    private static final int MAX_PROPERTIES = 500;
 
     /** Its message is {@code app.secrets.<name>}. */
     public enum Standing {
         OLDER, NEEDS_RESTART, NOT_REPORTED, UNCONFIRMED, CURRENT;
 
-        static Standing of(ItemClient client, long version, boolean rotated) {
-            ClientState state = States.state(client);
+        static Standing of(ItemClient client, long version, boolean rotated, Set<String> plain) {
+            ClientState state = stateWithout(plain, client);
             if (Objects.equals(client.olderSecrets(), true)) {
                 return OLDER;
             }
@@ -47,6 +53,16 @@ public record ReferenceAdoption(String item, List<ReferenceStatus> references,
             }
             return client.appliedVersion() >= version
                     && (state == ClientState.IN_EFFECT || state == ClientState.NOT_USED) ? CURRENT : UNCONFIRMED;
+        }
+
+        private static ClientState stateWithout(Set<String> plain, ItemClient client) {
+            List<PropertyReport> reports = client.properties();
+            if (!isInDoubt(client) || reports == null || !Objects.equals(client.propertyCount(), reports.size())) {
+                return States.state(client);
+            }
+            return reports.stream().filter(one -> !plain.contains(one.name()))
+                    .map(one -> ClientState.valueOf(one.state().name()))
+                    .min(Comparator.naturalOrder()).orElse(ClientState.IN_EFFECT);
         }
 
         /** Returns the class of its mark. */
@@ -70,17 +86,45 @@ public record ReferenceAdoption(String item, List<ReferenceStatus> references,
         return Stream.of(application.items(), List.of("application"), imports(ns, application.name(), rights, api))
                 .flatMap(List::stream).distinct().filter(byItem::containsKey).limit(MAX_ITEMS)
                 .flatMap(item -> ServiceItems.clients(ns, item, application.name(), api).stream())
-                .map(clients -> group(application.name(), byItem.getOrDefault(clients.name(), List.of()), clients))
+                .map(clients -> group(application.name(), byItem.getOrDefault(clients.name(), List.of()), clients,
+                        plainProperties(ns, clients, api)))
                 .toList();
     }
 
-    private static ReferenceAdoption group(String application, List<ReferenceStatus> references, ItemClients clients) {
+    private static ReferenceAdoption group(String application, List<ReferenceStatus> references, ItemClients clients,
+            Set<String> plain) {
         boolean rotated = references.stream().anyMatch(one -> one.revision() > 0);
         return new ReferenceAdoption(clients.name(), references,
                 ServiceItems.byId(application, clients).values().stream().sorted(Comparator.comparing(States::id))
-                        .collect(Collectors.groupingBy(one -> Standing.of(one, clients.version(), rotated),
+                        .collect(Collectors.groupingBy(one -> Standing.of(one, clients.version(), rotated, plain),
                                 TreeMap::new, Collectors.toList())),
                 clients.complete());
+    }
+
+    private static boolean isInDoubt(ItemClient client) {
+        return Set.of(ClientState.NEEDS_RESTART, ClientState.OVERRIDDEN, ClientState.UNKNOWN)
+                .contains(States.state(client));
+    }
+
+    /** Returns the properties that are known to hold no reference or placeholder, so that their states say nothing of a secret. */
+    private static Set<String> plainProperties(String ns, ItemClients clients, Api api) {
+        if (clients.named().stream().noneMatch(ReferenceAdoption::isInDoubt)) {
+            return Set.of();
+        }
+        try {
+            ItemProperties page = api
+                    .ask(ApiCall.get("/namespaces/{namespace}/configs/{item}/properties", ns, clients.name())
+                            .query("limit", MAX_PROPERTIES), ItemProperties.class);
+            Set<String> names = page.properties().stream().map(ItemProperty::name)
+                    .collect(Collectors.toCollection(HashSet::new));
+            page.properties().stream().filter(one -> String.valueOf(one.value()).contains("{")).map(ItemProperty::name)
+                    .forEach(names::remove);
+            // A later page may have the same name in another document.
+            return page.total() > MAX_PROPERTIES ? Set.of() : names;
+        } catch (RefusedException e) {
+            // As for a format without properties. Then all states count.
+            return Set.of();
+        }
     }
 
     private static List<ReferenceStatus> references(String ns, Rights rights, Api api) {

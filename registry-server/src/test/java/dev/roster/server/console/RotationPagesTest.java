@@ -19,7 +19,7 @@ class RotationPagesTest extends ConsoleTest {
     void groupsAnApplicationsInstancesByTheValueThatTheyHave() {
         assertThat(send(json(here("/secret-stores/vault").header("If-None-Match", "*"), "PUT", vault.binding()))
                 .statusCode()).isLessThan(300);
-        publish("orders", "password: '{vault}shop/db#password'");
+        publish("orders", "password: '{vault}shop/db#password'\nsize: 1");
         long before = revision();
         vault.password = "second-value";
         send(here("/secret-stores/vault/refresh").POST(BodyPublishers.noBody()));
@@ -30,6 +30,8 @@ class RotationPagesTest extends ConsoleTest {
         report("c", 0, "in_effect");
         report("d", after, "overridden");
         report("e", after, "in_effect");
+        report("f", after, "size", "unknown");
+        report("g", after, "size", "needs_restart");
         signInAsAdmin();
 
         open("/apps/orders");
@@ -38,7 +40,7 @@ class RotationPagesTest extends ConsoleTest {
                 .startsWith("{vault}shop/db#password Up to date");
         assertThat(browser.page().select("#secrets-orders li").eachText()).containsExactly("Older value (1) a",
                 "Needs a restart (1) b", "Does not report rotations (1) c", "Not known to be in effect (1) d",
-                "Current value (1) e");
+                "Current value (3) e, f, g");
         open("/services/orders/instances/a");
         assertThat(browser.page().text()).contains("Has an older value of a rotated secret")
                 .doesNotContain("In effect");
@@ -58,10 +60,14 @@ class RotationPagesTest extends ConsoleTest {
     }
 
     private void report(String id, long revision, String state) {
+        report(id, revision, "password", state);
+    }
+
+    private void report(String id, long revision, String property, String state) {
         call("PUT", "/config-reports/" + id,
                 """
                 {"application":"orders","service":"orders","instance":"%s","items":[{"name":"orders","fetchedVersion":1,
-                 "appliedVersion":1,"appliedRevision":%d,"properties":[{"name":"password","state":"%s","version":1}]}]}"""
-                        .formatted(id, revision, state));
+                 "appliedVersion":1,"appliedRevision":%d,"properties":[{"name":"%s","state":"%s","version":1}]}]}"""
+                        .formatted(id, revision, property, state));
     }
 }
