@@ -53,6 +53,7 @@ class OverviewTest extends PageTest {
                 "member-2 This member Follower", "member-3 Unreachable");
         assertThat(browser.page().select("[role=alert]").text())
                 .isEqualTo("1 member is unreachable from this member.");
+        assertThat(browser.page().select("h1").text()).isEqualTo("1 thing needs attention");
     }
 
     @Test
@@ -65,6 +66,8 @@ class OverviewTest extends PageTest {
 
         assertThat(browser.page().select("[aria-labelledby=members] li:has(.down)").eachText())
                 .containsExactly("member-2 Stalled");
+        assertThat(browser.page().select("h1").text()).isEqualTo("1 thing needs attention");
+        assertThat(browser.page().select("[role=alert]").text()).startsWith("1 member is stalled.");
     }
 
     @Test
