@@ -24,7 +24,7 @@ import org.junit.jupiter.api.TestInfo;
 import tools.jackson.databind.JsonNode;
 
 /** A real Prometheus that scrapes members and evaluates rules every few seconds. Any thread may ask it; one changes its settings. */
-final class Prometheus implements AutoCloseable {
+public final class Prometheus implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final Duration POLL = Duration.ofMillis(500);
@@ -38,7 +38,7 @@ final class Prometheus implements AutoCloseable {
     private final Process process;
 
     /** Starts it without rules, and waits until it has scraped all members. */
-    Prometheus(Path directory, String token, List<RosterProcess> members) throws IOException {
+    public Prometheus(Path directory, String token, List<RosterProcess> members) throws IOException {
         this.directory = Files.createDirectories(directory);
         this.token = token;
         Files.writeString(directory.resolve("rules.yaml"), "groups: []");
@@ -65,7 +65,7 @@ final class Prometheus implements AutoCloseable {
         return member.address().getAuthority();
     }
 
-    void evaluate(String rules) throws IOException {
+    public void evaluate(String rules) throws IOException {
         Files.writeString(directory.resolve("rules.yaml"), rules);
         reload();
     }
@@ -103,7 +103,7 @@ final class Prometheus implements AutoCloseable {
     }
 
     /** Returns the series that a query has now. */
-    List<JsonNode> now(String query) {
+    public List<JsonNode> now(String query) {
         return ask("query?query=" + encoded(query)).path("result").valueStream().toList();
     }
 

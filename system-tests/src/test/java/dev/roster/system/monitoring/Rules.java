@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The file of rules that operators get. Tests change nothing in it but the hold times: expressions, windows and thresholds stay. */
-final class Rules {
+public final class Rules {
     static final Path FILE = Path.of("..", "helm", "roster", "monitoring", "rules.yaml");
 
     /** Ten minutes become five seconds. */
@@ -51,7 +51,7 @@ final class Rules {
                 hold -> change.apply(Duration.parse("PT" + hold.group().toUpperCase(Locale.ROOT))).toMillis() + "ms");
     }
 
-    private static String text() {
+    public static String text() {
         try {
             return Files.readString(FILE);
         } catch (IOException e) {

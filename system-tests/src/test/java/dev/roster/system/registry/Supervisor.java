@@ -22,7 +22,7 @@ import java.util.function.UnaryOperator;
  * What a package manager and systemd do for members: it restarts one with another program when a command says so, and starts
  * again whom it has killed. A kill hits any member, also one that starts, and also while another one is away.
  */
-final class Supervisor implements AutoCloseable {
+public final class Supervisor implements AutoCloseable {
 
     /** About as long as three members take to restart. */
     private static final Duration KILLS_WITHIN = Duration.ofSeconds(40);
@@ -37,7 +37,7 @@ final class Supervisor implements AutoCloseable {
     private UnaryOperator<RosterProcessBuilder> program = UnaryOperator.identity();
     private int killsToPlan;
 
-    Supervisor(RosterCluster cluster, List<RosterProcessBuilder> settings, Random random) throws IOException {
+    public Supervisor(RosterCluster cluster, List<RosterProcessBuilder> settings, Random random) throws IOException {
         this.cluster = cluster;
         this.settings = settings;
         this.random = random;
@@ -45,12 +45,12 @@ final class Supervisor implements AutoCloseable {
         commands.start();
     }
 
-    String restartCommand() {
+    public String restartCommand() {
         return "curl -fsS -X POST http://127.0.0.1:" + commands.getAddress().getPort() + "/{member}";
     }
 
     /** Says what members run after their next restart by command, and how many kills follow the first of those. */
-    synchronized void install(UnaryOperator<RosterProcessBuilder> next, int killCount) {
+    public synchronized void install(UnaryOperator<RosterProcessBuilder> next, int killCount) {
         program = next;
         killsToPlan = killCount;
     }
@@ -78,7 +78,7 @@ final class Supervisor implements AutoCloseable {
     }
 
     /** Waits until all kills are over and all members ready. */
-    void awaitCalm() throws Exception {
+    public void awaitCalm() throws Exception {
         List<Future<?>> planned;
         synchronized (this) {
             planned = List.copyOf(kills);

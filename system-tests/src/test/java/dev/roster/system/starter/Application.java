@@ -159,7 +159,7 @@ public final class Application implements AutoCloseable {
         return "127.0.0.1:" + port;
     }
 
-    int port() {
+    public int port() {
         return port;
     }
 
@@ -194,7 +194,7 @@ public final class Application implements AutoCloseable {
     }
 
     /** Stops it gracefully. */
-    void stop() throws InterruptedException {
+    public void stop() throws InterruptedException {
         if (process != null) {
             process.process().destroy();
             process.awaitExit();

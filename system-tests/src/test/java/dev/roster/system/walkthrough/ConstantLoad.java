@@ -78,7 +78,7 @@ public final class ConstantLoad implements AutoCloseable {
     }
 
     /** Returns when the last of the others was answered, empty if there was none. */
-    Optional<Instant> lastFailure() {
+    public Optional<Instant> lastFailure() {
         return Optional.ofNullable(lastFailure);
     }
 
