@@ -28,6 +28,7 @@
                 <groupId>org.codehaus.mojo</groupId>
                 <artifactId>flatten-maven-plugin</artifactId>
                 <configuration>
+                    <updatePomFile>true</updatePomFile>
                     <pomElements>
                         <distributionManagement>keep</distributionManagement>
                     </pomElements>
