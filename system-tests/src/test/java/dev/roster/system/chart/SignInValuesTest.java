@@ -88,6 +88,7 @@ class SignInValuesTest {
         var console = chart.bind("roster.console.oidc", ProviderProperties.class);
 
         assertThat(server).hasNoNullFieldsOrProperties();
+        assertThat(server.firstIssuer()).hasToString("https://old.example.org");
         assertThat(server.audience()).containsExactly("roster");
         assertThat(server.groups()).hasSize(1);
         assertThat(server.cli()).isEqualTo(new OidcProperties.Cli("desktop", "open", List.of("openid", "groups"),

@@ -69,7 +69,7 @@ enum ValueSet {
               kubernetes: {enabled: true, applications: ["shop/*=prod:*"]}
               oidc: {enabled: true, issuer: "https://sso.example.org", clientId: roster, existingSecret: sso, caSecret: sso-ca,
                      scope: [openid, email], authorizationParameters: [access_type=offline], name: staff, nameClaim: email,
-                     groupsClaim: roles, groups: [Ops Team=ops], accessTokenClaim: scp, opaqueAccessTokens: true,
+                     groupsClaim: roles, groups: [Ops Team=ops], accessTokenClaim: scp, firstIssuer: "https://old.example.org", opaqueAccessTokens: true,
                      cli: {clientId: desktop, publicClientSecret: open, scope: [openid, groups],
                            authorizationParameters: [prompt=login], redirectUri: "http://localhost:8400/callback"},
                      userinfoUri: "https://sso.example.org/me", keysUri: "https://sso.example.org/keys"}
