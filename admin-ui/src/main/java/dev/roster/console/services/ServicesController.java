@@ -69,20 +69,19 @@ class ServicesController {
         if (Services.readsOnlyConfiguration(ns, service, rights)) {
             return "console/services/hidden";
         }
-        ServiceInstances found = Services.find(ns, service, api).orElse(null);
-        if (found == null) {
-            found = new ServiceInstances(ns, service, 0, null, new Protection(false, 0, 0, 0, null), List.of());
-        }
+        // The history comes first, so that the page lists no instance whose departure it reports.
+        ServiceHistory history = history(ns, service, api);
+        ServiceSnapshot snapshot = ServiceSnapshot.read(ns, service, api);
+        ServiceInstances found = snapshot.found();
         Protection protection = found.protection();
         InstancePage instances = InstancePage.of(found.instances(), filter, page);
-        ServiceHistory history = history(ns, service, api);
         model.addAttribute("timeline", Timeline.of(history, _ -> true));
         KubernetesView.addTo(model, ns, api);
         model.addAttribute("found", found);
         model.addAttribute("denied", DeniedAccess.of(ns, service, found.instances(), rights, api));
         model.addAttribute("ignored", IgnoredSettingRow.of(found.instances()));
         nacosName(found).ifPresent(name -> model.addAttribute("nacosName", name));
-        model.addAttribute("health", Services.health(ns, List.of(service), api).get(service));
+        model.addAttribute("health", snapshot.health());
         Traffic traffic = Traffic.of(found.instances(), protection.threshold());
         RoutingRules rules = PublishedRules.of(ns, service, api);
         model.addAttribute("traffic", traffic).addAttribute("plan", rules.canary());
