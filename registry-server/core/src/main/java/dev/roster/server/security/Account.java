@@ -45,11 +45,22 @@ public record Account(@Nullable Origin origin, List<String> names, Instant creat
                 ? named(view, caller.name())
                 : StoredAccounts.find(view, id(origin))
                         .map(known -> known.with(origin, caller.name()))
-                        .orElseGet(() -> new Account(origin, List.of(caller.name()), Instant.EPOCH, null));
+                        .orElseGet(() -> succeeding(named(view, caller.name()), origin, caller.name()));
+    }
+
+    /** A new account that takes over a name of another issuer also takes the names and addresses that link its holder to others. */
+    private static Account succeeding(Account holder, Origin origin, String name) {
+        return holder.isOtherThan(origin)
+                ? new Account(origin, List.of(name), Instant.EPOCH, null)
+                : holder.with(origin, name);
     }
 
     static String id(Origin origin) {
-        return Sha256.hex(origin.issuer() + '\n' + origin.subject(), ID_BYTES);
+        return id(origin.issuer(), origin.subject());
+    }
+
+    private static String id(String issuer, String subject) {
+        return Sha256.hex(issuer + '\n' + subject, ID_BYTES);
     }
 
     String id() {
@@ -71,6 +82,14 @@ public record Account(@Nullable Origin origin, List<String> names, Instant creat
     boolean isOtherThan(@Nullable Origin other) {
         return origin != null && other != null && origin.issuer().equals(other.issuer())
                 && !origin.subject().equals(other.subject());
+    }
+
+    /** Returns whether this account's issuer or the other one has both ids, and so knows them as two people. */
+    boolean isKnownBeside(ReadView view, Origin other) {
+        return origin != null && !origin.subject().equals(other.subject())
+                && !SERIAL_NUMBER.matcher(other.subject()).matches()
+                && Stream.of(id(origin.issuer(), other.subject()), id(other.issuer(), origin.subject()))
+                        .anyMatch(id -> StoredAccounts.find(view, id).isPresent());
     }
 
     /** Returns whether another account has this one's id, as after a move of the provider to another issuer. */

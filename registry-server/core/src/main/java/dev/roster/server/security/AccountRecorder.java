@@ -15,6 +15,7 @@ import dev.roster.server.store.Txn;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,9 +79,16 @@ final class AccountRecorder {
                 .map(account -> person.named(PersonNames.withoutProvider(account.name()))).orElse(named));
     }
 
-    /** A name of another issuer is free: the provider has moved or was replaced, and people keep their names. */
+    /**
+     * People keep their names when the provider moves or is replaced: a new account can take over the current name of one at
+     * another issuer. An account that exists only takes back its own names, so that returning to an issuer restores them.
+     */
     private static boolean isFreeFor(ReadView view, String name, Origin origin) {
-        return StoredAccounts.findByName(view, name).filter(holder -> holder.isOtherThan(origin)).isEmpty();
+        Account holder = StoredAccounts.findByName(view, name).orElse(null);
+        return holder == null || (!holder.isOtherThan(origin) && StoredAccounts.find(view, Account.id(origin))
+                .map(own -> own.hasName(name))
+                .orElseGet(() -> Account.fold(holder.name()).equals(Account.fold(name))
+                        && !holder.isKnownBeside(view, origin)));
     }
 
     private boolean needsStoring(ReadView view, Caller caller) {
@@ -124,7 +132,10 @@ final class AccountRecorder {
             throw new AccessConflictException(
                     "there are " + MAX_ACCOUNTS + " accounts; delete those of people who have left");
         }
-        Account account = isNew ? new Account(seen.origin(), seen.names(), clock.instant(), null) : seen;
+        List<String> inherited = StoredAccounts.formerNamesOfDeleted(view, seen.name());
+        Account account = new Account(seen.origin(),
+                Stream.concat(inherited.stream().filter(name -> !seen.hasName(name)), seen.names().stream()).toList(),
+                isNew ? clock.instant() : seen.createdAt(), null);
         if (isNew) {
             StoredAccounts.findByName(view, account.name()).filter(account::hasSubjectOf).map(Account::origin)
                     .ifPresent(earlier -> log.warn(
@@ -132,15 +143,19 @@ final class AccountRecorder {
                                     + " roster.security.oidc.first-issuer, so that each name stays with its account.",
                             account.name(), earlier.issuer()));
         }
-        PutKey put = StoredAccounts.put(account);
-        PutKey bind = StoredAccounts.bind(account);
+        String predecessor = Account.named(view, account.name()).id();
+        List<PutKey> puts = Stream.concat(Stream.of(StoredAccounts.put(account)), account.names().stream()
+                .filter(name -> name.equals(account.name()) || inherited.contains(name)
+                        || (isNew && Account.named(view, name).id().equals(predecessor)))
+                .map(name -> StoredAccounts.bind(name, account))).toList();
         storedAt.values().removeIf(this::isLongAgo);
         storedAt.put(account.id(), clock.instant());
+        List<Operation> operations = new ArrayList<>(puts);
         // A new name or address can bring the account under a block, which open streams must notice.
-        List<Operation> operations = BlockIndex.read(view).find(view, account).isPresent()
-                ? List.of(put, bind, StoredGrants.change())
-                : List.of(put, bind);
-        List<Compare> unchanged = List.of(Compare.unchanged(view, put.key()), Compare.unchanged(view, bind.key()));
+        if (BlockIndex.read(view).find(view, account).isPresent()) {
+            operations.add(StoredGrants.change());
+        }
+        List<Compare> unchanged = puts.stream().map(put -> Compare.unchanged(view, put.key())).toList();
         return Outcome.await(store.commit(new Txn(unchanged, operations, List.of()))).succeeded();
     }
 }

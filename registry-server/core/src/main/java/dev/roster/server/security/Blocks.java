@@ -91,6 +91,7 @@ public final class Blocks {
         return change(view -> {
             Account account = Account.named(view, name);
             List<Block> own = Block.all(view).stream().map(block -> block.forDisplay(view))
+                    .filter(block -> !block.account().isOtherThan(account.origin()))
                     .filter(block -> block.account().id().equals(account.id())
                             || block.account().hasName(name) || account.hasName(block.account().name()))
                     .toList();

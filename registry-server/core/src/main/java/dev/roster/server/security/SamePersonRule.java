@@ -83,9 +83,14 @@ public final class SamePersonRule {
         return people;
     }
 
-    /** Returns whether two caller names count as one person. */
+    /**
+     * Returns whether two caller names count as one person. A name that has passed to another account through a change of the
+     * issuer still counts as that of its earlier holder too.
+     */
     public boolean matches(ReadView view, String one, String other) {
-        return matches(Account.named(view, one), Account.named(view, other));
+        Account first = Account.named(view, one);
+        Account second = Account.named(view, other);
+        return first.hasName(other) || second.hasName(one) || matches(first, second);
     }
 
     boolean matches(Account one, Account other) {

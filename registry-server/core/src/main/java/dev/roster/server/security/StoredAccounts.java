@@ -8,6 +8,7 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
+import java.util.List;
 import java.util.Optional;
 
 /** The keys and records of external accounts, in format 1. Earlier releases ignore them. */
@@ -44,6 +45,22 @@ final class StoredAccounts {
         return view.find(nameKey(name)).filter(binding -> bound(view, binding).isEmpty()).isPresent();
     }
 
+    /**
+     * Returns the other names of the deleted account whose last name is given, as far as they are still unused. The last name is
+     * the one that was bound last.
+     */
+    static List<String> formerNamesOfDeleted(ReadView view, String name) {
+        if (!isDeleted(view, name)) {
+            return List.of();
+        }
+        KeyValue last = view.find(nameKey(name)).orElseThrow();
+        List<KeyValue> others = view.read(KeyRange.prefix(NAMES), Integer.MAX_VALUE).keys().stream()
+                .filter(binding -> binding.value().equals(last.value()) && !binding.key().equals(last.key())).toList();
+        return others.stream().anyMatch(binding -> binding.modified().isAfter(last.modified()))
+                ? List.of()
+                : others.stream().map(binding -> binding.key().utf8().substring(NAMES.length())).toList();
+    }
+
     static Optional<Account> bound(ReadView view, KeyValue binding) {
         return view.find(boundKey(binding)).map(StoredAccounts::of);
     }
@@ -65,8 +82,11 @@ final class StoredAccounts {
 
     /** Returns the operation that binds an account's current name. */
     static PutKey bind(Account account) {
-        return new PutKey(nameKey(account.name()), new ValueWriter(FORMAT).text(account.id()).toValue())
-                .withoutPrevious();
+        return bind(account.name(), account);
+    }
+
+    static PutKey bind(String name, Account account) {
+        return new PutKey(nameKey(name), new ValueWriter(FORMAT).text(account.id()).toValue()).withoutPrevious();
     }
 
     static ValueWriter write(Account account, ValueWriter writer) {
