@@ -267,6 +267,8 @@ class SecurityApiTest extends ServerTest {
                 .isEqualTo(200);
         assertThat(problem(put("/api/v1/groups/ginas", "{\"members\":[],\"revision\":0}")).code())
                 .isEqualTo("conflict");
+        assertThat(put("/api/v1/groups/ginas", "{\"members\":[\"gina@sso\"]}").body()).contains("members",
+                "at the identity provider");
         assertThat(send(asAdmin("/api/v1/groups?limit=1000")).body()).contains("\"members\":[\"gina\"]");
     }
 }

@@ -3,8 +3,10 @@ package dev.roster.server.api.security;
 import dev.roster.api.Page;
 import dev.roster.api.security.Group;
 import dev.roster.api.security.GroupRequest;
+import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.feed.ReadFence;
 import dev.roster.server.security.Caller;
+import dev.roster.server.security.ExternalIdentity;
 import dev.roster.server.security.Groups;
 import dev.roster.server.security.Role;
 import dev.roster.server.security.Slice;
@@ -75,7 +77,13 @@ final class GroupController {
             return null;
         }
         SortedSet<UserName> members = new TreeSet<>();
-        names.forEach(name -> members.add(new UserName(name == null ? "" : name)));
+        for (String name : names) {
+            if (name != null && ExternalIdentity.isOfPerson(name)) {
+                throw new InvalidArgumentException("members", name,
+                        "local users; add an external user to the group at the identity provider");
+            }
+            members.add(new UserName(name == null ? "" : name));
+        }
         return members;
     }
 
