@@ -108,6 +108,14 @@ public record Account(@Nullable Origin origin, List<String> names, Instant creat
                 createdAt, null);
     }
 
+    /** Returns this account with the issuer and id of the account that has its name now. */
+    Account atIssuerOfItsName(ReadView view) {
+        Origin now = named(view, name()).origin;
+        return origin == null || now == null || origin.issuer().equals(now.issuer())
+                ? this
+                : new Account(new Origin(now.issuer(), now.subject(), emails(), now.login()), names, createdAt, leftAt);
+    }
+
     /** Returns the verified addresses. */
     public List<String> emails() {
         return origin == null ? List.of() : origin.emails();

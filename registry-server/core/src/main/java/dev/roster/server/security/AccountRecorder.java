@@ -86,7 +86,7 @@ final class AccountRecorder {
     private static boolean isFreeFor(ReadView view, String name, Origin origin) {
         Account holder = StoredAccounts.findByName(view, name).orElse(null);
         return holder == null || (!holder.isOtherThan(origin) && StoredAccounts.find(view, Account.id(origin))
-                .map(own -> own.hasName(name))
+                .map(own -> own.hasName(name) || own.hasSubjectOf(holder))
                 .orElseGet(() -> Account.fold(holder.name()).equals(Account.fold(name))
                         && !holder.isKnownBeside(view, origin)));
     }

@@ -37,8 +37,14 @@ public final class BlockIndex {
 
     Optional<Block> find(ReadView view, Account account) {
         return rule.indexKeys(account).stream().flatMap(key -> candidates.getOrDefault(key, List.of()).stream())
-                .filter(block -> rule.matches(block.account(), account)).findFirst()
+                .filter(block -> covers(view, block.account(), account)).findFirst()
                 .filter(_ -> !isLocalAdmin(view, account)).map(block -> block.forDisplay(view));
+    }
+
+    /** A blocked name may have passed to an account at a new issuer, which then tells that person from the name's next holder. */
+    private boolean covers(ReadView view, Account blocked, Account account) {
+        return rule.matches(blocked, account)
+                && (blocked.hasSubjectOf(account) || rule.matches(blocked.atIssuerOfItsName(view), account));
     }
 
     /** Local admins are never blocked, so one of them can always lift a block. */

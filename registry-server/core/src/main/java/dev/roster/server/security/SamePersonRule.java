@@ -104,14 +104,15 @@ public final class SamePersonRule {
         // An issuer that gives two ids to one name says that these are two people.
         return hasOneIssuer(one, other)
                 ? byEmail && overlap(one.emails(), other.emails())
-                : one.hasSubjectOf(other) || overlap(traits(one), traits(other));
+                : one.hasSubjectOf(other) || overlap(traits(one, other), traits(other, one));
     }
 
     /** Returns keys for an index: two accounts that match share at least one. */
     List<Object> indexKeys(Account account) {
         Origin origin = account.origin();
         List<String> subject = origin == null ? List.of() : List.of(origin.subject());
-        return Stream.of(List.of(account.id()), subject, callerNames(account), lists(account), traits(account))
+        return Stream.of(List.of(account.id()), subject, callerNames(account), lists(account),
+                account.emails(), plainNames(account.names()), plainNames(listedWith(account)))
                 .<Object>flatMap(List::stream).toList();
     }
 
@@ -129,14 +130,33 @@ public final class SamePersonRule {
         return callerNames(account).stream().flatMap(name -> Stream.ofNullable(listOfName.get(name))).toList();
     }
 
-    /** Names are compared with addresses too, because many providers use the address as the name. */
-    private List<String> traits(Account account) {
+    private List<String> listedWith(Account account) {
+        return lists(account).stream().flatMap(list -> people.get(list).stream()).toList();
+    }
+
+    /**
+     * Returns what an account is compared by with one of another issuer. Names are compared with addresses too, because many
+     * providers use the address as the name.
+     */
+    private List<String> traits(Account account, Account other) {
         List<String> traits = new ArrayList<>(byEmail ? account.emails() : List.of());
         if (byName) {
-            callerNames(account)
-                    .forEach(name -> traits.add(PersonNames.withoutSuffix(PersonNames.withoutProvider(name))));
+            String provider = PersonNames.provider(other.name());
+            // When a provider is replaced, a former name there may be another person's current one.
+            traits.addAll(plainNames(
+                    provider.equals(PersonNames.provider(account.name())) ? List.of(account.name()) : account.names()));
+            // A list also holds for a provider that was added or renamed after it was written.
+            List<String> listed = listedWith(account);
+            if (listed.stream().map(PersonNames::provider).noneMatch(provider::equals)) {
+                traits.addAll(plainNames(listed));
+            }
         }
         return traits;
+    }
+
+    private static List<String> plainNames(List<String> callerNames) {
+        return callerNames.stream()
+                .map(name -> PersonNames.withoutSuffix(PersonNames.withoutProvider(Account.fold(name)))).toList();
     }
 
     private static boolean overlap(List<?> some, List<?> others) {

@@ -90,6 +90,55 @@ class IssuerChangesTest extends PeopleFixture {
     }
 
     @Test
+    void aListedPairHoldsAtANewProviderWithAnotherName() {
+        String inDirectory = logIn("ann").name();
+        blocks.setRule(ADMIN,
+                new SamePersonRule(true, true, List.of(List.of(show("a,ivy").name(), inDirectory))));
+        block(inDirectory);
+        assertThat(show("b,ivy").name()).startsWith("ivy+");
+
+        moveTo(1);
+        providerName = "okta";
+
+        assertThatThrownBy(() -> show("x,ivy")).hasMessageContaining("is blocked");
+        assertThat(samePerson(inDirectory, "ivy@okta")).isTrue();
+    }
+
+    @Test
+    void aBlockFromBeforeANewProviderSparesTheNextHolderOfTheName() {
+        block(show("a,lee").name());
+
+        moveTo(1);
+
+        assertThatThrownBy(() -> show("x,lee")).hasMessageContaining("is blocked");
+        assertThat(show("y,lee").name()).startsWith("lee+");
+        assertThatThrownBy(() -> show("a,lee")).hasMessageContaining("is blocked");
+    }
+
+    @Test
+    void aNewProviderDoesNotMergeTheHoldersOfAReusedName() {
+        List.of("a,pia", "a,smith").forEach(this::show);
+        String successor = show("b,pia").name();
+        block(successor);
+
+        moveTo(1);
+
+        assertThat(samePerson(successor, show("x,smith").name())).isFalse();
+        assertThatThrownBy(() -> show("y,pia")).hasMessageContaining("is blocked");
+    }
+
+    @Test
+    void aRenameUnderAMistakenIssuerLeavesNoSuffix() {
+        show("a,sid");
+        moveTo(1);
+        show("a,smith");
+
+        moveTo(0);
+
+        assertThat(show("a,smith").name()).isEqualTo("smith@sso");
+    }
+
+    @Test
     void unblockingTheNextHolderOfANameLiftsNoOtherBlock() {
         block(show("a,tom").name());
         for (int number : List.of(1, 0)) {

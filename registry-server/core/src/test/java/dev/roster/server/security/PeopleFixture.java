@@ -46,6 +46,7 @@ abstract class PeopleFixture implements Provider, Directory {
     final Set<String> unreadable = new HashSet<>();
     SortedSet<UserName> groups = EDITORS;
     String issuer = "https://sso.example.org";
+    String providerName = "sso";
     String directoryName = "ldap";
     int lookups;
 
@@ -86,7 +87,7 @@ abstract class PeopleFixture implements Provider, Directory {
     @Override
     public Optional<ExternalIdentity> identify(Credentials credentials) {
         List<String> parts = List.of(((Credentials.Bearer) credentials).secret().split(","));
-        return Optional.of(new Person("sso", parts.get(1), EDITORS, Instant.MAX,
+        return Optional.of(new Person(providerName, parts.get(1), EDITORS, Instant.MAX,
                 new Origin(issuer, parts.get(0), parts.subList(2, parts.size()), null)));
     }
 
