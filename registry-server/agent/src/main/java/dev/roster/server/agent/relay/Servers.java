@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -139,7 +140,10 @@ public final class Servers implements FailureSource, AutoCloseable {
     UpstreamResponse send(UpstreamRequest request, Predicate<UpstreamResponse> isUnsupported) throws RelayError {
         UpstreamResponse unavailable = null;
         String failure = "";
-        for (Upstream server : reachable()) {
+        Queue<Upstream> candidates = new ArrayDeque<>(reachable());
+        boolean listedAgain = false;
+        while (!candidates.isEmpty()) {
+            Upstream server = candidates.remove();
             try {
                 UpstreamResponse reply = server.send(request);
                 if (reply.status() == 200 && request.isMovable()) {
@@ -169,6 +173,10 @@ public final class Servers implements FailureSource, AutoCloseable {
                             "The agent got no response from " + failure);
                 } else if (e instanceof HttpTimeoutException) {
                     break;
+                } else if (e instanceof Upstream.CutException && candidates.isEmpty() && !listedAgain) {
+                    // A blocking query may have waited for minutes, during which other servers have recovered.
+                    reachable().stream().filter(other -> !other.equals(server)).forEach(candidates::add);
+                    listedAgain = true;
                 }
             }
         }

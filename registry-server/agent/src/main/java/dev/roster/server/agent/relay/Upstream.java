@@ -52,8 +52,9 @@ final class Upstream {
             HttpResponse<InputStream> response = call.await();
             return UpstreamResponse.of(response.statusCode(), response.headers(), call);
         } catch (IOException e) {
+            boolean wasCut = call.closed;
             call.close();
-            throw e;
+            throw wasCut ? new CutException(e) : e;
         }
     }
 
@@ -82,6 +83,15 @@ final class Upstream {
     @Override
     public String toString() {
         return address.toString();
+    }
+
+    /** A call was aborted by {@link #cutCalls} while it waited for its response. */
+    static final class CutException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        CutException(IOException cause) {
+            super("the call was cancelled", cause);
+        }
     }
 
     /** A call and its response body. Another thread may close it, which fails its reader. */
