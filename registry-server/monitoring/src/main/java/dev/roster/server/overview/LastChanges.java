@@ -114,7 +114,8 @@ public final class LastChanges {
                                 ? one.item().filter(ofDependency.negate()).isEmpty()
                                 : hadReached(one, onset)))
                 .toList();
-        if (timeline.restoredAt().filter(onset.at()::isBefore).isPresent()) {
+        if (timeline.restoredAt().filter(onset.at()::isBefore).isPresent() && !timeline.hasVersions(onset.versions())) {
+            // The cause may be among the changes that the restore has removed.
             return reached.stream().filter(one -> isUntried(one, onset)).toList();
         }
         Instant healthy = requests.lastHealthyMinute(service, onset.at());

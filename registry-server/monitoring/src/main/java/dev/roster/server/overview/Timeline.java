@@ -6,8 +6,8 @@ import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.ItemHistory;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ReleaseEntry;
-import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSet.PublishedDraft;
+import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
@@ -36,6 +36,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -142,6 +143,13 @@ public final class Timeline {
     /** Returns when a backup was last restored. Changes before that may be missing. */
     public Optional<Instant> restoredAt() {
         return Optional.of(RestoreMark.read(store.view()).at()).filter(Instant.EPOCH::isBefore);
+    }
+
+    /** Returns whether there are versions, and the history has them all. 0 stands for an item that does not exist. */
+    boolean hasVersions(Map<ItemKey, Long> versions) {
+        ConfigView config = new ConfigView(store.view());
+        return !versions.isEmpty() && versions.entrySet().stream()
+                .allMatch(one -> one.getValue() == 0 || config.findVersion(one.getKey(), one.getValue()).isPresent());
     }
 
     /** A staged version appears as the start of its gray release. */

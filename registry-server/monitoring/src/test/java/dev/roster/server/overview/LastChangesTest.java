@@ -94,10 +94,20 @@ class LastChangesTest {
     void nothingTakesTheBlameForAVersionThatARestoreHasRemoved() {
         serve(20, 1, 0);
         serve(5, 2, 9);
-        Outcome.await(local.store.commit(Txn.when(List.of(), new Operation.PutKey(RestoreMark.KEY,
-                RestoreMark.next(local.store.view(), "backup", local.clock.instant())))));
+        markRestore();
 
         assertThat(blamed()).isEmpty();
+    }
+
+    @Test
+    void aVersionThatARestoreHasKeptIsStillNamed() {
+        releases.publish(ADMIN, ITEM, new Publication(DocumentFormat.YAML, "a: 2", null), new Expectation.Version(1));
+        serve(2, 2, 0);
+        serve(5, 2, 9);
+        List<TimelineEntry> before = blamed();
+        markRestore();
+
+        assertThat(blamed()).isNotEmpty().isEqualTo(before);
     }
 
     @Test
@@ -111,6 +121,11 @@ class LastChangesTest {
         serve(5, 2, 9);
 
         assertThat(blamed()).map(TimelineEntry::change).singleElement().isInstanceOf(Change.OfRotation.class);
+    }
+
+    private void markRestore() {
+        Outcome.await(local.store.commit(Txn.when(List.of(), new Operation.PutKey(RestoreMark.KEY,
+                RestoreMark.next(local.store.view(), "backup", local.clock.instant())))));
     }
 
     private void serve(int seconds, long version, int errors) {
