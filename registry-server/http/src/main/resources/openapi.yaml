@@ -10615,7 +10615,7 @@ components:
         ineffectiveItems: {type: array, items: {$ref: '#/components/schemas/AdoptionSummary'}, description: 'Items without errors of which a client reports a property that is not known to be in effect, first the untried ones'}
         regressions: {type: array, items: {$ref: '#/components/schemas/ChangeRegression'}, description: 'Publications after which requests began to fail, the newest first'}
         failures: {type: array, items: {$ref: '#/components/schemas/RequestFailure'}, description: 'Services whose requests fail, the worst first; absent from an older server'}
-        rollbacks: {type: array, items: {$ref: '#/components/schemas/RolloutEvent'}, description: 'Rollouts that the analysis has rolled back within a day; absent from an older server'}
+        rollbacks: {type: array, items: {$ref: '#/components/schemas/RolloutEvent'}, description: 'Rollouts that the analysis has rolled back within a day, and running gray releases whose selected instances are all gone; absent from an older server'}
         application: {$ref: '#/components/schemas/ApplicationStatus', description: 'The one that was asked for; absent if none was, or if the namespace has nothing of it'}
         tokens: {type: array, items: {$ref: '#/components/schemas/ExpiringToken'}, description: 'Tokens that are in use and about to expire, the next first'}
         stores: {type: array, items: {$ref: '#/components/schemas/FailingStore'}, description: 'Secret stores that fail, the oldest failure first'}
@@ -10695,7 +10695,7 @@ components:
         untriedItems: {type: integer, format: int32, description: 'Those of them for which a client waits for a restart, or overrides a property that the version changed'}
         regressions: {type: integer, format: int32, description: 'Publications after which requests began to fail, except those of the failing services'}
         failingServices: {type: integer, format: int32, description: 'Services whose requests fail'}
-        rollbacks: {type: integer, format: int32, description: 'Rollouts that the analysis has rolled back within a day'}
+        rollbacks: {type: integer, format: int32, description: 'Rollouts that the analysis has rolled back within a day, or whose selected instances are all gone'}
         expiringTokens: {type: integer, format: int32, description: 'Applications that use a token that is about to expire'}
         failingStores: {type: integer, format: int32, description: 'Secret stores from which references cannot be refreshed'}
     Activity:

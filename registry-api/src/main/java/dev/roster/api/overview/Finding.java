@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param originalName the service's name in another protocol, null unless it differs
  * @param regression a publication after which requests began to fail
  * @param failure a service whose requests fail
- * @param rollback a rollout that the analysis has rolled back
+ * @param rollback a rollout that the analysis has rolled back, or a running one whose selected instances are all gone
  * @param token a token that is in use and about to expire
  * @param store a secret store that fails
  */

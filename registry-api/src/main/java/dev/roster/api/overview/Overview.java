@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  *     first the {@link OverviewCounts#untriedItems}; null from an older server
  * @param regressions publications after which requests began to fail, the newest first; null from an older server
  * @param failures services whose requests fail, the worst first; null from an older server
- * @param rollbacks rollouts that the analysis has rolled back within a day; null from an older server
+ * @param rollbacks rollouts that the analysis has rolled back within a day, and running gray releases whose selected
+ *     instances are all gone; null from an older server
  * @param application the one that was asked for; null if none was, or if the namespace has nothing of it
  * @param tokens those that are in use and about to expire, the next first; null from an older server
  * @param stores secret stores that fail, the oldest failure first; null from an older server

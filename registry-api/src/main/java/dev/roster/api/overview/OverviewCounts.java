@@ -20,7 +20,7 @@ package dev.roster.api.overview;
  *     changed
  * @param regressions publications after which requests began to fail, except those of the failing services
  * @param failingServices services whose requests fail
- * @param rollbacks rollouts that the analysis has rolled back within a day
+ * @param rollbacks rollouts that the analysis has rolled back within a day, or whose selected instances are all gone
  * @param expiringTokens applications that use a token that is about to expire
  * @param failingStores secret stores from which references cannot be refreshed
  */

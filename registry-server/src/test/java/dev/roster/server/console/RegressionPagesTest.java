@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -45,6 +46,29 @@ class RegressionPagesTest extends ConsoleTest {
         open("");
         assertThat(browser.page().text())
                 .doesNotContain("The gray release of version 2 was rolled back automatically.");
+    }
+
+    @Test
+    void aGrayReleaseWhoseInstanceIsGoneNeedsAttention() {
+        call("PUT", "/rollout-policy", "{\"defaultSteps\": [{\"percentage\": 10, \"bake\": \"PT1H\"}]}");
+        for (String id : List.of("one", "two")) {
+            register("orders", id, "");
+            call("PUT", "/config-reports/" + id, """
+                    {"application": "orders", "service": "orders", "instance": "%s",
+                      "items": [{"name": "orders", "fetchedVersion": 1, "appliedVersion": 1}]}""".formatted(id));
+        }
+        change("PUT", "/configs/orders", "");
+        // The last instance by name is spared.
+        await().atMost(Duration.ofSeconds(60)).untilAsserted(
+                () -> assertThat(send(here("/configs/orders?instance=one")).body())
+                        .contains("size: 0"));
+        open("");
+        assertThat(browser.page().text()).contains("Nothing needs attention");
+
+        call("DELETE", "/services/orders/instances/one", "");
+
+        open("");
+        assertThat(browser.page().text()).contains("The gray release of version 2 cannot advance");
     }
 
     private void change(String method, String path, String more) {

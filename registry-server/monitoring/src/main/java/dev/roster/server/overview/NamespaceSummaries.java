@@ -6,16 +6,21 @@ import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.Emergencies;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.changeset.ChangeSets;
+import dev.roster.server.config.delivery.Adoption;
+import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.delivery.ItemAdoption;
 import dev.roster.server.config.delivery.ItemAdoptions;
+import dev.roster.server.config.gray.Audience;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
 import dev.roster.server.config.reference.ReferenceStatuses;
 import dev.roster.server.coordination.ClaimDirectory;
 import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.registry.HostMaintenances;
+import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.health.HealthSurvey;
 import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.rollout.analysis.RequestHistory;
 import dev.roster.server.rollout.canary.CanaryState;
 import dev.roster.server.rollout.watch.Regression;
@@ -29,9 +34,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Collects a namespace's status from all features. Thread-safe; reads no documents and calls no other member. */
@@ -142,7 +149,35 @@ public final class NamespaceSummaries {
         Stream<RolloutEvent> canaries = CanaryState.of(view, namespace).stream()
                 .filter(one -> one.since().isAfter(oldest) && caller.may(Role.READER, one.service().place()))
                 .map(one -> one.describe(view)).filter(one -> one.status().equals("rolled_back"));
-        return Stream.concat(gray, canaries).sorted(Comparator.comparing(RolloutEvent::since).reversed()).toList();
+        Stream<RolloutEvent> stranded = grayReleases.active(caller, namespace).stream()
+                .filter(one -> hasLostItsInstances(view, one))
+                .map(one -> new RolloutEvent("gray_release", one.item().name().value(), Long.toString(one.version()),
+                        "running", one.stepSince(), null, null));
+        return Stream.of(gray, canaries, stranded).flatMap(events -> events)
+                .sorted(Comparator.comparing(RolloutEvent::since).reversed()).toList();
+    }
+
+    /** Such a release selects no further instance, since it may have stopped these, and so it cannot advance. */
+    private boolean hasLostItsInstances(ReadView view, GrayRelease release) {
+        Audience audience = release.audience();
+        if (audience == null || audience.clients().isEmpty() || audience.percentage() > 0
+                || release.status() != GrayRelease.Status.RUNNING) {
+            return false;
+        }
+        DeliveryReports.Subscribers all = grayReleases.subscribers(release);
+        List<String> serving = all.healthy().stream().filter(one -> !isGone(view, release.item().namespace(), one))
+                .map(one -> one.client().value()).toList();
+        return all.complete() && !serving.isEmpty() && serving.size() < audience.known()
+                && Collections.disjoint(serving, audience.clients());
+    }
+
+    /** A client's report outlasts its registration by minutes. */
+    private static boolean isGone(ReadView view, NamespaceName namespace, Adoption.Client client) {
+        return Optional.ofNullable(client.service()).filter(ServiceName::isValid)
+                .map(name -> new RegistryView(view).service(new ServiceKey(namespace, new ServiceName(name)))
+                        .instances())
+                .filter(all -> all.stream().noneMatch(one -> one.key().id().value().equals(client.id())))
+                .isPresent();
     }
 
     /** The store does not record when a lock was acquired, so the holder's waiting time counts too. */

@@ -40,7 +40,7 @@ import java.util.stream.Stream;
  * @param maintenance hosts in maintenance
  * @param regressions publications after which requests began to fail, the newest first
  * @param failing services whose requests fail, the worst first
- * @param rollbacks rollouts that the analysis has rolled back, and that nothing has followed yet
+ * @param rollbacks rollouts that the analysis has rolled back and nothing has followed yet, or that have lost their instances
  * @param tokens those that are in use and about to expire, the next first
  * @param references those that cannot be refreshed from their secret stores
  */

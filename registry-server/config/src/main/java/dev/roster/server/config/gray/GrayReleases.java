@@ -249,6 +249,11 @@ public final class GrayReleases {
         return reports.count(release.item(), release.version());
     }
 
+    /** Returns the clients that a gray release can select from. */
+    public DeliveryReports.Subscribers subscribers(GrayRelease release) {
+        return reports.subscribers(release.item());
+    }
+
     /**
      * Holds a running gray release at its step. Application reports may still roll it back.
      *
