@@ -114,7 +114,12 @@ public final class AutomaticUndo {
         }
         Optional<Release> same = earlier.stream().filter(one -> one.content().equals(current.content())).findFirst();
         if (same.isPresent()) {
-            return Optional.of("It may itself be an undo, since it repeats version " + same.get().entry().version());
+            long repeated = same.get().entry().version();
+            boolean undone = earlier.stream().map(Release::entry)
+                    .anyMatch(next -> next.version() == repeated + 1 && next.publishedBy().equals(SELF.name()));
+            return Optional.of(undone
+                    ? "It repeats version " + repeated + ", and Roster undoes a change only once"
+                    : "It may itself be an undo, since it repeats version " + repeated);
         }
         KilledFlags flags = KilledFlags.of(name);
         Map<String, Boolean> before = earlier.isEmpty() ? Map.of() : flags.states(earlier.getFirst().content());

@@ -251,6 +251,18 @@ class PublicationWatchTest {
     }
 
     @Test
+    void keepsWhatItHasUndoneBefore() {
+        automaticUndo();
+        publish("orders", "size: 0");
+        run(6, 50);
+        receive("orders");
+        run(30, 0);
+        publish("orders", "size: 0");
+
+        assertKept("It repeats version 2, and Roster undoes a change only once");
+    }
+
+    @Test
     void keepsASharedItem() {
         automaticUndo();
         publish("application", "shared: 2");
