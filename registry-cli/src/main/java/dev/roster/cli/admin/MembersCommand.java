@@ -61,7 +61,7 @@ public final class MembersCommand implements Callable<String> {
     }
 
     /** Formats the members in a response as a table. */
-    private static String table(InputStream answer) throws IOException {
+    static String table(InputStream answer) throws IOException {
         ClusterStatus status;
         try (answer) {
             status = JSON.readValue(answer.readAllBytes(), ClusterStatus.class);
@@ -76,6 +76,10 @@ public final class MembersCommand implements Callable<String> {
                 : "";
         if (status.disagreement() != null) {
             pending += "\nMembers have different data, and no majority agrees: " + status.disagreement();
+        }
+        if (status.leader() == null) {
+            members += "\nThere is no leader, so writes fail. If most voters stay unreachable, the quorum is lost:"
+                    + " see docs/operating/recovery.md.";
         }
         return status.dataVersion() == null ? members : members + pending + "\ndata version " + status.dataVersion();
     }
