@@ -1,10 +1,17 @@
 package dev.roster.cli.config;
 
+import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.ChangeSetActionRequest;
 import dev.roster.api.config.ConfigImportItem;
 import dev.roster.api.config.ConfigImportReport;
 import dev.roster.api.config.ConfigImportRun;
+import dev.roster.api.config.PublishRules;
+import dev.roster.cli.command.ExitCode;
 import dev.roster.cli.command.Json;
 import dev.roster.cli.command.Refused;
+import dev.roster.cli.connection.NamespaceApi;
+import dev.roster.cli.publish.ChangeSets;
+import dev.roster.client.RosterRejectedException;
 import dev.roster.internal.ArchiveLimits;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,9 +42,9 @@ import picocli.CommandLine.ParentCommand;
 /** Imports configuration into a namespace of a running server, from an export of Roster or another product. */
 @Command(name = "import", description = "Imports a 'config export', a folder, a file or another system's export atomically.", footer = "%nExample: bin/roster config import nacos_config_export.zip --namespace=shop --preview")
 final class ConfigImportCommand implements Callable<String> {
-    /** Enumerations are in lower case on the wire. */
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(1);
     private static final int MAX_LINES = 1000;
+    private static final String NEEDS_REVIEW = "The namespace requires review. To import, add --change-set=TITLE.";
 
     private static final Pattern DOCUMENT = Pattern.compile(".+\\.(ya?ml|properties|json|toml|xml|txt)",
             Pattern.CASE_INSENSITIVE);
@@ -96,6 +103,9 @@ final class ConfigImportCommand implements Callable<String> {
     @Option(names = "--comment", paramLabel = "TEXT", description = "The comment for the new versions.")
     private @Nullable String comment;
 
+    @Option(names = "--change-set", paramLabel = "TITLE", description = "Request the review of a change set instead of publishing.")
+    private @Nullable String changeSet;
+
     /** Accepted and ignored: released versions allow the export option here too. */
     @Option(names = "--overwrite", arity = "0..1", hidden = true)
     @Nullable
@@ -104,9 +114,67 @@ final class ConfigImportCommand implements Callable<String> {
     @Override
     public String call() throws IOException, Refused {
         byte[] archive = archive(source);
+        ConfigImportReport report;
+        try {
+            report = send(archive, preview);
+        } catch (Refused e) {
+            if (!has(e, "invalid-document")) {
+                throw e;
+            }
+            report = withoutRejected(archive, e);
+        }
+        if (report.malformed() > 0 && !Boolean.TRUE.equals(skipMalformed)) {
+            config.server.terminal().out().println(table(report));
+            throw new Refused("The import would fail. Correct the malformed documents, or add --skip-malformed.");
+        }
+        Long drafted = report.changeSet();
+        if (drafted != null) {
+            config.server.terminal().out().println(table(report));
+            throw requestReview(drafted);
+        }
+        if (report.preview() && changeSet == null && requiresReview()) {
+            config.server.terminal().err().println("roster: " + NEEDS_REVIEW);
+        }
+        return table(report);
+    }
+
+    private static boolean has(Refused failure, String code) {
+        return failure.problem().filter(problem -> code.equals(problem.code())).isPresent();
+    }
+
+    /** Treats the entries for which an older server has rejected the whole archive as malformed. */
+    private ConfigImportReport withoutRejected(byte[] archive, Refused rejection) throws IOException, Refused {
+        ConfigImportReport planned = send(archive, true);
+        RejectedEntries rejected = RejectedEntries.find(config.open(), archive, planned);
+        if (rejected.isEmpty()) {
+            throw rejection;
+        }
+        boolean dryRun = Boolean.TRUE.equals(preview) || !Boolean.TRUE.equals(skipMalformed);
+        return rejected.explain(send(rejected.rest(), dryRun));
+    }
+
+    private boolean requiresReview() throws IOException, Refused {
+        NamespaceApi api = config.open();
+        try {
+            return api.ask(api.get("/publish-rules"), PublishRules.class).reviewRequired();
+        } catch (RosterRejectedException e) {
+            // The preview stands without this hint.
+            return false;
+        }
+    }
+
+    private Refused requestReview(long id) throws IOException, Refused {
+        NamespaceApi api = config.open();
+        ChangeSets.act(api, id, api.ask(api.get("/change-sets/{id}", id), ChangeSet.class).number(),
+                ChangeSetActionRequest.Action.REQUEST_REVIEW, null);
+        return new Refused(ExitCode.IN_REVIEW,
+                "Nothing is published yet. Change set " + id + " is waiting for review: " + api.link(id));
+    }
+
+    private ConfigImportReport send(byte[] archive, @Nullable Boolean dryRun) throws IOException, Refused {
         String id = "cli-" + UUID.randomUUID();
         StringBuilder path = new StringBuilder(config.path()).append("/config-imports?id=").append(id);
-        told().forEach((name, value) -> {
+        told(dryRun).forEach((name, value) -> {
             if (value != null) {
                 path.append('&').append(name).append('=')
                         .append(URLEncoder.encode(value.toString(), StandardCharsets.UTF_8));
@@ -123,18 +191,13 @@ final class ConfigImportCommand implements Callable<String> {
         }, "config-import");
         upload.setDaemon(true);
         upload.start();
-        ConfigImportReport report = Json.MAPPER.readValue(await(answer, id), ConfigImportReport.class);
-        if (report.malformed() > 0 && !Boolean.TRUE.equals(skipMalformed)) {
-            config.server.terminal().out().println(table(report));
-            throw new Refused("The import would fail. Correct the malformed documents, or add --skip-malformed.");
-        }
-        return table(report);
+        return Json.MAPPER.readValue(await(answer, id), ConfigImportReport.class);
     }
 
     /** Returns the API parameters; null for those not given. */
-    private Map<String, @Nullable Object> told() {
+    private Map<String, @Nullable Object> told(@Nullable Boolean dryRun) {
         Map<String, @Nullable Object> told = new LinkedHashMap<>();
-        told.put("preview", preview);
+        told.put("preview", dryRun);
         told.put("conflict", conflict);
         told.put("source", origin);
         told.put("format", format);
@@ -149,6 +212,7 @@ final class ConfigImportCommand implements Callable<String> {
         told.put("searchPaths", searchPaths);
         told.put("label", label);
         told.put("comment", comment);
+        told.put("changeSet", changeSet);
         return told;
     }
 
@@ -165,7 +229,9 @@ final class ConfigImportCommand implements Callable<String> {
                 }
             } catch (ExecutionException e) {
                 if (e.getCause() instanceof Refused refused) {
-                    throw refused;
+                    throw has(refused, "review-required")
+                            ? new Refused(ExitCode.FAILED, NEEDS_REVIEW, refused.problem().orElseThrow())
+                            : refused;
                 }
                 throw e.getCause() instanceof IOException failed ? failed : new IOException(e.getCause());
             } catch (InterruptedException e) {
@@ -228,7 +294,7 @@ final class ConfigImportCommand implements Callable<String> {
         }
         lines.add(
                 "%s from %s into %s: %d created, %d changed, %d unchanged, %d skipped, %d conflicting, %d malformed, %d ignored"
-                        .formatted(report.preview() ? "preview" : "imported",
+                        .formatted(report.preview() ? "preview" : report.changeSet() == null ? "imported" : "drafted",
                                 report.source().name().toLowerCase(Locale.ROOT), report.namespace(),
                                 report.created(), report.changed(), report.unchanged(), report.skipped(),
                                 report.conflicting(), report.malformed(), report.ignored()));

@@ -128,7 +128,7 @@ final class ReadCommands {
         }
     }
 
-    @Command(name = "history", description = "Lists the versions of an item, the newest first.", footer = "%nExample: bin/roster config history orders")
+    @Command(name = "history", description = "Lists the versions of an item with time, author and comment, the newest first.", footer = "%nExample: bin/roster config history orders")
     static final class History extends ApiCommand {
         @Parameters(index = "0", paramLabel = "ITEM", description = "The name of the item.")
         private String item = "";

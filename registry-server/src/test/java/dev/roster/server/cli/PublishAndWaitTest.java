@@ -105,6 +105,21 @@ class PublishAndWaitTest extends CommandTest {
     }
 
     @Test
+    void anImportGoesThroughReview() {
+        requireReview();
+        String line = "config import ./orders.yaml --conflict=new_version";
+        assertThat(roster(0, line + " --preview")).contains("1 changed", "add --change-set=TITLE");
+        assertThat(roster(1, line)).contains("add --change-set=TITLE");
+        assertThat(roster(4, line + " --change-set=Import")).contains("drafted from files", "Change set 1 is waiting");
+        assertThat(roster(0, "config get orders")).contains("a: 1");
+
+        become(user("ida", "editor", false));
+        roster(0, "change approve 1 --number=" + json(0, "change list").get(0).get("number"));
+        roster(0, "change publish 1");
+        assertThat(roster(0, "config get orders")).contains("a: 2");
+    }
+
+    @Test
     void goesThroughReviewAndBack() throws Exception {
         requireReview();
         assertThat(roster(0, "config check ./orders.yaml")).contains("will open a change set");
