@@ -11,6 +11,8 @@ import dev.roster.spring.config.load.RosterConfigInvalidException;
 import dev.roster.spring.config.load.RosterConfigUnavailableException;
 import dev.roster.spring.testing.Applications;
 import dev.roster.spring.testing.FakeRoster;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -82,6 +84,20 @@ class ConfigImportTest {
 
         assertThat(List.of("a", "b", "c", "d")).map(name -> property(context, name)).containsExactly("shared",
                 "shared-prod", "own", "own-prod");
+    }
+
+    @Test
+    void aFileInALaterLocationOverridesItemsButALaterImportDoesNot() throws IOException {
+        roster.publish("orders", "a: item\nb: item");
+        Path folder = Files.createDirectories(applications.lastGood().resolve("files"));
+        Files.writeString(folder.resolve("imported.yml"), "a: file");
+        Path own = Files.writeString(folder.resolve("own.yml"), "spring.config.import: 'roster:,imported.yml'");
+        Path local = Files.writeString(folder.resolve("local.yml"), "b: file");
+
+        ConfigurableApplicationContext context = run(
+                "--spring.config.additional-location=" + own.toUri() + "," + local.toUri());
+
+        assertThat(List.of("a", "b")).map(name -> property(context, name)).containsExactly("item", "file");
     }
 
     @Test
