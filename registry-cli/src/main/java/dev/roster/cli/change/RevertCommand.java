@@ -94,7 +94,10 @@ final class RevertCommand extends ApiCommand {
         }
         if (!planned.conflicts().isEmpty() && conflicts == null) {
             throw new Refused(ExitCode.CONFLICT,
-                    "Nothing was undone. Choose --conflicts=keep or --conflicts=overwrite.");
+                    "Nothing was undone. Choose --conflicts=keep or --conflicts=overwrite."
+                            + (planned.conflicts().stream().anyMatch(one -> one.reason() == UndoReason.SECRET)
+                                    ? " To bring back a login with its old secret, add --restore-secrets instead."
+                                    : ""));
         }
         if (planned.changes().isEmpty()) {
             return waiting.report(api, undoneEarlier(api, planned));

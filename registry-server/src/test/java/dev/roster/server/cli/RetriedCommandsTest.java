@@ -58,6 +58,16 @@ class RetriedCommandsTest extends CommandTest {
     }
 
     @Test
+    void aRevertOfALoginSuggestsAnOptionThatWorks() {
+        admin().publish("orders", "yaml", "db:\n  username: one\n  password: '{secret}hunter22'");
+        roster(0, "config set orders db.username=two db.password={secret}hunter33");
+
+        assertThat(roster(3, "change revert orders@2")).contains("add --restore-secrets");
+        roster(0, "change revert orders@2 --restore-secrets");
+        assertThat(admin().content("orders")).contains("username: one", "hunter22");
+    }
+
+    @Test
     void aGrayReleaseIsStartedOnce() throws IOException {
         publishTwoVersions();
         write("orders.yaml", "a: 3");
