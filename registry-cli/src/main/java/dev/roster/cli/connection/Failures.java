@@ -94,6 +94,9 @@ public final class Failures {
             case "unauthenticated" ->
                 source != TokenSource.GIVEN ? " Sign in again with 'roster login'." : " Check the credentials.";
             case "forbidden" -> source == TokenSource.LOGIN ? loginHint(problem) : "";
+            case "not-found" -> problem.detail().contains("available paths")
+                    ? " The server may be too old for this command: use its console or API."
+                    : "";
             default -> "";
         };
     }
