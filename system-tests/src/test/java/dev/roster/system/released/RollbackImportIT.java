@@ -1,6 +1,7 @@
 package dev.roster.system.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.PublishRequest;
@@ -9,10 +10,12 @@ import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
 import dev.roster.system.operations.ServerCommand;
 import dev.roster.test.RosterProcess;
+import dev.roster.test.RosterProcessBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -20,9 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** The import that ends the rollback of a finalized upgrade. An empty server of the last release stands for its restored backup. */
+/** The manual's rollback of a finalized upgrade. The export comes from a new server, whose data key is not in the backup either. */
 @Tag("long")
 class RollbackImportIT {
+    private static final String LIMITS = "/namespaces/default/configs/limits";
     private static final String FLAGS = """
             flags:
               express:
@@ -37,9 +41,24 @@ class RollbackImportIT {
     @Test
     void theLastReleaseTakesWhatItCanAndTheRestIsNamed() throws IOException {
         export();
-        Path data = Files.createDirectory(directory.resolve("older"));
-        try (RosterProcess server = RosterProcess.builder().dataDirectory(data).serverJar(ReleasedServer.last().jar())
-                .build().start().awaitReady(); RosterClient admin = signIn(server, data)) {
+        String token = backUpDuringAGrayRelease();
+        assertThat(ServerCommand
+                .run(directory, Duration.ofMinutes(2), "restore", "older.backup", "--roster.data-dir=restored")
+                .exitCode()).isZero();
+        RosterProcessBuilder settings = RosterProcess.builder().dataDirectory(directory.resolve("restored"));
+        try (RosterProcess server = settings.build().start().awaitReady();
+                RosterClient admin = ReleasedData.client(server.address(), Credentials.token(token))) {
+            await().atMost(Duration.ofMinutes(2))
+                    .untilAsserted(() -> assertThat(run(server, 0, "rollout status")).contains("paused"));
+            run(server, 0, "rollout abort limits");
+            server.stop();
+            settings.serverJar(ReleasedServer.last().jar());
+            server.restart();
+            assertThat(
+                    admin.api().ask(ApiCall.get(LIMITS + "/gray-releases/2"), JsonNode.class).path("status").asString())
+                    .isEqualTo("aborted");
+            assertThat(run(server, 1, "rollout status")).contains("may be too old");
+
             assertThat(run(server, 1, "config import shop.zip")).contains("add --skip-malformed");
             assertThat(admin.configs().find("orders")).isEmpty();
 
@@ -49,13 +68,27 @@ class RollbackImportIT {
                     .contains("imported from roster into default: 1 created");
             assertThat(admin.configs().get("orders").content()).isEqualTo("size: 2");
 
-            admin.configs().publish("orders", 1, yaml("size: 1"));
+            admin.configs().publish("orders", admin.configs().get("orders").version(), yaml("size: 1"));
             admin.api().ask(ApiCall.put("/namespaces/default/publish-rules").header("If-None-Match", "*")
                     .body(Map.of("reviewRequired", true)), JsonNode.class);
             String again = "config import shop.zip --skip-malformed --conflict=new_version";
             assertThat(run(server, 1, again)).contains("add --change-set=TITLE");
             assertThat(run(server, 4, again + " --change-set=Rollback")).contains("1 changed", "2 malformed",
                     "is waiting for review");
+        }
+    }
+
+    /** Returns an admin's token. */
+    private String backUpDuringAGrayRelease() throws IOException {
+        Path data = Files.createDirectory(directory.resolve("older"));
+        try (RosterProcess server = RosterProcess.builder().dataDirectory(data).serverJar(ReleasedServer.last().jar())
+                .build().start().awaitReady(); RosterClient admin = signIn(server, data)) {
+            admin.configs().create("limits", yaml("size: 1"));
+            admin.api()
+                    .ask(ApiCall.post(LIMITS + "/gray-releases").replacing(1).body(Map.of("format", "yaml", "content",
+                            "size: 0", "steps", List.of(Map.of("percentage", 50, "bake", "PT1H")))), JsonNode.class);
+            run(server, 0, "backup older.backup");
+            return Files.readString(directory.resolve("token"));
         }
     }
 
