@@ -64,7 +64,7 @@ class RetriedCommandsTest extends CommandTest {
 
         assertThat(roster(3, "change revert orders@2")).contains("add --restore-secrets");
         roster(0, "change revert orders@2 --restore-secrets");
-        assertThat(admin().content("orders")).contains("username: one", "hunter22");
+        assertThat(user("eve", "reader", true).content("orders")).contains("username: one", "hunter22");
     }
 
     @Test
