@@ -18,13 +18,14 @@ import org.jspecify.annotations.Nullable;
 record MemberRow(ClusterStatus.Member member, String task, boolean here, @Nullable Load load,
         List<MemberChange> changes) {
 
-    record Load(@Nullable Long behind, Level heap, Level state, Level streams, String diskFree, boolean diskFull) {
+    record Load(@Nullable Long behind, Level heap, Level state, Level streams, String diskFree, boolean diskFull,
+            boolean keyless) {
 
         static Load of(MemberUsage usage) {
             return new Load(usage.behind(), Level.of(usage.heapBytes(), usage.maxHeapBytes(), Level::bytes),
                     Level.of(usage.stateBytes(), usage.maxStateBytes(), Level::bytes),
                     Level.of(usage.streams(), usage.maxStreams(), Level::count), Level.bytes(usage.diskFreeBytes()),
-                    usage.diskFull());
+                    usage.diskFull(), usage.lacksMasterKey());
         }
     }
 

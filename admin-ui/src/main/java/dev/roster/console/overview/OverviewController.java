@@ -2,8 +2,10 @@ package dev.roster.console.overview;
 
 import dev.roster.api.cluster.ClusterSpace;
 import dev.roster.api.cluster.ClusterStatus;
-import dev.roster.api.kv.KeyTrees;
+import dev.roster.api.cluster.ClusterUsage;
+import dev.roster.api.cluster.MemberUsage;
 import dev.roster.api.kv.KeyTrees.KeyTreeSummary;
+import dev.roster.api.kv.KeyTrees;
 import dev.roster.api.overview.ApplicationStatus;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.Overview;
@@ -64,7 +66,9 @@ class OverviewController {
         if (all.isEmpty()) {
             return "redirect:/console/ns/" + shell.namespace();
         }
-        model.addAttribute("all", all.get()).addAttribute("cluster", cluster(rights, api));
+        ClusterStatus cluster = cluster(rights, api);
+        model.addAttribute("all", all.get()).addAttribute("cluster", cluster).addAttribute("keyless",
+                withoutMasterKey(cluster, api));
         model.addAttribute("findings", FindingRow.of(all.get().findings(), activity, rights));
         model.addAttribute("table", all.map(GlobalOverview::applications)
                 .map(listing -> ApplicationTable.of(listing, messages)).orElse(null));
@@ -79,6 +83,16 @@ class OverviewController {
 
     private static @Nullable ClusterStatus cluster(Rights rights, Api api) {
         return rights.mayEverywhere(Role.READER) ? api.ask(ApiCall.get("/cluster"), ClusterStatus.class) : null;
+    }
+
+    /** Counts the members that cannot decrypt secrets. The page does not wait for a stalled member, which it shows anyway. */
+    private static long withoutMasterKey(@Nullable ClusterStatus cluster, Api api) {
+        if (cluster == null
+                || cluster.members().stream().anyMatch(one -> one.reachable() && Boolean.TRUE.equals(one.stalled()))) {
+            return 0;
+        }
+        return api.askIfSupported(ApiCall.get("/cluster/usage"), ClusterUsage.class).stream()
+                .flatMap(usage -> usage.members().stream()).filter(MemberUsage::lacksMasterKey).count();
     }
 
     @GetMapping("/console/ns/{ns}")

@@ -30,4 +30,9 @@ public record MemberUsage(String member, @Nullable Long behind, long heapBytes, 
         this(member, behind, heapBytes, maxHeapBytes, diskFreeBytes, diskFull, stateBytes, maxStateBytes, streams,
                 maxStreams, null, null);
     }
+
+    /** Returns whether it is known to lack a master key that stored secrets need. */
+    public boolean lacksMasterKey() {
+        return missingMasterKeys != null && !missingMasterKeys.isEmpty();
+    }
 }

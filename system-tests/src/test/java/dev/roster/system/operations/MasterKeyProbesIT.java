@@ -7,15 +7,16 @@ import dev.roster.test.RosterCluster;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
 import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,6 +55,13 @@ class MasterKeyProbesIT {
             assertThat(ServerCommand.run(directory, PATIENCE, "doctor", "--url=" + cluster.awaitLeader().address(),
                     "--token-file=" + secrets.file(cluster.token())).output())
                     .contains(cluster.id(first) + " lacks master key");
+            try (ConsoleVisitor console = new ConsoleVisitor(cluster.awaitLeader().address(),
+                    SSLContext.getDefault())) {
+                console.signIn("admin", cluster.adminPassword());
+                await().atMost(PATIENCE).untilAsserted(() -> assertThat(console.open("/console").body())
+                        .contains("1 thing needs attention", "1 member lacks a master key"));
+                assertThat(console.open("/console/cluster").body()).contains(cluster.id(first) + " lacks a master key");
+            }
 
             Files.writeString(files.getFirst(), right + "\n" + wrong + "\n");
             first.awaitReady();
