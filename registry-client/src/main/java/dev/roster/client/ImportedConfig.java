@@ -16,6 +16,17 @@ public interface ImportedConfig extends Watched<ConfigState> {
     /** Makes a state of this item the last good copy. */
     void accept(ConfigState state);
 
+    /** Records that the program has started with the last good copy, which proves the values that are read only once. */
+    default void markStarted() {}
+
+    /**
+     * Returns the state that the program last {@linkplain #markStarted started with}. It is older than the last good copy
+     * if a version was accepted since. May be empty if the two are equal.
+     */
+    default Optional<ConfigState> lastStarted() {
+        return Optional.empty();
+    }
+
     /**
      * Returns the server's response while it denies access to this item. Always empty unless the client
      * {@linkplain RosterClientBuilder#isolateDeniedItems isolates denied items}.

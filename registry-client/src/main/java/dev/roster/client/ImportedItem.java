@@ -28,6 +28,16 @@ record ImportedItem(Watched<ConfigState> watched, WatchTarget<ConfigState> targe
     }
 
     @Override
+    public void markStarted() {
+        copies.markStarted(target.key());
+    }
+
+    @Override
+    public Optional<ConfigState> lastStarted() {
+        return copies.started(target.key());
+    }
+
+    @Override
     public Optional<RosterRejectedException> denial() {
         return Optional.ofNullable(target.denial());
     }

@@ -20,6 +20,14 @@ interface LastGood {
      */
     void put(WatchKey key, Object state);
 
+    /** Returns the state of an item that the program last started with, if that is known. */
+    default Optional<ConfigState> started(WatchKey key) {
+        return Optional.empty();
+    }
+
+    /** Records that the program has started with the kept state of an item. */
+    default void markStarted(WatchKey key) {}
+
     /** Writes what is not yet written. Blocks. */
     default void flush() {}
 

@@ -46,15 +46,21 @@ final class LastGoodFile implements LastGood {
     private final ScheduledExecutorService scheduler;
     private final LastGoodSeal seal;
     private final Map<WatchKey, Object> states = new LinkedHashMap<>();
+    private final Map<WatchKey, ConfigState> started = new LinkedHashMap<>();
     private boolean dirty;
     private boolean scheduled;
     private boolean failing;
 
-    /** What the file holds. */
-    record Content(List<ServiceInstances> services, List<ConfigState> configs) {
+    /**
+     * What the file holds.
+     *
+     * @param started the items as of the last start, where they differ from {@code configs}. Clients of 0.2.0 ignore it
+     */
+    record Content(List<ServiceInstances> services, List<ConfigState> configs, List<ConfigState> started) {
         Content {
             services = services == null ? List.of() : List.copyOf(services);
             configs = configs == null ? List.of() : List.copyOf(configs);
+            started = started == null ? List.of() : List.copyOf(started);
         }
     }
 
@@ -81,8 +87,29 @@ final class LastGoodFile implements LastGood {
         states.remove(key);
         states.put(key, state);
         if (states.size() > 2 * WatchOperations.MAX_TARGETS) {
-            states.remove(states.keySet().iterator().next());
+            WatchKey oldest = states.keySet().iterator().next();
+            states.remove(oldest);
+            started.remove(oldest);
         }
+        changed();
+    }
+
+    @Override
+    public synchronized Optional<ConfigState> started(WatchKey key) {
+        return Optional.ofNullable(started.get(key));
+    }
+
+    @Override
+    public synchronized void markStarted(WatchKey key) {
+        config(key).ifPresent(state -> {
+            ConfigState before = started.put(key, state);
+            if (before != null && !before.equals(state)) {
+                changed();
+            }
+        });
+    }
+
+    private void changed() {
         dirty = true;
         if (!scheduled && !scheduler.isShutdown()) {
             scheduled = true;
@@ -132,7 +159,8 @@ final class LastGoodFile implements LastGood {
                 configs.add(config);
             }
         }
-        return new Content(services, configs);
+        return new Content(services, configs, started.entrySet().stream()
+                .filter(one -> !one.getValue().equals(states.get(one.getKey()))).map(Map.Entry::getValue).toList());
     }
 
     private void read() {
@@ -148,14 +176,19 @@ final class LastGoodFile implements LastGood {
             }
             content.services().forEach(
                     state -> states.put(new WatchKey(Kind.SERVICE, state.namespace(), state.service()), state));
-            content.configs()
-                    .forEach(state -> states.put(new WatchKey(Kind.CONFIG, state.namespace(), state.name()), state));
+            content.configs().forEach(state -> states.put(key(state), state));
+            content.started().forEach(state -> started.put(key(state), state));
         } catch (NoSuchFileException e) {
             LOG.debug("No last good copy in {}", file);
         } catch (IOException | UncheckedIOException | JacksonException | IllegalArgumentException e) {
             LOG.warn("The last good copy in {} cannot be read and is ignored", file, e);
             states.clear();
+            started.clear();
         }
+    }
+
+    private static WatchKey key(ConfigState state) {
+        return new WatchKey(Kind.CONFIG, state.namespace(), state.name());
     }
 
     private synchronized void write(Content content) throws IOException {

@@ -223,6 +223,62 @@ class StartTrialTest {
         assertThat(run().getBean(Limits.class).maxAmount()).isEqualTo(5);
     }
 
+    /** Each content is accepted by a refresh, which does not create the vault again. */
+    private void refreshAndStop(String... contents) {
+        try (ConfigurableApplicationContext context = run()) {
+            for (String content : contents) {
+                long before = report(context, "orders").applied();
+                roster.publish("orders", content);
+                await().atMost(SOON).until(() -> report(context, "orders").applied() > before);
+            }
+        }
+    }
+
+    @Test
+    void startsWithTheVersionOfTheLastStartWhenTheCopyFailsWithoutRoster(CapturedOutput output) {
+        refreshAndStop("vault: locked\nextra: true", "vault: locked\nnote: newest");
+        roster.leave();
+        assertThatThrownBy(this::run).hasRootCauseMessage("locked");
+
+        try (ConfigurableApplicationContext context = run()) {
+            assertThat(context.getBean(Vault.class).state()).isEqualTo("open");
+            assertThat(output).contains("last good copy, version 1: the previous start failed with it");
+            await().atMost(SOON).until(() -> report(context, "orders").applied() == 3);
+            assertThat(context.getEnvironment().getProperty("note")).isEqualTo("newest");
+        }
+
+        assertThatThrownBy(this::run).hasRootCauseMessage("locked");
+        assertThat(run().getBean(Vault.class).state()).isEqualTo("open");
+    }
+
+    @Test
+    void returnsToTheCopyWhenTheVersionOfTheLastStartFailsToo() {
+        refreshAndStop("vault: moved");
+        roster.leave();
+        assertThatThrownBy(() -> run("--closed=first")).hasRootCauseMessage("closed");
+        assertThatThrownBy(() -> run("--closed=first")).hasRootCauseMessage("closed");
+
+        assertThat(run().getBean(Vault.class).state()).isEqualTo("moved");
+    }
+
+    @Test
+    void doesNotGoBackBehindACopyThatAStartHasTried() {
+        refreshAndStop("vault: moved");
+        run().close();
+        roster.leave();
+        assertThatThrownBy(() -> run("--closed=first")).hasRootCauseMessage("closed");
+
+        assertThat(run().getBean(Vault.class).state()).isEqualTo("moved");
+    }
+
+    @Test
+    void keepsFailingWhileRosterCanDeliverAFix() {
+        refreshAndStop("vault: locked");
+
+        assertThatThrownBy(this::run).hasRootCauseMessage("locked");
+        assertThatThrownBy(this::run).hasRootCauseMessage("locked");
+    }
+
     @Test
     void failsAsSpringBootDoesWithoutACopy() {
         roster.publish("orders", "limits.max-amount: many");
@@ -234,6 +290,8 @@ class StartTrialTest {
     record Limits(@DefaultValue("100") int maxAmount) {}
 
     static class Bank {}
+
+    record Vault(String state) {}
 
     @Import(LiveApplication.Refresh.class)
     @EnableConfigurationProperties(Limits.class)
@@ -285,6 +343,14 @@ class StartTrialTest {
                 throw new IllegalStateException("no route");
             }
             return new Bank();
+        }
+
+        @Bean
+        Vault vault(@Value("${vault:open}") String state) {
+            if (state.equals("locked")) {
+                throw new IllegalStateException(state);
+            }
+            return new Vault(state);
         }
 
         @Bean

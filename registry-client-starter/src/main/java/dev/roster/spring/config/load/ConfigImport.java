@@ -5,6 +5,7 @@ import dev.roster.api.watch.ConfigState;
 import dev.roster.client.ImportedConfig;
 import dev.roster.client.RosterException;
 import dev.roster.client.RosterRejectedException;
+import dev.roster.client.Watched.Origin;
 import dev.roster.spring.config.ItemName;
 import dev.roster.spring.config.RosterConfigEvent.Problem;
 import dev.roster.spring.config.RosterConfigSource.Report;
@@ -22,6 +23,7 @@ public final class ConfigImport {
     private final ImportedConfig watched;
     private final LongFunction<ConfigItem> versions;
     private boolean known;
+    private boolean loadedFromCopy;
     private @Nullable ConfigItem loaded;
     private @Nullable ConfigItem applied;
     private Version seen = Version.NONE;
@@ -70,6 +72,7 @@ public final class ConfigImport {
      */
     synchronized @Nullable ConfigItem take(@Nullable ConfigState state) {
         known = state != null;
+        loadedFromCopy = watched.origin() == Origin.LAST_GOOD;
         ConfigItem current = state == null ? null : state.item();
         seen = Version.of(current);
         seenRevision = current == null ? 0 : current.revision();
@@ -230,12 +233,23 @@ public final class ConfigImport {
     /** Returns whether there is a last good copy of another version than the loaded one. */
     public synchronized boolean canFallBack() {
         return !seen.equals(rejected)
-                && watched.lastGood().filter(copy -> !Version.of(copy.item()).equals(Version.of(loaded))).isPresent();
+                && copyToFallBackOn().filter(copy -> !Version.of(copy.item()).equals(Version.of(loaded))).isPresent();
+    }
+
+    /** Returns whether the loaded version is a last good copy that only a refresh has tried, and not a start. */
+    public synchronized boolean isUntriedCopy() {
+        return loadedFromCopy && canFallBack();
+    }
+
+    /** Without the server nobody can replace a copy that stops the start, so the version of the last start stands in. */
+    private Optional<ConfigState> copyToFallBackOn() {
+        return watched.lastStarted().filter(copy -> loadedFromCopy && !publication(copy.item()).equals(seenPublication))
+                .or(watched::lastGood);
     }
 
     /** Rejects the loaded version in favor of the last good copy, if there is one. For the start of the application. */
     public synchronized void fallBack(String why, List<Problem> atFault) {
-        watched.lastGood().ifPresent(copy -> {
+        copyToFallBackOn().ifPresent(copy -> {
             ConfigItem item = copy.item();
             // A password in the copy may have been rotated since.
             applied = item == null || publication(item).equals(seenPublication) ? item : readAgain(item).orElse(item);

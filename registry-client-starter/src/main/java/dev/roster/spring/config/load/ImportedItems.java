@@ -208,6 +208,7 @@ public final class ImportedItems {
         if (!started) {
             started = true;
             decided();
+            entries.values().forEach(entry -> entry.watched().markStarted());
             onStarted.run();
         }
     }

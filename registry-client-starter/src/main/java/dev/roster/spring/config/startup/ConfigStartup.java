@@ -252,6 +252,9 @@ final class ConfigStartup {
 
     /** Once the client is a bean, the context closes it, after the deregistration. */
     void failed() {
+        if (!started) {
+            importer.startFailed();
+        }
         Connection open = importer.connection();
         if (open != null && !promoted) {
             open.log.replayTo(ItemSources.class);

@@ -161,6 +161,10 @@ final class ItemImporter {
         trials.beforeBeans(context);
     }
 
+    void startFailed() {
+        trials.startFailed();
+    }
+
     private void replaceItems(List<PropertySource<?>> before, ConfigurableEnvironment environment) {
         before.stream().filter(ItemSources::isOfItem)
                 .forEach(source -> environment.getPropertySources().remove(source.getName()));

@@ -108,26 +108,43 @@ public final class RejectionFile {
         List<Report> rejected = source.imports().stream().filter(ConfigImport::hasLastingRejection)
                 .map(ConfigImport::report)
                 .toList();
+        store(new Rejection(rejected.stream().map(Report::item).collect(Collectors.toSet()),
+                rejected.stream().map(Report::reason).distinct().collect(Collectors.joining("; ")),
+                rejected.stream().flatMap(report -> report.problems().stream()).distinct().toList()), source,
+                environment);
+    }
+
+    /** Has the next start skip the copies that no start has tried, since a value that is read only once may be at fault. */
+    synchronized void startFailed(ImportedItems source, ConfigurableEnvironment environment) {
+        Set<ItemName> untried = source.imports().stream().filter(ConfigImport::isUntriedCopy).map(ConfigImport::name)
+                .collect(Collectors.toSet());
+        if (!untried.isEmpty()) {
+            LOG.warn("The start has failed while Roster is unreachable. The next start uses the versions of the last"
+                    + " successful start for {}", untried);
+            store(new Rejection(untried, "the previous start failed with it", List.of()), source, environment);
+        }
+    }
+
+    private void store(Rejection rejection, ImportedItems source, ConfigurableEnvironment environment) {
         try {
-            if (rejected.isEmpty()) {
+            if (rejection.items().isEmpty()) {
                 Files.deleteIfExists(file);
             } else {
-                write(content(rejected, fingerprint(source, environment)));
+                write(content(rejection, fingerprint(source, environment)));
             }
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             LOG.warn("{} cannot be updated: the next start may try a rejected version again", file, e);
         }
     }
 
-    private static Properties content(List<Report> rejected, String fingerprint) {
+    private static Properties content(Rejection rejection, String fingerprint) {
         Properties content = new Properties();
         content.setProperty("format", FORMAT);
         content.setProperty("fingerprint", fingerprint);
-        content.setProperty("items", rejected.stream().map(report -> report.item().shownIn(""))
+        content.setProperty("items", rejection.items().stream().map(item -> item.shownIn("")).sorted()
                 .collect(Collectors.joining(",")));
-        content.setProperty("reason",
-                rejected.stream().map(Report::reason).distinct().collect(Collectors.joining("; ")));
-        List<Problem> problems = rejected.stream().flatMap(report -> report.problems().stream()).distinct().toList();
+        content.setProperty("reason", rejection.reason());
+        List<Problem> problems = rejection.problems();
         for (int i = 0; i < problems.size(); i++) {
             Problem problem = problems.get(i);
             content.setProperty("property." + i, problem.property());

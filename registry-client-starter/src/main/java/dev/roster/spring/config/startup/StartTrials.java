@@ -30,9 +30,11 @@ final class StartTrials {
     /** A file counts for one start, which may connect twice. */
     private final Map<Path, RejectionFile> files = new HashMap<>();
     private @Nullable StartTrial trial;
+    private Runnable onFailure = () -> {};
 
     void beforeLogging(Connection connection, ConfigurableEnvironment environment, @Nullable ItemDecoders decoders) {
         trial = null;
+        onFailure = () -> {};
         if (connection.rejections == null) {
             return;
         }
@@ -45,6 +47,11 @@ final class StartTrials {
         // The cause of a rejection may have been outside the application, such as a database that was down.
         source.onStarted(() -> recalled.forEach(ConfigImport::retry));
         source.onDecision(() -> file.update(source, environment));
+        onFailure = () -> file.startFailed(source, environment);
+    }
+
+    void startFailed() {
+        onFailure.run();
     }
 
     void beforeBeans(ConfigurableApplicationContext context) {
