@@ -7,6 +7,7 @@ import dev.roster.server.cluster.ClusterView;
 import dev.roster.server.config.reference.NewerValues;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
+import dev.roster.server.rollout.canary.KeptRollbacks;
 import dev.roster.server.security.KeptPeople;
 import dev.roster.server.settings.DataDirectory;
 import dev.roster.server.store.Store;
@@ -29,7 +30,7 @@ class BackupConfiguration {
     Restoration restoration(Store store, DataDirectory data, AtomixReplicator replicator, InstantSource clock,
             SecretVault vault) {
         return new Restoration(store, data.scratch("received"), replicator::largestState, clock,
-                new NewerValues(vault), new KeptPeople());
+                new NewerValues(vault), new KeptPeople(), new KeptRollbacks());
     }
 
     @Bean

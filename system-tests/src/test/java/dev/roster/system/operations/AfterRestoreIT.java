@@ -66,6 +66,22 @@ class AfterRestoreIT {
     }
 
     @Test
+    void aCanaryThatWasRolledBackStaysSo() {
+        String canary = "/services/billing/canary";
+        call("PUT", "/configs/roster.routing.billing",
+                "{'format': 'yaml', 'content': 'canary: {version: v2, baseline: v1, steps: [5, 50], interval: 1m}'}");
+        await().atMost(PATIENCE).until(() -> send(request(NAMESPACE + canary)).statusCode() == 200);
+        byte[] backup = backup();
+        restore(backup);
+        assertThat(call("GET", canary, "").at("/analysis/waitingFor").asString()).isEqualTo("resume");
+        call("POST", canary + "/actions", "{'action': 'roll_back', 'version': 'v2'}");
+
+        restore(backup);
+
+        assertThat(call("GET", canary, "").get("phase").asString()).isEqualTo("rolled_back");
+    }
+
+    @Test
     void aPollerWithALostVersionGetsTheNewOne() {
         publish("a: 1");
         byte[] backup = backup();

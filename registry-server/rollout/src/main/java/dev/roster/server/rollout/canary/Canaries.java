@@ -123,7 +123,7 @@ public final class Canaries {
             List<Operation> writes = new ArrayList<>(
                     List.of(CanaryPause.store(service, action == CanaryAction.PAUSE
                             || (action == CanaryAction.ADVANCE && CanaryPause.holds(view, state)))));
-            if (!next.equals(state)) {
+            if (!next.equals(state) || CanaryPause.isRestored(view, state)) {
                 writes.add(new Operation.PutKey(CanaryState.key(service), next.write()));
             }
             if (onCall != null) {

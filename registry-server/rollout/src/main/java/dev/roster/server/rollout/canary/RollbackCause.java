@@ -4,6 +4,7 @@ import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
 import java.util.Optional;
@@ -27,10 +28,14 @@ public final class RollbackCause {
     static Operation store(ServiceKey service, @Nullable String cause) {
         return cause == null
                 ? new Operation.DeleteKeys(key(service))
-                : new Operation.PutKey(key(service), new ValueWriter(FORMAT).text(cause).toValue());
+                : new Operation.PutKey(key(service), write(cause));
     }
 
-    private static Key key(ServiceKey service) {
+    static Value write(String cause) {
+        return new ValueWriter(FORMAT).text(cause).toValue();
+    }
+
+    static Key key(ServiceKey service) {
         return Key.of("canary-causes/" + service.namespace() + '/' + service.name());
     }
 }
