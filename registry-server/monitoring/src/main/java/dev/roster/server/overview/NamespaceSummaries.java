@@ -19,6 +19,8 @@ import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.RegistryView;
 import dev.roster.server.registry.health.HealthSurvey;
+import dev.roster.server.registry.name.InstanceId;
+import dev.roster.server.registry.name.InstanceKey;
 import dev.roster.server.registry.name.ServiceKey;
 import dev.roster.server.registry.name.ServiceName;
 import dev.roster.server.rollout.analysis.RequestHistory;
@@ -113,11 +115,12 @@ public final class NamespaceSummaries {
     private NamespaceSummary of(Caller caller, NamespaceName namespace, List<ItemAdoption> adoptions) {
         boolean readsItems = caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.ITEMS);
         boolean readsServices = caller.rights().allowSomewhere(Role.READER, namespace, AccessScope.Kind.SERVICES);
+        List<GrayRelease> active = grayReleases.active(caller, namespace);
         return new NamespaceSummary(
                 survey.byNeed(caller, namespace),
                 adoptions, readsItems ? changeSets.pending(caller, namespace) : List.of(),
                 readsItems ? NamespaceRules.read(store.view(), namespace).approvals() : 0,
-                grayReleases.active(caller, namespace), longHeld(caller, namespace),
+                active, longHeld(caller, namespace),
                 readsItems ? emergencies.waiting(caller, namespace).versions() : List.of(),
                 readsServices ? hosts.list(caller, namespace).hosts() : List.of(),
                 Regression.open(store.view(), caller, namespace).stream()
@@ -128,14 +131,14 @@ public final class NamespaceSummaries {
                         .filter(one -> caller.may(Role.READER, one.getKey().place()))
                         .map(one -> new FailingService(one.getKey(), one.getValue()))
                         .sorted(Comparator.comparingDouble(one -> -one.rate().percent())).toList(),
-                rollbacks(caller, namespace), tokens.in(caller, namespace),
+                rollbacks(caller, namespace, active), tokens.in(caller, namespace),
                 new ReferenceStatuses(store.view()).failing(namespace).stream()
                         .filter(one -> caller.may(Role.READER,
                                 AccessScope.of(AccessScope.Kind.ITEMS, namespace, one.item())))
                         .toList());
     }
 
-    private List<RolloutEvent> rollbacks(Caller caller, NamespaceName namespace) {
+    private List<RolloutEvent> rollbacks(Caller caller, NamespaceName namespace, List<GrayRelease> active) {
         ReadView view = store.view();
         Instant oldest = clock.instant().minus(AFTER_ROLLBACK);
         Stream<RolloutEvent> gray = grayReleases.ended(namespace, item -> caller.may(Role.READER, item.place()))
@@ -149,7 +152,7 @@ public final class NamespaceSummaries {
         Stream<RolloutEvent> canaries = CanaryState.of(view, namespace).stream()
                 .filter(one -> one.since().isAfter(oldest) && caller.may(Role.READER, one.service().place()))
                 .map(one -> one.describe(view)).filter(one -> one.status().equals("rolled_back"));
-        Stream<RolloutEvent> stranded = grayReleases.active(caller, namespace).stream()
+        Stream<RolloutEvent> stranded = active.stream()
                 .filter(one -> hasLostItsInstances(view, one))
                 .map(one -> new RolloutEvent("gray_release", one.item().name().value(), Long.toString(one.version()),
                         "running", one.stepSince(), null, null));
@@ -174,9 +177,9 @@ public final class NamespaceSummaries {
     /** A client's report outlasts its registration by minutes. */
     private static boolean isGone(ReadView view, NamespaceName namespace, Adoption.Client client) {
         return Optional.ofNullable(client.service()).filter(ServiceName::isValid)
-                .map(name -> new RegistryView(view).service(new ServiceKey(namespace, new ServiceName(name)))
-                        .instances())
-                .filter(all -> all.stream().noneMatch(one -> one.key().id().value().equals(client.id())))
+                .map(name -> new ServiceKey(namespace, new ServiceName(name)))
+                .filter(service -> !InstanceId.isValid(client.id()) || new RegistryView(view)
+                        .findInstance(new InstanceKey(service, new InstanceId(client.id()))).isEmpty())
                 .isPresent();
     }
 

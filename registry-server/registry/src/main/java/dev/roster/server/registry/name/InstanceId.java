@@ -21,6 +21,11 @@ public record InstanceId(String value) implements Comparable<InstanceId> {
         }
     }
 
+    /** Returns whether an instance can have this id. */
+    public static boolean isValid(String value) {
+        return FORM.accepts(value);
+    }
+
     /** Compares character by character, which is the order of the keys. */
     @Override
     public int compareTo(InstanceId other) {
