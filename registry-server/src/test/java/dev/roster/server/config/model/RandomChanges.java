@@ -324,9 +324,12 @@ final class RandomChanges {
         UndoOptions.Resolution conflicts = pick(List.of(UndoOptions.Resolution.values()));
         boolean secrets = random.nextInt(4) == 0;
         String reason = reason(user);
+        // An undo that is already waiting for review is returned as it is, with its approvals.
+        List<ChangeSetKey> waiting = center.sets.pending(ADMIN, namespace).stream().map(ChangeSet::key).toList();
         Function<Boolean, Object> run = preview -> {
             Undone undone = undo.apply(new UndoOptions(preview, null, conflicts, secrets, false, null, reason));
-            Optional.ofNullable(undone.changeSet()).ifPresent(id -> model.wrote(new ChangeSetKey(namespace, id), user));
+            Optional.ofNullable(undone.changeSet()).map(id -> new ChangeSetKey(namespace, id))
+                    .filter(key -> !waiting.contains(key)).ifPresent(key -> model.wrote(key, user));
             return List.of(undone.review(), undone.conflicts(), undone.kept(), undone.changes().stream()
                     .map(one -> one.item() + " " + one.version() + " " + SecretText.mask(String.valueOf(one.after())))
                     .toList());
