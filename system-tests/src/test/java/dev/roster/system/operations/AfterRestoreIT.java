@@ -66,6 +66,26 @@ class AfterRestoreIT {
     }
 
     @Test
+    void whatWasAbandonedOrAbortedStaysStopped() {
+        String set = "/change-sets/" + call("POST", "/change-sets", "{'title': 'Tomorrow'}").get("id");
+        call("PUT", set + "/drafts/tomorrow",
+                "{'action': 'publish', 'baseVersion': 0, 'format': 'yaml', 'content': 'a: 1'}");
+        call("POST", set + "/actions",
+                "{'action': 'schedule', 'publishAt': '" + Instant.now().plusSeconds(86_400) + "'}");
+        call("PUT", "/configs/shop", "{'format': 'yaml', 'content': 'a: 1'}");
+        String gray = "/configs/shop/gray-releases/" + call("POST", "/configs/shop/gray-releases",
+                "{'format': 'yaml', 'content': 'a: 2', 'steps': [{'percentage': 100}]}").get("version");
+        byte[] backup = backup();
+        call("POST", set + "/actions", "{'action': 'abandon'}");
+        call("POST", gray + "/actions", "{'action': 'abort'}");
+
+        restore(backup);
+
+        assertThat(call("GET", set, "").get("status").asString()).isEqualTo("open");
+        assertThat(call("GET", gray, "").get("status").asString()).isEqualTo("aborted");
+    }
+
+    @Test
     void aCanaryThatWasRolledBackStaysSo() {
         String canary = "/services/billing/canary";
         call("PUT", "/configs/roster.routing.billing",

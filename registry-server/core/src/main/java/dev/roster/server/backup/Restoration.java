@@ -35,10 +35,12 @@ import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
@@ -116,14 +118,16 @@ public final class Restoration {
         Revision amended = new Revision(Math.max(taken.value(), present.revision().value()) + 1);
         Map<Key, Value> values = new HashMap<>();
         amendments.forEach(by -> values.putAll(by.amend(keys, taken, present, amended)));
-        if (values.isEmpty()) {
+        Set<Key> removed = new HashSet<>();
+        amendments.forEach(by -> removed.addAll(by.removals(keys, present)));
+        if (values.isEmpty() && removed.isEmpty()) {
             return file;
         }
         Path copy = directory.resolve("amended.backup");
         try {
             try (DataInputStream input = open(file);
                     var output = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(copy)))) {
-                BackupWriter.copy(input, file.contents(), values, amended, output);
+                BackupWriter.copy(input, file.contents(), values, removed, amended, output);
             }
             return BackupFile.check(Files.move(copy, file.path(), StandardCopyOption.REPLACE_EXISTING));
         } finally {

@@ -25,6 +25,7 @@ import dev.roster.server.kv.consul.Entries;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.UserName;
+import dev.roster.server.store.KeyRange;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,6 +61,38 @@ class AfterRestoreTest {
         assertThat(center.view().findRelease(ORDERS)).isEmpty();
         assertThat(center.sets.get(ADMIN, overdue).failure()).contains("backup was restored");
         assertThat(center.sets.get(ADMIN, later).status()).isEqualTo(ChangeSet.Status.PUBLISHED);
+    }
+
+    @Test
+    void aScheduleThatWasAbandonedSinceIsNotPublishedUntilItIsScheduledAgain() {
+        ChangeSetKey key = schedule(ADMIN, ORDERS, Duration.ofHours(1));
+        byte[] backup = center.backup();
+        var _ = center.reviews.abandon(ADMIN, key, center.sets.get(ADMIN, key).number());
+
+        center.restore(backup);
+        center.restore(backup);
+        pass(Duration.ofHours(2));
+
+        assertThat(center.view().findRelease(ORDERS)).isEmpty();
+        assertThat(center.store.view().count(KeyRange.prefix("config/changeset-due/"))).isZero();
+        ChangeSet held = center.sets.get(ADMIN, key);
+        assertThat(held.failure()).contains("withdrawn");
+        var _ = center.publisher.schedule(ADMIN, key, held.number(), center.local.clock.instant().plusSeconds(60));
+        pass(Duration.ofMinutes(2));
+        assertThat(center.view().findRelease(ORDERS)).isPresent();
+    }
+
+    @Test
+    void aGrayReleaseThatWasAbortedSinceStaysAborted() {
+        long version = startGrayRelease();
+        byte[] backup = center.backup();
+        GrayRelease aborted = center.grays.abort(ADMIN, ORDERS, version, 1, "Bad");
+
+        center.restore(backup);
+        center.restore(backup);
+
+        assertThat(center.grays.list(ADMIN, ORDERS)).containsExactly(aborted);
+        assertThat(publish("a: 3")).isGreaterThan(version);
     }
 
     @Test
@@ -104,12 +137,7 @@ class AfterRestoreTest {
 
     @Test
     void anAutomaticGrayReleaseIsPaused() {
-        long version = center.grays
-                .start(ADMIN, ORDERS, publish("a: 1"), new Publication(DocumentFormat.YAML, "a: 2", null),
-                        new GrayRelease.GrayPlan(
-                                List.of(new GrayStep(Set.of(), List.of(), Map.of(), 10, Duration.ofHours(1))), true, 0,
-                                0, 0))
-                .version();
+        long version = startGrayRelease();
         center.restore(center.backup());
 
         SimpleMeterRegistry meters = new SimpleMeterRegistry();
@@ -118,6 +146,15 @@ class AfterRestoreTest {
                 center.local.clock, new AuditLog(), meters).round();
 
         assertThat(center.grays.get(ADMIN, ORDERS, version).status()).isEqualTo(GrayRelease.Status.PAUSED);
+    }
+
+    private long startGrayRelease() {
+        return center.grays
+                .start(ADMIN, ORDERS, publish("a: 1"), new Publication(DocumentFormat.YAML, "a: 2", null),
+                        new GrayRelease.GrayPlan(
+                                List.of(new GrayStep(Set.of(), List.of(), Map.of(), 10, Duration.ofHours(1))), true, 0,
+                                0, 0))
+                .version();
     }
 
     private long publish(String content) {

@@ -19,6 +19,7 @@ import dev.roster.server.config.changeset.ChangeSetReviews;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.changeset.ScheduledPublications;
 import dev.roster.server.config.changeset.SealedDrafts;
+import dev.roster.server.config.changeset.WithdrawnSchedules;
 import dev.roster.server.config.changeset.WorkingCopies;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.effective.EffectiveConfigs;
@@ -36,6 +37,7 @@ import dev.roster.server.config.git.SealedSources;
 import dev.roster.server.config.git.jgit.Clones;
 import dev.roster.server.config.git.jgit.RemoteRules;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.gray.KeptAborts;
 import dev.roster.server.config.gray.PlannedGrayReleases;
 import dev.roster.server.config.nacos.NacosBetas;
 import dev.roster.server.config.nacos.NacosItems;
@@ -150,7 +152,8 @@ final class ConfigCenter implements AutoCloseable {
         apolloReleases = new ApolloReleases(store, copies, releases, PROD);
         fetcher = new GitFetcher(store, access, releases, new AuditLog(), stamp, random::nextLong, local.clock,
                 metrics);
-        restoration = new Restoration(store, directory, () -> Long.MAX_VALUE, local.clock);
+        restoration = new Restoration(store, directory, () -> Long.MAX_VALUE, local.clock, new KeptAborts(),
+                new WithdrawnSchedules());
 
         Stream.concat(Stream.of(ADMIN, ON_CALL), EDITORS.stream()).forEach(this::createUser);
         NAMESPACES.forEach(namespace -> vault.seal(store.view(), new SecretPlace(namespace, "first"),

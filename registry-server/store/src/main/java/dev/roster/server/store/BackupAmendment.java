@@ -2,6 +2,7 @@ package dev.roster.server.store;
 
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 
 /** Keeps data that a restore must not take back, by writing values into the backup before it is restored. */
 public interface BackupAmendment {
@@ -17,4 +18,9 @@ public interface BackupAmendment {
      * @param amended the revision that the new values get, which is after both
      */
     Map<Key, Value> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present, Revision amended);
+
+    /** Returns the keys of the backup to leave out. */
+    default Set<Key> removals(NavigableMap<Key, KeyValue> backup, ReadView present) {
+        return Set.of();
+    }
 }

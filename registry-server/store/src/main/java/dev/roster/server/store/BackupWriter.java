@@ -77,13 +77,13 @@ public final class BackupWriter {
         return keys;
     }
 
-    /** Copies a backup with known contents as if some keys had been written at a later revision. */
-    public static void copy(DataInput input, BackupReader.Contents contents, Map<Key, Value> values, Revision revision,
-            DataOutput output) throws IOException {
+    /** Copies a backup with known contents as if some keys had been written or removed at a later revision. */
+    public static void copy(DataInput input, BackupReader.Contents contents, Map<Key, Value> values, Set<Key> removed,
+            Revision revision, DataOutput output) throws IOException {
         ChunkWriter chunks = begin(output,
                 new BackupHeader(contents.header().origin(), revision, contents.header().time()),
                 contents.dataVersion());
-        Copier copier = new Copier(chunks, values, revision);
+        Copier copier = new Copier(chunks, values, removed, revision);
         try {
             BackupReader.read(input::readFully, copier);
         } catch (UncheckedIOException e) {
@@ -100,9 +100,13 @@ public final class BackupWriter {
 
         /** Those that are not written yet. */
         private final NavigableMap<Key, Value> values;
+        private final Set<Key> removed;
+
+        /** Negative if more keys were removed. */
         private long added;
 
-        Copier(ChunkWriter chunks, Map<Key, Value> values, Revision revision) {
+        Copier(ChunkWriter chunks, Map<Key, Value> values, Set<Key> removed, Revision revision) {
+            this.removed = removed;
             this.chunks = chunks;
             this.values = new TreeMap<>(values);
             this.revision = revision;
@@ -128,6 +132,10 @@ public final class BackupWriter {
 
         @Override
         public void key(KeyValue key) {
+            if (removed.contains(key.key())) {
+                added--;
+                return;
+            }
             Value value = values.remove(key.key());
             try {
                 add(values.headMap(key.key()));

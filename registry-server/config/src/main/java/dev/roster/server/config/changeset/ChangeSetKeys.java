@@ -31,6 +31,10 @@ final class ChangeSetKeys {
         return KeyRange.prefix(SET + namespace + '/');
     }
 
+    static KeyRange allSets() {
+        return KeyRange.prefix(SET);
+    }
+
     static Key authors(ChangeSetKey key) {
         return Key.of("config/changeset-authors/" + path(key));
     }

@@ -35,7 +35,6 @@ import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
-import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
@@ -160,7 +159,7 @@ public final class GrayReleases {
         ReadView view = store.view();
         List<GrayRelease> all = new ArrayList<>();
         GrayView.active(view, item).ifPresent(all::add);
-        view.read(GrayKeys.allEnded(item), KEPT + 1).keys().reversed()
+        view.read(GrayKeys.allEnded(item), Integer.MAX_VALUE).keys().reversed()
                 .forEach(stored -> all.add(GrayRecord.read(item, stored)));
         return all;
     }
@@ -443,10 +442,8 @@ public final class GrayReleases {
         ItemKey item = next.item();
         List<Operation> operations = new ArrayList<>();
         operations.add(new PutKey(GrayKeys.ended(item, next.version()), GrayRecord.write(next)));
-        List<KeyValue> ended = view.read(GrayKeys.allEnded(item), KEPT + 1).keys();
-        if (ended.size() >= KEPT) {
-            operations.add(new DeleteKeys(ended.getFirst().key()));
-        }
+        view.read(GrayKeys.allEnded(item), Integer.MAX_VALUE).keys().reversed().stream().skip(KEPT - 1)
+                .forEach(old -> operations.add(new DeleteKeys(old.key())));
         return operations;
     }
 
