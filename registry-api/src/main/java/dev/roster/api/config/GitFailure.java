@@ -24,7 +24,7 @@ public record GitFailure(Cause cause, @Nullable GitCommit commit, String reason,
         UNREACHABLE,
         /** The commit is broken, or waits for a secret store. */
         REFUSED,
-        /** The first commit would replace or delete items, and waits for an admin. */
+        /** The commit waits for an admin: it is the first and would replace or delete items, or it follows a restore. */
         UNCONFIRMED
     }
 }

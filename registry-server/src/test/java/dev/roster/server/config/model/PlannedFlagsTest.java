@@ -63,6 +63,34 @@ class PlannedFlagsTest {
         assertThatThrownBy(() -> enable(true)).hasMessageContaining("Correct or revert");
     }
 
+    @Test
+    void aStoppedCommitIsNotReleasedAgainAfterARestoreUntilItIsConfirmed() {
+        byte[] backup = center.backup();
+        commit("2");
+        enable(false);
+
+        center.restore(backup);
+        center.fetcher.fetch(ConfigCenter.ADMIN, ConfigCenter.REPO, null);
+        commit("3");
+        assertThat(items().rollingOut(SET)).isEmpty();
+        assertThat(items().getRelease(SET).content()).contains("a: 1");
+
+        center.fetcher.fetch(ConfigCenter.ADMIN, ConfigCenter.REPO, center.host.head());
+        assertThat(items().rollingOut(SET).orElseThrow().content()).contains("a: 3");
+        commit("4");
+        assertThat(items().rollingOut(SET).orElseThrow().content()).contains("a: 4");
+    }
+
+    @Test
+    void aRestoreThatHasMissedNoCommitNeedsNoConfirmation() {
+        center.restore(center.backup());
+        center.fetcher.fetch(ConfigCenter.ADMIN, ConfigCenter.REPO, null);
+
+        commit("2");
+
+        assertThat(items().rollingOut(SET).orElseThrow().content()).contains("a: 2");
+    }
+
     private ConfigView items() {
         return new ConfigView(center.store.view());
     }

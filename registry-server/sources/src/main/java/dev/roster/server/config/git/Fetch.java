@@ -28,7 +28,7 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
         UNREACHABLE,
         /** The commit has broken files or exceeds a limit. */
         REFUSED,
-        /** The first commit from a location would replace or delete items, and waits for an admin. */
+        /** The first commit from a location would replace or delete items, or that after a restore may have been stopped. */
         UNCONFIRMED
     }
 

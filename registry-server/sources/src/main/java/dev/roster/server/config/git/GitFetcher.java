@@ -10,6 +10,7 @@ import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.LargeChanges;
+import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.git.CommitReader.Difference;
 import dev.roster.server.config.git.Fetch.Cause;
@@ -26,12 +27,14 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.LargeTxn;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.StoreException.StateFullException;
@@ -46,6 +49,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -154,6 +158,13 @@ public final class GitFetcher {
                                     + " of the items that are there",
                             difference.losses()));
                 }
+                if (applied.isPresent() && same.isEmpty() && !difference.changes().isEmpty() && mayHaveBeenStopped(now)
+                        && !head.id().equals(confirmed)) {
+                    return fail(new Failure(Cause.UNCONFIRMED, head,
+                            "A backup was restored, which does not know whether later commits were stopped."
+                                    + " Revert those that were, then confirm",
+                            difference.losses()));
+                }
                 warn(publishWhatFits(branch, difference));
                 return Optional.of("published");
             } catch (FailedException e) {
@@ -161,6 +172,14 @@ public final class GitFetcher {
             } catch (OvertakenException e) {
                 return Optional.empty();
             }
+        }
+
+        /** A default plan can stop a commit. A backup knows of none until a fetch has found its commit still at the head. */
+        private boolean mayHaveBeenStopped(ReadView now) {
+            Predicate<Key> restored = key -> now.find(key).filter(RestoreMark.read(now)::brought).isPresent();
+            return restored.test(GitKeys.applied(namespace))
+                    && (lastFailure != null || restored.test(GitKeys.fetch(namespace)))
+                    && !RolloutPolicy.of(now, namespace).defaultSteps().isEmpty();
         }
 
         /** Ends a fetch that has read the applied commit again and found nothing more to publish. */
