@@ -4,6 +4,7 @@ import dev.roster.server.backup.Backups;
 import dev.roster.server.backup.Restoration;
 import dev.roster.server.backup.RestoreSeed;
 import dev.roster.server.cluster.ClusterView;
+import dev.roster.server.config.KeptFlags;
 import dev.roster.server.config.changeset.WithdrawnSchedules;
 import dev.roster.server.config.gray.KeptAborts;
 import dev.roster.server.config.reference.NewerValues;
@@ -32,7 +33,7 @@ class BackupConfiguration {
     Restoration restoration(Store store, DataDirectory data, AtomixReplicator replicator, InstantSource clock,
             SecretVault vault) {
         return new Restoration(store, data.scratch("received"), replicator::largestState, clock,
-                new NewerValues(vault), new KeptPeople(), new KeptRollbacks(), new KeptAborts(),
+                new NewerValues(vault), new KeptPeople(), new KeptRollbacks(), new KeptFlags(clock), new KeptAborts(),
                 new WithdrawnSchedules());
     }
 

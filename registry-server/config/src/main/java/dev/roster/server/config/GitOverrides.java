@@ -4,6 +4,7 @@ import dev.roster.server.argument.InvalidArgumentException;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Value;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record GitOverrides(NamespaceName namespace, List<Disabled> flags) {
 
+    private static final String PREFIX = "config/git/overrides/";
+    static final KeyRange ALL = KeyRange.prefix(PREFIX);
+
     /** Limit (Git): Flags of a namespace that are disabled against its repository. */
     private static final int MAX_FLAGS = 1000;
 
@@ -35,7 +39,7 @@ public record GitOverrides(NamespaceName namespace, List<Disabled> flags) {
     }
 
     public static Key key(NamespaceName namespace) {
-        return Key.of("config/git/overrides/" + namespace);
+        return Key.of(PREFIX + namespace);
     }
 
     public static GitOverrides read(ReadView view, NamespaceName namespace) {

@@ -24,6 +24,9 @@ public record ReleaseEntry(long version, Action action, DocumentFormat format, S
         @Nullable Long restoredVersion, @Nullable String comment, Instant publishedAt, String publishedBy,
         long revision) {
 
+    /** The author of what Roster does by itself; not a valid user name. */
+    public static final String AUTOMATIC = "(automatic)";
+
     /** Revision of a version that is not in the store yet. */
     static final long NOT_YET = 0;
 

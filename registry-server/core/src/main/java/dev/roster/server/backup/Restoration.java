@@ -10,6 +10,7 @@ import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
@@ -108,7 +109,7 @@ public final class Restoration {
         NavigableMap<Key, KeyValue> keys = new TreeMap<>();
         try (DataInputStream input = open(file)) {
             BackupReader.read(input, key -> {
-                if (amendments.stream().anyMatch(by -> by.reads(key.key()))) {
+                if (amendments.stream().anyMatch(by -> by.reads(key.key(), keys))) {
                     keys.put(key.key(), key);
                 }
             });
@@ -117,9 +118,22 @@ public final class Restoration {
         Revision taken = file.contents().header().revision();
         Revision amended = new Revision(Math.max(taken.value(), present.revision().value()) + 1);
         Map<Key, Value> values = new HashMap<>();
-        amendments.forEach(by -> values.putAll(by.amend(keys, taken, present, amended)));
         Set<Key> removed = new HashSet<>();
-        amendments.forEach(by -> removed.addAll(by.removals(keys, present)));
+        for (BackupAmendment amendment : amendments) {
+            for (Operation change : amendment.amend(keys, taken, present, amended)) {
+                switch (change) {
+                    case PutKey put -> {
+                        values.put(put.key(), put.value());
+                        keys.put(put.key(), new KeyValue(put.key(), put.value(), amended, amended, 1, put.lease()));
+                    }
+                    case DeleteKeys delete -> {
+                        removed.add(delete.range().from());
+                        keys.remove(delete.range().from());
+                    }
+                    default -> throw new IllegalArgumentException("not a change of a key: " + change);
+                }
+            }
+        }
         if (values.isEmpty() && removed.isEmpty()) {
             return file;
         }

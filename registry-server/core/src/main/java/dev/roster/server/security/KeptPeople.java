@@ -5,12 +5,11 @@ import dev.roster.server.store.BackupAmendment;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
-import dev.roster.server.store.Value;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -32,16 +31,16 @@ public final class KeptPeople implements BackupAmendment {
     }
 
     @Override
-    public Map<Key, Value> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
+    public List<Operation> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
             Revision amended) {
-        Map<Key, Value> kept = new HashMap<>();
+        List<Operation> kept = new ArrayList<>();
         if (present.count(Block.ALL) > 0) {
             read(present, Block.ALL, KeyRange.of(SamePersonRule.KEY), StoredGrants.changes())
-                    .forEach(stored -> kept.put(stored.key(), stored.value()));
+                    .forEach(stored -> kept.add(new PutKey(stored.key(), stored.value())));
         }
         read(present, StoredAccounts.ALL).map(StoredAccounts::of).flatMap(account -> keep(account, backup, present))
                 .filter(put -> find(backup, put.key()).filter(stored -> stored.value().equals(put.value())).isEmpty())
-                .forEach(put -> kept.put(put.key(), put.value()));
+                .forEach(kept::add);
         return kept;
     }
 

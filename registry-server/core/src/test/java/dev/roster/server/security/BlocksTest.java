@@ -165,7 +165,8 @@ class BlocksTest extends PeopleFixture {
                 read.put(stored.key(), stored);
             }
         }
-        values.putAll(kept.amend(read, backup.revision(), store.view(), store.view().revision()));
+        kept.amend(read, backup.revision(), store.view(), store.view().revision()).stream().map(PutKey.class::cast)
+                .forEach(put -> values.put(put.key(), put.value()));
         Outcome.await(store.commit(Txn.of(new DeleteKeys(security))));
         values.forEach((key, value) -> Outcome.await(store.commit(Txn.of(new PutKey(key, value)))));
     }

@@ -5,11 +5,13 @@ import static dev.roster.server.config.model.ConfigCenter.EDITORS;
 import static dev.roster.server.config.model.ConfigCenter.STAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.api.flags.FlagStateRequest;
 import dev.roster.server.config.ItemChange;
 import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.Publication;
+import dev.roster.server.config.Release;
 import dev.roster.server.config.ReleaseEntry;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.changeset.ChangeSetKey;
@@ -40,6 +42,8 @@ import org.junit.jupiter.api.io.TempDir;
 class AfterRestoreTest {
 
     private static final ItemKey ORDERS = new ItemKey(STAGE, new ItemName("orders"));
+
+    private static final ItemKey FLAGS = new ItemKey(STAGE, new ItemName("roster.flags.orders"));
 
     @AutoClose
     private final ConfigCenter center;
@@ -96,6 +100,53 @@ class AfterRestoreTest {
     }
 
     @Test
+    void aFlagThatWasDisabledSinceStaysDisabledAndTheRestOfItsSetGoesBack() {
+        publish(FLAGS, flags("ENABLED", 1));
+        byte[] backup = center.backup();
+        publish(FLAGS, flags("ENABLED", 2));
+        switchFlag(false);
+        long lost = center.view().getRelease(FLAGS).entry().version();
+
+        center.restore(backup);
+        center.restore(backup);
+
+        Release kept = center.view().getRelease(FLAGS);
+        assertThat(kept.content()).isEqualTo(flags("DISABLED", 1));
+        assertThat(kept.entry().comment()).contains("flag beta", "restore");
+        assertThat(kept.entry().version()).isGreaterThan(lost);
+        switchFlag(true);
+        assertThat(center.view().getRelease(FLAGS).content()).isEqualTo(flags("ENABLED", 1));
+    }
+
+    @Test
+    void aLaterBackupEnablesAFlagThatWasDisabledBeforeIt() {
+        publish(FLAGS, flags("DISABLED", 1));
+        byte[] earlier = center.backup();
+        switchFlag(true);
+        byte[] later = center.backup();
+
+        center.restore(earlier);
+        center.restore(later);
+
+        assertThat(center.view().getRelease(FLAGS).content()).isEqualTo(flags("ENABLED", 1));
+    }
+
+    @Test
+    void aGrayReleaseThatEnablesAFlagGoesOnUnlessTheFlagWasDisabledSince() {
+        long version = startGrayRelease(FLAGS, flags("DISABLED", 1), flags("ENABLED", 1));
+        byte[] backup = center.backup();
+        center.restore(backup);
+        assertThat(center.view().grayVersion(FLAGS)).hasValue(version);
+        var _ = center.grays.promote(ADMIN, FLAGS, version, 1, null);
+        switchFlag(false);
+
+        center.restore(backup);
+
+        assertThat(center.grays.get(ADMIN, FLAGS, version).status()).isEqualTo(GrayRelease.Status.ABORTED);
+        assertThat(center.view().getRelease(FLAGS).content()).isEqualTo(flags("DISABLED", 1));
+    }
+
+    @Test
     void theScheduleOfADeletedUserIsHeldEvenIfTheNameIsUsedAgain() {
         Caller ann = EDITORS.getFirst();
         ChangeSetKey set = schedule(ann, ORDERS, Duration.ofMinutes(1));
@@ -148,9 +199,21 @@ class AfterRestoreTest {
         assertThat(center.grays.get(ADMIN, ORDERS, version).status()).isEqualTo(GrayRelease.Status.PAUSED);
     }
 
+    private static String flags(String state, int value) {
+        return "flags: {beta: {state: " + state + ", variants: {a: " + value + "}, defaultVariant: a}}";
+    }
+
+    private void switchFlag(boolean enabled) {
+        center.flags.set(ADMIN, STAGE, "orders", "beta", new FlagStateRequest(enabled, null));
+    }
+
     private long startGrayRelease() {
+        return startGrayRelease(ORDERS, "a: 1", "a: 2");
+    }
+
+    private long startGrayRelease(ItemKey item, String current, String staged) {
         return center.grays
-                .start(ADMIN, ORDERS, publish("a: 1"), new Publication(DocumentFormat.YAML, "a: 2", null),
+                .start(ADMIN, item, publish(item, current), new Publication(DocumentFormat.YAML, staged, null),
                         new GrayRelease.GrayPlan(
                                 List.of(new GrayStep(Set.of(), List.of(), Map.of(), 10, Duration.ofHours(1))), true, 0,
                                 0, 0))
@@ -158,9 +221,13 @@ class AfterRestoreTest {
     }
 
     private long publish(String content) {
+        return publish(ORDERS, content);
+    }
+
+    private long publish(ItemKey item, String content) {
         return center.releases
-                .publish(ADMIN, ORDERS, new Publication(DocumentFormat.YAML, content, null),
-                        center.view().findRelease(ORDERS)
+                .publish(ADMIN, item, new Publication(DocumentFormat.YAML, content, null),
+                        center.view().findRelease(item)
                                 .<Expectation>map(current -> new Expectation.Version(current.entry().version()))
                                 .orElseGet(Expectation.Absent::new))
                 .release().entry().version();

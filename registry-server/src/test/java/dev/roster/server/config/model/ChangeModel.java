@@ -158,7 +158,8 @@ final class ChangeModel {
     }
 
     private void requireReviewed(ItemKey item, ReleaseEntry entry) {
-        if (entry.action() == ReleaseEntry.Action.PROMOTED
+        // Only a restore publishes as Roster itself here, to keep a flag disabled.
+        if (entry.action() == ReleaseEntry.Action.PROMOTED || entry.publishedBy().equals(ReleaseEntry.AUTOMATIC)
                 || center.emergencies.between(ConfigCenter.ADMIN, item, entry.version(), entry.version()).stream()
                         .anyMatch(one -> List.of(ConfigCenter.ADMIN.name(), ConfigCenter.ON_CALL.name())
                                 .contains(one.emergency().by()))) {

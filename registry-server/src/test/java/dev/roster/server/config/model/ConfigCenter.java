@@ -8,6 +8,7 @@ import dev.roster.server.config.ConfigReleases;
 import dev.roster.server.config.ConfigSecrets;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.Emergencies;
+import dev.roster.server.config.KeptFlags;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.Release;
 import dev.roster.server.config.SealedVersions;
@@ -152,7 +153,8 @@ final class ConfigCenter implements AutoCloseable {
         apolloReleases = new ApolloReleases(store, copies, releases, PROD);
         fetcher = new GitFetcher(store, access, releases, new AuditLog(), stamp, random::nextLong, local.clock,
                 metrics);
-        restoration = new Restoration(store, directory, () -> Long.MAX_VALUE, local.clock, new KeptAborts(),
+        restoration = new Restoration(store, directory, () -> Long.MAX_VALUE, local.clock, new KeptFlags(local.clock),
+                new KeptAborts(),
                 new WithdrawnSchedules());
 
         Stream.concat(Stream.of(ADMIN, ON_CALL), EDITORS.stream()).forEach(this::createUser);

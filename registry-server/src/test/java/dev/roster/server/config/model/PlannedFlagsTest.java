@@ -30,6 +30,7 @@ class PlannedFlagsTest {
     @BeforeEach
     void start(@TempDir Path directory) {
         center = new ConfigCenter(directory, GitSource.Edits.REFUSE);
+        center.host.commit(Map.of("orders.yml", "a: 1"));
         commit("1");
         Outcome.await(center.store.agreeOn(DataVersion.REFERENCES));
         new NamespaceRules(center.store).set(ConfigCenter.ADMIN, ConfigCenter.REPO, 0,
@@ -73,12 +74,33 @@ class PlannedFlagsTest {
         center.fetcher.fetch(ConfigCenter.ADMIN, ConfigCenter.REPO, null);
         commit("3");
         assertThat(items().rollingOut(SET)).isEmpty();
-        assertThat(items().getRelease(SET).content()).contains("a: 1");
+        assertThat(items().getRelease(SET).content()).contains("a: 1", "DISABLED");
 
         center.fetcher.fetch(ConfigCenter.ADMIN, ConfigCenter.REPO, center.host.head());
-        assertThat(items().rollingOut(SET).orElseThrow().content()).contains("a: 3");
+        assertThat(items().rollingOut(SET).orElseThrow().content()).contains("a: 3", "DISABLED");
         commit("4");
         assertThat(items().rollingOut(SET).orElseThrow().content()).contains("a: 4");
+    }
+
+    @Test
+    void aRestoreEndsTheWholeGroupOfACommitThatWasPromotedAndThenDisabled() {
+        ItemKey other = new ItemKey(ConfigCenter.REPO, new ItemName("orders"));
+        center.host.commit(Map.of("orders.yml", "a: 2"));
+        commit("2");
+        assertThat(items().grayVersion(other)).isPresent();
+        byte[] backup = center.backup();
+        long version = items().grayVersion(SET).orElseThrow();
+        var _ = center.grays.promote(ConfigCenter.ADMIN, SET, version,
+                center.grays.get(ConfigCenter.ADMIN, SET, version).number(), null);
+        enable(false);
+
+        center.restore(backup);
+
+        assertThat(items().getRelease(SET).content()).contains("a: 1", "DISABLED");
+        assertThat(items().grayVersion(SET)).isEmpty();
+        assertThat(items().grayVersion(other)).isEmpty();
+        assertThat(center.grays.list(ConfigCenter.ADMIN, other).getFirst().timeline().getLast().detail())
+                .contains("Another item");
     }
 
     @Test

@@ -398,7 +398,8 @@ final class RandomChanges {
     }
 
     private void restoreBackup() {
-        center.restore(backup);
+        keepingFlagsOff(true, STAGE, () -> keepingFlagsOff(true, PROD,
+                () -> keepingFlagsOff(true, REPO, () -> center.restore(backup))));
         model.restore(saved);
         List<Object> restored = published();
         center.schedule.round();

@@ -5,30 +5,21 @@ import dev.roster.server.config.changeset.ChangeSet.Status;
 import dev.roster.server.store.BackupAmendment;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.DeleteKeys;
+import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
-import dev.roster.server.store.Value;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
-import java.util.stream.Collectors;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reopens the scheduled change sets of a backup that were abandoned, changed or published early since. Their approvals
  * were given before whatever made someone do that, and are dropped.
  */
 public final class WithdrawnSchedules implements BackupAmendment {
-    private static final Logger log = LoggerFactory.getLogger(WithdrawnSchedules.class);
-
     private static final String REASON = "Its schedule was withdrawn after the restored backup was taken."
             + " Publish or schedule it again, or abandon it.";
-
-    /** A change set in the backup and in the state that is replaced. */
-    private record Withdrawn(ChangeSet then, Schedule schedule, ChangeSet now) {}
 
     @Override
     public boolean reads(Key key) {
@@ -36,36 +27,25 @@ public final class WithdrawnSchedules implements BackupAmendment {
     }
 
     @Override
-    public Map<Key, Value> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
+    public List<Operation> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
             Revision amended) {
-        return withdrawn(backup, present).stream()
-                .map(one -> one.then.with(Status.OPEN, one.now.updatedBy(), one.now.updatedAt()).withVerdicts(List.of())
-                        .withFailure(REASON))
-                .collect(Collectors.toMap(set -> ChangeSetKeys.set(set.key()), ChangeSetRecord::write));
+        return backup.values().stream().filter(stored -> reads(stored.key()))
+                .flatMap(stored -> BackupAmendment.unlessDamaged(stored.key(), () -> reopen(stored, present)).stream())
+                .toList();
     }
 
-    @Override
-    public Set<Key> removals(NavigableMap<Key, KeyValue> backup, ReadView present) {
-        return withdrawn(backup, present).stream().map(one -> ChangeSetKeys.due(one.schedule.at(), one.then.key()))
-                .collect(Collectors.toSet());
-    }
-
-    private List<Withdrawn> withdrawn(Map<Key, KeyValue> backup, ReadView present) {
-        List<Withdrawn> all = new ArrayList<>();
-        for (KeyValue stored : backup.values().stream().filter(one -> reads(one.key())).toList()) {
-            try {
-                ChangeSet then = ChangeSetRecord.read(stored);
-                Schedule schedule = then.schedule();
-                if (schedule != null && then.status() == Status.SCHEDULED) {
-                    present.find(stored.key()).map(ChangeSetRecord::read).filter(now -> isWithdrawn(then, schedule, now))
-                            .ifPresent(now -> all.add(new Withdrawn(then, schedule, now)));
-                }
-            } catch (RuntimeException e) {
-                // Damaged data may be the reason for the restore.
-                log.warn("{} cannot be compared, and is restored as it is in the backup", stored.key(), e);
-            }
+    private static List<Operation> reopen(KeyValue stored, ReadView present) {
+        ChangeSet then = ChangeSetRecord.read(stored);
+        Schedule schedule = then.schedule();
+        if (schedule == null || then.status() != Status.SCHEDULED) {
+            return List.of();
         }
-        return all;
+        return present.find(stored.key()).map(ChangeSetRecord::read).filter(now -> isWithdrawn(then, schedule, now))
+                .map(now -> then.with(Status.OPEN, now.updatedBy(), now.updatedAt()).withVerdicts(List.of())
+                        .withFailure(REASON))
+                .map(open -> List.<Operation>of(new PutKey(stored.key(), ChangeSetRecord.write(open)),
+                        new DeleteKeys(ChangeSetKeys.due(schedule.at(), then.key()))))
+                .orElse(List.of());
     }
 
     /** One that has changed after its time is overdue, which the publisher holds. */

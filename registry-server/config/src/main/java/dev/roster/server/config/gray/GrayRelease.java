@@ -144,8 +144,8 @@ public record GrayRelease(ItemKey item, long version, long baseVersion, long num
      */
     public record GrayEvent(Instant at, String by, Kind kind, int step, @Nullable String detail, Count count) {
 
-        /** The author of automatic events; not a valid user name. */
-        public static final String AUTOMATIC = "(automatic)";
+        /** The author of automatic events. */
+        public static final String AUTOMATIC = ReleaseEntry.AUTOMATIC;
 
         /** The kind of event. The names are persisted: add, never rename. */
         public enum Kind {

@@ -11,13 +11,15 @@ import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.store.BackupAmendment;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
-import dev.roster.server.store.Value;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -49,15 +51,16 @@ public final class NewerValues implements BackupAmendment {
     }
 
     @Override
-    public Map<Key, Value> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
+    public List<Operation> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
             Revision amended) {
         Map<NamespaceName, Namespace> namespaces = new HashMap<>();
-        Map<Key, Value> values = new HashMap<>();
+        List<Operation> values = new ArrayList<>();
         backup.values().stream().filter(stored -> ReferenceValues.ALL.contains(stored.key())).forEach(stored -> {
             ReferenceValues old = ReferenceValues.read(stored);
             try {
                 namespaces.computeIfAbsent(old.place().namespace(), name -> new Namespace(name, backup, present))
-                        .amend(old, taken, amended).ifPresent(next -> values.put(stored.key(), next.toValue()));
+                        .amend(old, taken, amended)
+                        .ifPresent(next -> values.add(new PutKey(stored.key(), next.toValue())));
             } catch (SecretException e) {
                 // The restore may be the repair for a lost key.
                 log.warn("The references of {} get the values of the backup: {}", old.place(), e.getMessage());

@@ -6,10 +6,11 @@ import dev.roster.server.rollout.routing.CanaryKeys;
 import dev.roster.server.store.BackupAmendment;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
 import dev.roster.server.store.Revision;
-import dev.roster.server.store.Value;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -17,34 +18,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Keeps versions rolled back when an earlier backup is restored, since their instances do not go back with it. */
 public final class KeptRollbacks implements BackupAmendment {
-    private static final Logger log = LoggerFactory.getLogger(KeptRollbacks.class);
-
     @Override
     public boolean reads(Key key) {
         return CanaryState.ALL.contains(key) || CanaryKeys.HISTORIES.contains(key);
     }
 
     @Override
-    public Map<Key, Value> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
+    public List<Operation> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
             Revision amended) {
-        Map<Key, Value> kept = new HashMap<>();
-        for (KeyValue stored : present.read(CanaryKeys.HISTORIES, Integer.MAX_VALUE).keys()) {
-            try {
-                kept.putAll(keep(CanaryKeys.serviceOf(stored.key()), backup, present));
-            } catch (RuntimeException e) {
-                // Damaged data may be the reason for the restore.
-                log.warn("{} cannot be read, and is restored as it is in the backup", stored.key(), e);
-            }
-        }
-        return kept;
+        return present.read(CanaryKeys.HISTORIES, Integer.MAX_VALUE).keys().stream().map(KeyValue::key)
+                .flatMap(key -> BackupAmendment
+                        .unlessDamaged(key, () -> keep(CanaryKeys.serviceOf(key), backup, present)).stream())
+                .toList();
     }
 
-    private static Map<Key, Value> keep(ServiceKey service, Map<Key, KeyValue> backup, ReadView present) {
+    private static List<Operation> keep(ServiceKey service, Map<Key, KeyValue> backup, ReadView present) {
         Supplier<Set<String>> registered = () -> VersionHistory.registered(present, service);
         Optional<CanaryState> state = Optional.ofNullable(backup.get(CanaryState.key(service))).map(CanaryState::read);
         VersionHistory history = Optional.ofNullable(backup.get(CanaryKeys.history(service)))
@@ -54,17 +45,18 @@ public final class KeptRollbacks implements BackupAmendment {
         List<CanaryState> rollbacks = VersionHistory.of(present, service).entries().stream()
                 .flatMap(one -> Stream.ofNullable(one.ending()))
                 .filter(one -> one.phase() == CanaryPhase.ROLLED_BACK && !known.contains(one.version())).toList();
-        Map<Key, Value> kept = new HashMap<>();
+        List<Operation> kept = new ArrayList<>();
         for (CanaryState rollback : rollbacks) {
             if (state.filter(one -> one.version().equals(rollback.version())).isPresent()) {
                 state = Optional.of(rollback);
-                kept.put(CanaryState.key(service), rollback.write());
+                kept.add(new PutKey(CanaryState.key(service), rollback.write()));
                 CanaryState.find(present, service).filter(now -> now.version().equals(rollback.version()))
                         .flatMap(now -> RollbackCause.of(present, now))
-                        .ifPresent(cause -> kept.put(RollbackCause.key(service), RollbackCause.write(cause)));
+                        .ifPresent(
+                                cause -> kept.add(new PutKey(RollbackCause.key(service), RollbackCause.write(cause))));
             }
             history = history.after(rollback, registered).after(state.orElse(null), registered);
-            kept.put(CanaryKeys.history(service), history.write());
+            kept.add(new PutKey(CanaryKeys.history(service), history.write()));
         }
         return kept;
     }

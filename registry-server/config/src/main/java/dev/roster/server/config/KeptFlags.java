@@ -1,0 +1,143 @@
+package dev.roster.server.config;
+
+import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.check.KilledFlags;
+import dev.roster.server.platform.Sha256;
+import dev.roster.server.store.BackupAmendment;
+import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Operation;
+import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
+import dev.roster.server.store.Revision;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps flags disabled when an earlier backup is restored, as an undo does. A set whose restored text or gray release
+ * would enable one gets a new version, and the overrides of a Git repository stay.
+ */
+public final class KeptFlags implements BackupAmendment {
+    private static final Key CONFIG = Key.of("config/");
+
+    private final InstantSource clock;
+
+    public KeptFlags(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /** Returns the version that this amendment has given to an item of the backup. */
+    public static Optional<ReleaseEntry> added(Map<Key, KeyValue> backup, ItemKey item, Revision amended) {
+        return Optional.ofNullable(backup.get(ConfigKeys.head(item))).filter(head -> head.modified().equals(amended))
+                .map(ReleaseRecord::readEntry);
+    }
+
+    @Override
+    public boolean reads(Key key) {
+        if (!key.startsWith(CONFIG) || ConfigKeys.versions().contains(key)) {
+            return false;
+        }
+        String[] path = key.utf8().split("/", -1);
+        return GitMark.all().contains(key) || GitOverrides.ALL.contains(key)
+                || (path.length == 4 && KilledFlags.of(path[3]).sharedItem().isPresent());
+    }
+
+    /** Of a set's history, only the current and the staged version are needed. Their keys come after those that name them. */
+    @Override
+    public boolean reads(Key key, Map<Key, KeyValue> earlier) {
+        if (!ConfigKeys.versions().contains(key)) {
+            return reads(key);
+        }
+        return !BackupAmendment.unlessDamaged(key, () -> {
+            ItemState state = state(earlier, ConfigKeys.readVersion(key));
+            return Stream.of(state.head(), state.staged()).filter(Objects::nonNull)
+                    .filter(entry -> versionKey(state.item(), entry).equals(key)).toList();
+        }).isEmpty();
+    }
+
+    @Override
+    public List<Operation> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
+            Revision amended) {
+        List<Operation> kept = new ArrayList<>();
+        for (Key key : backup.keySet()) {
+            if (ConfigKeys.heads().contains(key)) {
+                kept.addAll(BackupAmendment.unlessDamaged(key,
+                        () -> newVersion(backup, state(backup, ConfigKeys.readHead(key)), present)));
+            } else if (GitMark.all().contains(key)) {
+                kept.addAll(BackupAmendment.unlessDamaged(key,
+                        () -> overrides(backup, GitMark.namespace(key), present)));
+            }
+        }
+        return kept;
+    }
+
+    private List<Operation> newVersion(Map<Key, KeyValue> backup, ItemState then, ReadView present) {
+        ItemKey item = then.item();
+        ConfigView now = new ConfigView(present);
+        Release current = release(backup, item, then.head());
+        List<String> inCurrent = disabledSince(current, now);
+        List<String> inStaged = then.hasGrayRelease()
+                ? disabledSince(release(backup, item, then.staged()), now)
+                : List.of();
+        if (inCurrent.isEmpty() && inStaged.isEmpty()) {
+            return List.of();
+        }
+        String content = KilledFlags.of(item.name().value())
+                .keepDisabled(now.findRelease(item).map(Release::content).orElse(""), current.content(), inCurrent);
+        long version = 1 + Math.max(RestoreMark.read(present).versionFloor(),
+                Math.max(then.lastVersion(), ItemState.read(present, item).lastVersion()));
+        List<String> flags = Stream.concat(inCurrent.stream(), inStaged.stream()).distinct().toList();
+        String comment = "Keep " + (flags.size() == 1 ? "flag " + flags.getFirst() : flags.size() + " flags")
+                + " disabled after the restore of a backup";
+        return then.next(new ReleaseEntry(version, ReleaseEntry.Action.PUBLISHED, current.entry().format(),
+                Sha256.hex(content), null, comment, clock.instant(), ReleaseEntry.AUTOMATIC, ReleaseEntry.NOT_YET),
+                content);
+    }
+
+    /** A backup that is newer than the present state, as after an earlier restore, knows better. */
+    private static List<String> disabledSince(Release then, ConfigView now) {
+        return isReplaced(then, now) ? new DisabledFlags(now, then.item()).enabledBy(then.content()) : List.of();
+    }
+
+    private static boolean isReplaced(Release then, ConfigView now) {
+        return now.findLast(then.item()).filter(last -> last.version() > then.entry().version()).isPresent();
+    }
+
+    /** They also cover flags that only commits after the backup have added. */
+    private static List<Operation> overrides(Map<Key, KeyValue> backup, NamespaceName namespace, ReadView present) {
+        KeyValue stored = backup.get(GitOverrides.key(namespace));
+        GitOverrides then = stored == null
+                ? new GitOverrides(namespace, List.of())
+                : GitOverrides.read(namespace, stored.value());
+        GitOverrides kept = then;
+        for (GitOverrides.Disabled flag : GitOverrides.read(present, namespace).flags()) {
+            ItemState set = state(backup, new ItemKey(namespace, flag.item()));
+            if (!then.of(flag.item()).contains(flag.flag()) && (set.head() == null
+                    || isReplaced(release(backup, set.item(), set.head()), new ConfigView(present)))) {
+                kept = kept.with(flag);
+            }
+        }
+        return kept.equals(then) ? List.of() : List.of(kept.store());
+    }
+
+    private static ItemState state(Map<Key, KeyValue> backup, ItemKey item) {
+        return new ItemState(item, backup.get(ConfigKeys.head(item)), backup.get(ConfigKeys.deleted(item)),
+                backup.get(ConfigKeys.staged(item)), backup.get(GrayMark.of(item)));
+    }
+
+    private static Release release(Map<Key, KeyValue> backup, ItemKey item, @Nullable KeyValue entry) {
+        return ReleaseRecord.readRelease(item,
+                Objects.requireNonNull(backup.get(versionKey(item, Objects.requireNonNull(entry)))));
+    }
+
+    private static Key versionKey(ItemKey item, KeyValue entry) {
+        return ConfigKeys.version(item, ReleaseRecord.readEntry(entry).version());
+    }
+}
