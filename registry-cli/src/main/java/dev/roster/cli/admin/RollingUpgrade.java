@@ -180,7 +180,7 @@ final class RollingUpgrade {
 
     /**
      * Waits until all members have stayed healthy for a while without restarting: a crash-looping member is ready
-     * between its crashes.
+     * between its crashes. Only a fault ends the wait at its timeout, since slow answers do not make a member unhealthy.
      *
      * @param replaced processes that must be gone, by member
      */
@@ -189,7 +189,6 @@ final class RollingUpgrade {
         long began = fleet.nanoTime();
         long wellSince = began;
         boolean well = false;
-        String fault = "they did not stay healthy for " + settle.toSeconds() + " s.";
         while (true) {
             try {
                 lookAtAll(replaced);
@@ -202,10 +201,9 @@ final class RollingUpgrade {
                 }
             } catch (Refused e) {
                 well = false;
-                fault = String.valueOf(e.getMessage());
-            }
-            if (since(began).compareTo(timeout) >= 0) {
-                throw new Refused("after " + timeout.toSeconds() + " s, " + fault);
+                if (since(began).compareTo(timeout) >= 0) {
+                    throw new Refused("after " + timeout.toSeconds() + " s, " + e.getMessage());
+                }
             }
             fleet.sleep(POLL);
         }

@@ -41,6 +41,7 @@ class RollingUpgradeTest {
         private final List<String> steps = new ArrayList<>();
         private String leader = "a";
         private long millis;
+        private long nextAnswerMillis;
         private boolean clings;
         private Consumer<Member> program = member -> member.version = "2.0";
 
@@ -50,6 +51,8 @@ class RollingUpgradeTest {
 
         @Override
         public Seen look(String name) throws Refused {
+            millis += nextAnswerMillis;
+            nextAnswerMillis = 0;
             Member member = members.get(name);
             if (member.backAt > millis) {
                 throw new Refused(name + " does not respond.");
@@ -110,6 +113,13 @@ class RollingUpgradeTest {
 
         assertThat(fleet.steps).containsExactly("d", "b", "c", "a to b", "a");
         assertThat(said).contains("c runs 2.0 and has caught up (15 s)");
+    }
+
+    @Test
+    void beginsAlthoughTheFirstAnswerTakesLongerThanItWaitsForHealth() throws Exception {
+        fleet.nextAnswerMillis = 30_000;
+
+        assertThat(run(ANY)).startsWith("Restarted 3 of 3");
     }
 
     @Test
