@@ -8,8 +8,11 @@ import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.ReplacedKeys;
 import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Revision;
+import dev.roster.server.store.ValueReader;
+import dev.roster.server.store.ValueWriter;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +26,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps flags disabled when an earlier backup is restored, as an undo does. A set whose restored text or gray release
  * would enable one gets a new version, and the overrides of a Git repository stay.
+ *
+ * <p>For a later restore, each flag that was disabled in a version after the backup is noted among the
+ * {@link ReplacedKeys}, as {@code config/disabled/<namespace>/<item>/<flag>}. Format 1 is the number of that version.
  */
 public final class KeptFlags implements BackupAmendment {
     private static final Key CONFIG = Key.of("config/");
+    private static final int FORMAT = 1;
 
     private final InstantSource clock;
 
@@ -75,16 +82,38 @@ public final class KeptFlags implements BackupAmendment {
                         () -> overrides(backup, GitMark.namespace(key), present)));
             }
         }
+        for (KeyValue head : present.read(ConfigKeys.heads(), Integer.MAX_VALUE).keys()) {
+            if (head.modified().value() > taken.value() && reads(head.key())) {
+                kept.addAll(BackupAmendment.unlessDamaged(head.key(),
+                        () -> notes(new ConfigView(present).getRelease(ConfigKeys.readHead(head.key())))));
+            }
+        }
         return kept;
+    }
+
+    private static List<Operation> notes(Release set) {
+        return states(set).entrySet().stream().<Operation>map(flag -> flag.getValue()
+                ? new Operation.DeleteKeys(note(set.item(), flag.getKey()))
+                : new Operation.PutKey(note(set.item(), flag.getKey()),
+                        new ValueWriter(FORMAT).number(set.entry().version()).toValue()))
+                .toList();
+    }
+
+    private static Key note(ItemKey set, String flag) {
+        return ReplacedKeys.key(Key.of("config/disabled/" + set + '/' + flag));
+    }
+
+    private static Map<String, Boolean> states(Release set) {
+        return KilledFlags.of(set.item().name().value()).states(set.content());
     }
 
     private List<Operation> newVersion(Map<Key, KeyValue> backup, ItemState then, ReadView present) {
         ItemKey item = then.item();
         ConfigView now = new ConfigView(present);
         Release current = release(backup, item, then.head());
-        List<String> inCurrent = disabledSince(current, now);
+        List<String> inCurrent = disabledSince(current, present);
         List<String> inStaged = then.hasGrayRelease()
-                ? disabledSince(release(backup, item, then.staged()), now)
+                ? disabledSince(release(backup, item, then.staged()), present)
                 : List.of();
         if (inCurrent.isEmpty() && inStaged.isEmpty()) {
             return List.of();
@@ -101,9 +130,22 @@ public final class KeptFlags implements BackupAmendment {
                 content);
     }
 
-    /** A backup that is newer than the present state, as after an earlier restore, knows better. */
-    private static List<String> disabledSince(Release then, ConfigView now) {
-        return isReplaced(then, now) ? new DisabledFlags(now, then.item()).enabledBy(then.content()) : List.of();
+    /** A backup that is newer than the present state, as after an earlier restore, is compared with the notes alone. */
+    private static List<String> disabledSince(Release then, ReadView present) {
+        ConfigView now = new ConfigView(present);
+        Stream<String> seen = isReplaced(then, now)
+                ? new DisabledFlags(now, then.item()).enabledBy(then.content()).stream()
+                : Stream.empty();
+        return Stream.concat(seen, states(then).entrySet().stream().filter(Map.Entry::getValue).map(Map.Entry::getKey)
+                .filter(flag -> isNotedSince(then, flag, present))).distinct().toList();
+    }
+
+    /** A version that was published after the note, and enables the flag, counts more. */
+    private static boolean isNotedSince(Release then, String flag, ReadView present) {
+        long noted = present.find(note(then.item(), flag))
+                .map(stored -> new ValueReader(stored.value(), FORMAT).number("version")).orElse(0L);
+        return noted > then.entry().version() && new ConfigView(present).findRelease(then.item())
+                .filter(now -> now.entry().version() > noted && states(now).getOrDefault(flag, false)).isEmpty();
     }
 
     private static boolean isReplaced(Release then, ConfigView now) {
@@ -119,8 +161,9 @@ public final class KeptFlags implements BackupAmendment {
         GitOverrides kept = then;
         for (GitOverrides.Disabled flag : GitOverrides.read(present, namespace).flags()) {
             ItemState set = state(backup, new ItemKey(namespace, flag.item()));
-            if (!then.of(flag.item()).contains(flag.flag()) && (set.head() == null
-                    || isReplaced(release(backup, set.item(), set.head()), new ConfigView(present)))) {
+            Release restored = set.head() == null ? null : release(backup, set.item(), set.head());
+            if (!then.of(flag.item()).contains(flag.flag()) && (restored == null
+                    || isReplaced(restored, new ConfigView(present)) || isNotedSince(restored, flag.flag(), present))) {
                 kept = kept.with(flag);
             }
         }

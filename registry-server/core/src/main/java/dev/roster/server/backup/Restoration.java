@@ -15,6 +15,7 @@ import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.ReplacedKeys;
 import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.Store;
@@ -44,13 +45,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
  * Restores backups. The file is staged in the store in parts, by ordinary writes; then one command replaces the state
  * on all members atomically. A failure before that changes nothing.
  *
- * <p>Keys: {@code cluster/restore/part/<id>/<number>} during a restore, and the {@link RestoreMark}.
+ * <p>Keys: {@code cluster/restore/part/<id>/<number>} during a restore, the {@link RestoreMark} and {@link ReplacedKeys}.
  * Backups exclude all keys below {@code cluster/restore/}, so console sessions are there too.
  */
 public final class Restoration {
@@ -119,21 +121,22 @@ public final class Restoration {
         Revision amended = new Revision(Math.max(taken.value(), present.revision().value()) + 1);
         Map<Key, Value> values = new HashMap<>();
         Set<Key> removed = new HashSet<>();
-        for (BackupAmendment amendment : amendments) {
-            for (Operation change : amendment.amend(keys, taken, present, amended)) {
-                switch (change) {
-                    case PutKey put -> {
-                        values.put(put.key(), put.value());
-                        keys.put(put.key(), new KeyValue(put.key(), put.value(), amended, amended, 1, put.lease()));
-                    }
-                    case DeleteKeys delete -> {
-                        removed.add(delete.range().from());
-                        keys.remove(delete.range().from());
-                    }
-                    default -> throw new IllegalArgumentException("not a change of a key: " + change);
+        Consumer<Operation> apply = change -> {
+            switch (change) {
+                case PutKey put -> {
+                    values.put(put.key(), put.value());
+                    keys.put(put.key(), new KeyValue(put.key(), put.value(), amended, amended, 1, put.lease()));
                 }
+                case DeleteKeys delete -> {
+                    removed.add(delete.range().from());
+                    values.remove(delete.range().from());
+                    keys.remove(delete.range().from());
+                }
+                default -> throw new IllegalArgumentException("not a change of a key: " + change);
             }
-        }
+        };
+        ReplacedKeys.carry(present, clock.instant()).forEach(apply);
+        amendments.forEach(by -> by.amend(keys, taken, present, amended).forEach(apply));
         if (values.isEmpty() && removed.isEmpty()) {
             return file;
         }

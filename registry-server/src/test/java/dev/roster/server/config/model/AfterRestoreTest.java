@@ -27,7 +27,9 @@ import dev.roster.server.kv.consul.Entries;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.UserName;
+import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
+import dev.roster.server.store.Value;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -144,6 +146,72 @@ class AfterRestoreTest {
 
         assertThat(center.grays.get(ADMIN, FLAGS, version).status()).isEqualTo(GrayRelease.Status.ABORTED);
         assertThat(center.view().getRelease(FLAGS).content()).isEqualTo(flags("DISABLED", 1));
+    }
+
+    @Test
+    void whatWasStoppedOutlastsTheRestoreOfBackupsThatWereTooOld() {
+        publish(FLAGS, "flags: {}");
+        byte[] tooOld = center.backup();
+        publish(FLAGS, flags("ENABLED", 1));
+        long version = startGrayRelease();
+        ItemKey billing = new ItemKey(STAGE, new ItemName("billing"));
+        ChangeSetKey key = schedule(ADMIN, billing, Duration.ofHours(1));
+        byte[] backup = center.backup();
+        switchFlag(false);
+        var _ = center.grays.abort(ADMIN, ORDERS, version, 1, "Bad");
+        var _ = center.reviews.abandon(ADMIN, key, center.sets.get(ADMIN, key).number());
+
+        center.restore(tooOld);
+        center.restore(tooOld);
+        center.restore(backup);
+        pass(Duration.ofHours(2));
+
+        assertThat(center.view().getRelease(FLAGS).content()).contains("DISABLED");
+        assertThat(center.view().grayVersion(ORDERS)).isEmpty();
+        assertThat(center.view().findRelease(billing)).isEmpty();
+    }
+
+    @Test
+    void aFlagThatWasEnabledAfterOneRestoreIsNotDisabledByTheNext() {
+        publish(FLAGS, flags("ENABLED", 1));
+        byte[] backup = center.backup();
+        switchFlag(false);
+        center.restore(backup);
+        Key note = Key.of("cluster/restore/replaced/config/disabled/stage/roster.flags.orders/beta");
+        assertThat(center.store.view().find(note).orElseThrow().value()).as("format 1")
+                .isEqualTo(Value.of(new byte[]{1, 4}));
+        switchFlag(true);
+
+        center.restore(backup);
+        center.restore(backup);
+
+        assertThat(center.view().getRelease(FLAGS).content()).contains("ENABLED");
+    }
+
+    @Test
+    void aGrayReleaseThatWasPromotedSinceReachesNoClient() {
+        long version = startGrayRelease();
+        byte[] backup = center.backup();
+        var _ = center.grays.promote(ADMIN, ORDERS, version, 1, null);
+
+        center.restore(backup);
+
+        assertThat(center.view().grayVersion(ORDERS)).isEmpty();
+        assertThat(center.view().getRelease(ORDERS).content()).isEqualTo("a: 1");
+    }
+
+    @Test
+    void aBackupFromJustBeforeARestoreUndoesIt() {
+        byte[] tooOld = center.backup();
+        long version = startGrayRelease();
+        ChangeSetKey key = schedule(ADMIN, new ItemKey(STAGE, new ItemName("billing")), Duration.ofHours(1));
+        byte[] before = center.backup();
+
+        center.restore(tooOld);
+        center.restore(before);
+
+        assertThat(center.view().grayVersion(ORDERS)).hasValue(version);
+        assertThat(center.sets.get(ADMIN, key).status()).isEqualTo(ChangeSet.Status.SCHEDULED);
     }
 
     @Test

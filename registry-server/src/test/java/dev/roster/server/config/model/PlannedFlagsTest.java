@@ -26,6 +26,7 @@ class PlannedFlagsTest {
     private static final ItemKey SET = new ItemKey(ConfigCenter.REPO, new ItemName("roster.flags.orders"));
 
     private ConfigCenter center;
+    private byte[] withoutPlan;
 
     @BeforeEach
     void start(@TempDir Path directory) {
@@ -33,6 +34,7 @@ class PlannedFlagsTest {
         center.host.commit(Map.of("orders.yml", "a: 1"));
         commit("1");
         Outcome.await(center.store.agreeOn(DataVersion.REFERENCES));
+        withoutPlan = center.backup();
         new NamespaceRules(center.store).set(ConfigCenter.ADMIN, ConfigCenter.REPO, 0,
                 new RolloutPolicy(false, 0, false, false,
                         Duration.ofMinutes(1), List.of(new RolloutPolicy.Step(10, Duration.ofMinutes(1))), null, 0));
@@ -100,7 +102,18 @@ class PlannedFlagsTest {
         assertThat(items().grayVersion(SET)).isEmpty();
         assertThat(items().grayVersion(other)).isEmpty();
         assertThat(center.grays.list(ConfigCenter.ADMIN, other).getFirst().timeline().getLast().detail())
-                .contains("Another item");
+                .contains("promotion was undone");
+    }
+
+    @Test
+    void aStoppedCommitAlsoWaitsIfTheBackupIsOlderThanThePlan() {
+        commit("2");
+        enable(false);
+
+        center.restore(withoutPlan);
+        center.fetcher.fetch(ConfigCenter.ADMIN, ConfigCenter.REPO, null);
+
+        assertThat(items().getRelease(SET).content()).contains("a: 1");
     }
 
     @Test

@@ -9,9 +9,13 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.ReplacedKeys;
 import dev.roster.server.store.Revision;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.stream.Stream;
 
 /**
  * Reopens the scheduled change sets of a backup that were abandoned, changed or published early since. Their approvals
@@ -29,9 +33,10 @@ public final class WithdrawnSchedules implements BackupAmendment {
     @Override
     public List<Operation> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
             Revision amended) {
-        return backup.values().stream().filter(stored -> reads(stored.key()))
-                .flatMap(stored -> BackupAmendment.unlessDamaged(stored.key(), () -> reopen(stored, present)).stream())
-                .toList();
+        List<Operation> operations = new ArrayList<>(ReplacedKeys.copy(present, ChangeSetKeys.allSets(), taken));
+        backup.values().stream().filter(stored -> reads(stored.key())).forEach(stored -> operations
+                .addAll(BackupAmendment.unlessDamaged(stored.key(), () -> reopen(stored, present))));
+        return operations;
     }
 
     private static List<Operation> reopen(KeyValue stored, ReadView present) {
@@ -40,7 +45,10 @@ public final class WithdrawnSchedules implements BackupAmendment {
         if (schedule == null || then.status() != Status.SCHEDULED) {
             return List.of();
         }
-        return present.find(stored.key()).map(ChangeSetRecord::read).filter(now -> isWithdrawn(then, schedule, now))
+        // An earlier restore may have brought an older state of the set back, or freed its id for another.
+        return Stream.concat(present.find(stored.key()).stream(), ReplacedKeys.find(present, stored.key()).stream())
+                .map(ChangeSetRecord::read).filter(now -> now.createdAt().equals(then.createdAt()))
+                .max(Comparator.comparing(ChangeSet::updatedAt)).filter(now -> isWithdrawn(then, schedule, now))
                 .map(now -> then.with(Status.OPEN, now.updatedBy(), now.updatedAt()).withVerdicts(List.of())
                         .withFailure(REASON))
                 .map(open -> List.<Operation>of(new PutKey(stored.key(), ChangeSetRecord.write(open)),
@@ -52,7 +60,7 @@ public final class WithdrawnSchedules implements BackupAmendment {
     private static boolean isWithdrawn(ChangeSet then, Schedule schedule, ChangeSet now) {
         boolean stands = now.status() == Status.SCHEDULED && schedule.equals(now.schedule())
                 && now.drafts().equals(then.drafts());
-        return !stands && now.createdAt().equals(then.createdAt()) && !now.updatedAt().isBefore(then.updatedAt())
+        return !stands && !now.updatedAt().isBefore(then.updatedAt())
                 && now.updatedAt().isBefore(schedule.at());
     }
 }

@@ -1,8 +1,10 @@
 package dev.roster.server.config.gray;
 
+import dev.roster.server.config.GitMark;
 import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.KeptFlags;
+import dev.roster.server.config.PendingChange;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent;
 import dev.roster.server.config.gray.GrayReleases.GrayKeys;
@@ -13,6 +15,7 @@ import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.ReplacedKeys;
 import dev.roster.server.store.Revision;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,8 +27,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the gray releases of a backup that were aborted, replaced or rolled back since, so that no client gets their
- * versions again. It runs after {@link KeptFlags}, and also ends those whose item has got a new version there.
+ * Ends the gray releases of a backup that have ended since, so that no client gets their versions again. That includes
+ * promoted ones, whose promotion the restore undoes. It runs after {@link KeptFlags}, and also ends those whose item has
+ * got a new version there.
  */
 public final class KeptAborts implements BackupAmendment {
     @Override
@@ -42,7 +46,7 @@ public final class KeptAborts implements BackupAmendment {
         for (KeyValue stored : backup.values().stream().filter(one -> reads(one.key())).toList()) {
             active.addAll(BackupAmendment.unlessDamaged(stored.key(), () -> {
                 GrayRelease release = GrayRecord.read(GrayMark.item(stored.key()), stored);
-                findStopped(present, release).or(() -> KeptFlags.added(backup, release.item(), amended)
+                findEnded(present, release).or(() -> KeptFlags.added(backup, release.item(), amended)
                         .map(added -> aborted(release, added.publishedAt(), added.publishedBy(), added.comment())))
                         .ifPresent(now -> {
                             stopped.put(release.item(), now);
@@ -52,7 +56,10 @@ public final class KeptAborts implements BackupAmendment {
             }));
         }
         // A group ends as a whole, also where only one of its releases was replaced by a later publication.
-        List<Operation> operations = new ArrayList<>();
+        List<Operation> operations = new ArrayList<>(ReplacedKeys.copy(present, GrayKeys.allEnded(), taken));
+        GitMark.following(present)
+                .forEach(namespace -> operations
+                        .addAll(ReplacedKeys.copy(present, PendingChange.keys(namespace), taken)));
         for (GrayRelease one : active) {
             GrayEvent end = groups.get(one.group());
             if (end != null) {
@@ -70,10 +77,14 @@ public final class KeptAborts implements BackupAmendment {
                 new GrayEvent(at, by, GrayEvent.Kind.ABORTED, release.step(), why, Count.none(release.version())));
     }
 
-    private static Optional<GrayRelease> findStopped(ReadView present, GrayRelease release) {
-        return present.find(GrayKeys.ended(release.item(), release.version()))
+    private static Optional<GrayRelease> findEnded(ReadView present, GrayRelease release) {
+        Key key = GrayKeys.ended(release.item(), release.version());
+        return present.find(key).or(() -> ReplacedKeys.find(present, key))
                 .map(stored -> GrayRecord.read(release.item(), stored))
-                .filter(now -> now.startedAt().equals(release.startedAt())
-                        && now.status() != GrayRelease.Status.PROMOTED);
+                .filter(now -> now.startedAt().equals(release.startedAt()))
+                .map(now -> now.status() != GrayRelease.Status.PROMOTED
+                        ? now
+                        : aborted(release, now.timeline().getLast().at(), GrayEvent.AUTOMATIC,
+                                "Its promotion was undone by the restore of a backup"));
     }
 }

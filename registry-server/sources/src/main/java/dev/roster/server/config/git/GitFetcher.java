@@ -10,6 +10,7 @@ import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.LargeChanges;
+import dev.roster.server.config.PendingChange;
 import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.git.CommitReader.Difference;
@@ -34,6 +35,7 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.ReplacedKeys;
 import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.InvalidCommandException;
@@ -174,12 +176,16 @@ public final class GitFetcher {
             }
         }
 
-        /** A default plan can stop a commit. A backup knows of none until a fetch has found its commit still at the head. */
+        /**
+         * A default plan can stop a commit, also one that the restore has removed. A backup knows of none until a fetch has
+         * found its commit still at the head.
+         */
         private boolean mayHaveBeenStopped(ReadView now) {
             Predicate<Key> restored = key -> now.find(key).filter(RestoreMark.read(now)::brought).isPresent();
             return restored.test(GitKeys.applied(namespace))
                     && (lastFailure != null || restored.test(GitKeys.fetch(namespace)))
-                    && !RolloutPolicy.of(now, namespace).defaultSteps().isEmpty();
+                    && (!RolloutPolicy.of(now, namespace).defaultSteps().isEmpty()
+                            || ReplacedKeys.hasAny(now, PendingChange.keys(namespace).from()));
         }
 
         /** Ends a fetch that has read the applied commit again and found nothing more to publish. */
