@@ -148,8 +148,10 @@ public final class KeptFlags implements BackupAmendment {
                 .filter(now -> now.entry().version() > noted && states(now).getOrDefault(flag, false)).isEmpty();
     }
 
+    /** The time counts too, because 0.2.0 uses version numbers again after a restore. */
     private static boolean isReplaced(Release then, ConfigView now) {
-        return now.findLast(then.item()).filter(last -> last.version() > then.entry().version()).isPresent();
+        return now.findLast(then.item()).filter(last -> last.version() > then.entry().version()
+                || last.publishedAt().isAfter(then.entry().publishedAt())).isPresent();
     }
 
     /** They also cover flags that only commits after the backup have added. */

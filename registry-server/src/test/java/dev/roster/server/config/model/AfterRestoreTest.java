@@ -121,6 +121,21 @@ class AfterRestoreTest {
     }
 
     @Test
+    void aFlagThatWasDisabledLaterUnderALowerVersionStaysDisabled(@TempDir Path directory) {
+        publish(FLAGS, flags("ENABLED", 1));
+        publish(FLAGS, flags("ENABLED", 2));
+        try (ConfigCenter renumbered = new ConfigCenter(directory, GitSource.Edits.REFUSE)) {
+            renumbered.local.clock.advance(Duration.ofHours(1));
+            var _ = renumbered.releases.publish(ADMIN, FLAGS,
+                    new Publication(DocumentFormat.YAML, flags("DISABLED", 1), null), new Expectation.Absent());
+
+            renumbered.restore(center.backup());
+
+            assertThat(renumbered.view().getRelease(FLAGS).content()).isEqualTo(flags("DISABLED", 2));
+        }
+    }
+
+    @Test
     void aLaterBackupEnablesAFlagThatWasDisabledBeforeIt() {
         publish(FLAGS, flags("DISABLED", 1));
         byte[] earlier = center.backup();
