@@ -203,9 +203,12 @@ abstract class OrdinaryApplicationContract {
         });
         soon(rejected);
         assertThat(page("/configs/billing", "rejected")).contains(MAX_AMOUNT, "expected int");
+        String started = instance().metadata().get("start-time");
 
         billing.start(PROFILE);
 
+        // The killed process has the same id, and stays listed until this one registers.
+        soon(() -> assertThat(instance().metadata().get("start-time")).isNotNull().isNotEqualTo(started));
         assertThat(billing.get("/observed")).contains("\"maxAmount\":900", "jdbc:h2:mem:second");
         soon(() -> assertThat(client().properties()).extracting(PropertyReport::state)
                 .doesNotContain(PropertyState.NEEDS_RESTART));
