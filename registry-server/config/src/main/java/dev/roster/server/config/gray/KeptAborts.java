@@ -27,9 +27,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the gray releases of a backup that have ended since, so that no client gets their versions again. That includes
- * promoted ones, whose promotion the restore undoes. It runs after {@link KeptFlags}, and also ends those whose item has
- * got a new version there.
+ * Ends the gray releases of a backup that have ended since, so that no client gets their versions again. A promoted
+ * release is aborted, because the restore undoes its promotion.
+ *
+ * <p>It must run after {@link KeptFlags}: if that adds a version to a flag set, the set's gray release is aborted too.
  */
 public final class KeptAborts implements BackupAmendment {
     @Override
