@@ -18,14 +18,15 @@ import org.jspecify.annotations.Nullable;
  * @param body what to send: bytes and what a body publisher gives as they are, all else as JSON; null for nothing
  * @param repeat when it may be sent again
  * @param patience for how long the server was asked to wait before it answers
+ * @param limit how long its first attempt may take if that is less than the request timeout; null for no such limit
  */
 record Call(String method, String target, String route, Map<String, String> headers, @Nullable Object body,
-        Repeat repeat, Duration patience) {
+        Repeat repeat, Duration patience, @Nullable Duration limit) {
 
     private static final Duration UPLOAD = Duration.ofMinutes(1);
 
     private Call(String method, Path path, @Nullable Object body, Repeat repeat) {
-        this(method, path.toString(), path.route(), Map.of(), body, repeat, Duration.ZERO);
+        this(method, path.toString(), path.route(), Map.of(), body, repeat, Duration.ZERO, null);
     }
 
     /** When a call may be sent again although an earlier attempt may have arrived. */
@@ -56,7 +57,7 @@ record Call(String method, String target, String route, Map<String, String> head
 
     /** Sends a file, which takes the server longer than a document. */
     static Call upload(Path path, byte[] file) {
-        return new Call("POST", path.toString(), path.route(), Map.of(), file, Repeat.UNREPEATABLE, UPLOAD);
+        return new Call("POST", path.toString(), path.route(), Map.of(), file, Repeat.UNREPEATABLE, UPLOAD, null);
     }
 
     Call withHeader(String name, String value) {
@@ -66,23 +67,28 @@ record Call(String method, String target, String route, Map<String, String> head
     Call withHeaders(Map<String, String> more) {
         Map<String, String> all = new LinkedHashMap<>(headers);
         all.putAll(more);
-        return new Call(method, target, route, all, body, repeat, patience);
+        return new Call(method, target, route, all, body, repeat, patience, limit);
     }
 
     Call withBody(Object content) {
-        return new Call(method, target, route, headers, content, repeat, patience);
+        return new Call(method, target, route, headers, content, repeat, patience, limit);
     }
 
     Call withPatience(Duration time) {
-        return new Call(method, target, route, headers, body, repeat, time);
+        return new Call(method, target, route, headers, body, repeat, time, limit);
+    }
+
+    Call withLimit(@Nullable Duration time) {
+        return new Call(method, target, route, headers, body, repeat, patience, time);
     }
 
     Call with(Repeat value) {
-        return new Call(method, target, route, headers, body, value, patience);
+        return new Call(method, target, route, headers, body, value, patience, limit);
     }
 
     Call withQuery(String name, String value) {
-        return new Call(method, withQuery(name + "=" + Path.encode(value)), route, headers, body, repeat, patience);
+        return new Call(method, withQuery(name + "=" + Path.encode(value)), route, headers, body, repeat, patience,
+                limit);
     }
 
     Call linearizable() {
@@ -91,7 +97,7 @@ record Call(String method, String target, String route, Map<String, String> head
 
     /** Asks the server to wait before it answers; the answer may take so much longer. */
     Call waiting(Duration time) {
-        return new Call(method, withQuery("wait=" + time), route, headers, body, repeat, time);
+        return new Call(method, withQuery("wait=" + time), route, headers, body, repeat, time, limit);
     }
 
     private String withQuery(String parameter) {

@@ -70,15 +70,16 @@ public final class LeasedInstance {
      */
     public void renew() {
         LeaseGroup joined = group;
+        Session heartbeats = joined == null ? session : session.forHeartbeats(joined.ttl());
         if (joined != null && mayBeShared) {
-            LeaseGroup.Heartbeat heartbeat = joined.heartbeatAfter(seenHeartbeat, session);
+            LeaseGroup.Heartbeat heartbeat = joined.heartbeatAfter(seenHeartbeat, heartbeats);
             seenHeartbeat = heartbeat.number();
             if (heartbeat.instances().contains(name)) {
                 return;
             }
         }
         // If this succeeds, the instance has a lease of its own.
-        new HttpRegistry(session).renew(name.service(), name.id());
+        new HttpRegistry(heartbeats).renew(name.service(), name.id());
         mayBeShared = false;
     }
 

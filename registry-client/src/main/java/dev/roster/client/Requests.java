@@ -77,9 +77,10 @@ final class Requests {
         Backoff backoff = new Backoff(FIRST_PAUSE, LONGEST_PAUSE, random);
         Set<URI> tried = new HashSet<>();
         boolean mayBeDone = false;
+        Call next = call;
         while (true) {
             URI address = addresses.choose(tried);
-            Attempt attempt = attempt(address, call, credentials);
+            Attempt attempt = attempt(address, next, credentials);
             if (attempt instanceof Attempt.Answered answered) {
                 addresses.succeeded(address);
                 // Only reads name the floor. Heartbeats succeed on a restored store too, and must not hide that.
@@ -100,6 +101,11 @@ final class Requests {
             mayBeDone |= failed.mayBeDone();
             tried.add(address);
             note(address, failed);
+            if (transport.shorterTimeout(next).isPresent()) {
+                // The next attempts get the full time, so that the call still succeeds if all members are slow.
+                next = call.withLimit(null);
+                deadline = clock.instant().plus(retryFor);
+            }
             waitOrGiveUp(call, failed, mayBeDone, tried, backoff, deadline);
             observed.repeated(failed.reason());
         }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 /**
@@ -17,13 +18,31 @@ import tools.jackson.core.JacksonException;
  * @param namespace namespace of services and configuration
  * @param consistency how fresh answers must be
  * @param retryFor no further attempt of a call begins after this time
+ * @param limit see {@link Call#limit}
  */
 record Session(Requests requests, Supplier<Credentials> credentials, String namespace, Consistency consistency,
-        Duration retryFor) {
+        Duration retryFor, @Nullable Duration limit) {
+
+    private static final Duration SHORTEST_LIMIT = Duration.ofSeconds(1);
+
+    Session(Requests requests, Supplier<Credentials> credentials, String namespace, Consistency consistency,
+            Duration retryFor) {
+        this(requests, credentials, namespace, consistency, retryFor, null);
+    }
 
     /** Returns this session with another time for repeating calls. */
     Session retryingFor(Duration time) {
-        return new Session(requests, credentials, namespace, consistency, time);
+        return new Session(requests, credentials, namespace, consistency, time, limit);
+    }
+
+    /**
+     * Returns this session for the heartbeats of a lease. A heartbeat is sent after a third of the time to live, and
+     * waits for a member that hangs for at most another third, which leaves the rest for another member.
+     */
+    Session forHeartbeats(Duration ttl) {
+        Duration third = ttl.dividedBy(3);
+        return new Session(requests, credentials, namespace, consistency, retryFor,
+                third.compareTo(SHORTEST_LIMIT) > 0 ? third : SHORTEST_LIMIT);
     }
 
     /** Returns the path of something in the namespace. */
@@ -77,7 +96,7 @@ record Session(Requests requests, Supplier<Credentials> credentials, String name
 
     private String send(Call call) {
         boolean linearizable = call.repeat() == Call.Repeat.READ && consistency == Consistency.LINEARIZABLE;
-        return requests.send(linearizable ? call.linearizable() : call, credentials, retryFor);
+        return requests.send((linearizable ? call.linearizable() : call).withLimit(limit), credentials, retryFor);
     }
 
     private static RosterException unreadable(Call call, JacksonException e) {

@@ -181,7 +181,7 @@ public final class SessionKeeper implements AutoCloseable {
         Duration part = ttl.dividedBy(SIGNS_PER_TTL);
         long sentAt = nanos.getAsLong();
         try {
-            operations(part.dividedBy(2)).keepSessionAlive(kept.id());
+            new HttpCoordination(session.retryingFor(part.dividedBy(2)).forHeartbeats(ttl)).keepSessionAlive(kept.id());
             kept.renewed(sentAt);
             kept.takeAbandoned().forEach(claim -> end(kept, claim));
             schedule(kept, sign());

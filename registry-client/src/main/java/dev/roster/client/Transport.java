@@ -88,9 +88,14 @@ final class Transport {
         }
     }
 
+    /** Returns the call's own limit, if that is less than the request timeout. */
+    Optional<Duration> shorterTimeout(Call call) {
+        return Optional.ofNullable(call.limit()).filter(limit -> limit.compareTo(requestTimeout) < 0);
+    }
+
     private HttpResponse<InputStream> respond(URI address, Call call, Supplier<Credentials> credentials)
             throws IOException, InterruptedException {
-        Duration timeout = requestTimeout.plus(call.patience());
+        Duration timeout = shorterTimeout(call).orElse(requestTimeout).plus(call.patience());
         HttpResponse<InputStream> response = http.send(request(address, call, credentials).timeout(timeout).build(),
                 head -> new ResponseBody(timeout));
         revision(response).ifPresent(floor::observe);

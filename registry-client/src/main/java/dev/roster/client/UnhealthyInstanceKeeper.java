@@ -37,6 +37,8 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(UnhealthyInstanceKeeper.class);
 
     private final HttpRegistry registry;
+    private final HttpRegistry heartbeats;
+    private final Duration ttl;
     private final String service;
     private final String id;
     private final InstanceRegistration registration;
@@ -61,6 +63,8 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
             InstantSource clock, RandomGenerator random, ScheduledExecutorService scheduler,
             Consumer<UnhealthyInstanceKeeper> onClose) {
         this.registry = new HttpRegistry(session.retryingFor(RETRY_FOR));
+        this.ttl = Objects.requireNonNullElse(registration.ttl(), DEFAULT_TTL);
+        this.heartbeats = new HttpRegistry(session.retryingFor(RETRY_FOR).forHeartbeats(ttl));
         this.service = service;
         this.id = id;
         this.registration = registration;
@@ -104,7 +108,6 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
         } finally {
             work.unlock();
         }
-        Duration ttl = Objects.requireNonNullElse(registration.ttl(), DEFAULT_TTL);
         schedule(Backoff.shorten(ttl.dividedBy(HEARTBEATS_PER_TTL), JITTER, random));
     }
 
@@ -142,7 +145,7 @@ public final class UnhealthyInstanceKeeper implements AutoCloseable {
 
     private boolean renew() {
         try {
-            registry.renewUnhealthy(service, id);
+            heartbeats.renewUnhealthy(service, id);
             return true;
         } catch (RosterRejectedException e) {
             if (e.is("instance-not-found")) {
