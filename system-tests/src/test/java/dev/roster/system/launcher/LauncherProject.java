@@ -2,6 +2,7 @@ package dev.roster.system.launcher;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Scripts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -20,9 +21,6 @@ final class LauncherProject implements AutoCloseable {
 
     private static final Path REAL = Path.of("..").toAbsolutePath().normalize();
     private static final Duration LIMIT = Duration.ofSeconds(60);
-
-    /** A process that is started while a script is written inherits the open file, and the script cannot be run (ETXTBSY). */
-    private static final Object SCRIPTS = new Object();
 
     private final Path folder;
     private final List<Process> started = new ArrayList<>();
@@ -81,9 +79,7 @@ final class LauncherProject implements AutoCloseable {
         try {
             var target = folder.resolve(file);
             Files.createDirectories(target.getParent());
-            synchronized (SCRIPTS) {
-                Files.copy(REAL.resolve(file), target);
-            }
+            Files.copy(REAL.resolve(file), target);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -100,9 +96,7 @@ final class LauncherProject implements AutoCloseable {
     }
 
     void script(String file, String commands) {
-        synchronized (SCRIPTS) {
-            write(file, "#!/bin/sh\n" + commands);
-        }
+        write(file, "#!/bin/sh\n" + commands);
         if (!folder.resolve(file).toFile().setExecutable(true)) {
             throw new IllegalStateException(file + " cannot be made executable");
         }
@@ -155,17 +149,11 @@ final class LauncherProject implements AutoCloseable {
         builder.environment().put("ROSTER_CLI_CACHE", "off");
         builder.environment().put("ROSTER_CLI_CONTEXT", "production");
         try {
-            var process = spawn(builder);
+            var process = Scripts.start(builder);
             started.add(process);
             return new Running(process, output);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
-        }
-    }
-
-    private static Process spawn(ProcessBuilder builder) throws IOException {
-        synchronized (SCRIPTS) {
-            return builder.start();
         }
     }
 
@@ -217,7 +205,8 @@ final class LauncherProject implements AutoCloseable {
         /** Sends a signal, by its name without SIG. */
         void signal(String name) {
             try {
-                spawn(new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid()).inheritIO()).waitFor();
+                Scripts.start(new ProcessBuilder("/bin/sh", "-c", "kill -" + name + " " + process.pid()).inheritIO())
+                        .waitFor();
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             } catch (InterruptedException e) {

@@ -3,6 +3,7 @@ package dev.roster.system.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Scripts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -41,7 +42,7 @@ record Program(Process process, Path log) implements AutoCloseable {
         ProcessBuilder builder = new ProcessBuilder(Stream.of(command).map(String::valueOf).toList())
                 .directory(folder.toFile()).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().putAll(variables);
-        return new Program(builder.start(), log);
+        return new Program(Scripts.start(builder), log);
     }
 
     /** Returns what it has printed; an exit code other than 0 fails the test. */
