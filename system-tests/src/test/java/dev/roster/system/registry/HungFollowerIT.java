@@ -41,6 +41,7 @@ class HungFollowerIT {
                     .orElseThrow();
             hung.pause();
             try {
+                // Nothing must happen, so there is no event to await: the servers need real time to expire a lease.
                 Thread.sleep(TTL.multipliedBy(3));
 
                 // An instance that expired and registered again has a later revision.
