@@ -39,6 +39,10 @@
         </dependency>
         <dependency>
             <groupId>dev.roster</groupId>
+            <artifactId>registry-server-sources</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>dev.roster</groupId>
             <artifactId>registry-server-environments</artifactId>
         </dependency>
         <dependency>

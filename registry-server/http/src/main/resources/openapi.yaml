@@ -4484,13 +4484,13 @@ paths:
                 total: 1
                 inNeed: 1
                 counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0}
                 findings:
                   - {namespace: production, name: orders, concern: {kind: down, instances: 1, total: 3, detail: '', shared: [], text: 1 of 3 instances is down}}
                 namespaces:
                   - name: production
                     counts: {services: 1, servicesInNeed: 1, instances: 3, healthyInstances: 2, items: 4, failedItems: 0, failedChangeSets: 0,
-                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0}
+                      waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 0, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0}
                     servicesDown: 1
                     requiredApprovals: 2
         '400': {$ref: '#/components/responses/InvalidRequest'}
@@ -4526,7 +4526,7 @@ paths:
                 namespace: default
                 revision: 42
                 counts: {services: 302, servicesInNeed: 0, instances: 1556, healthyInstances: 1555, items: 84, failedItems: 0, failedChangeSets: 0,
-                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0}
+                  waitingChangeSets: 0, grayReleases: 0, longHeldLocks: 0, emergencies: 0, hostsInMaintenance: 1, ineffectiveItems: 0, untriedItems: 0, regressions: 0, failingServices: 0, rollbacks: 0, expiringTokens: 0, failingStores: 0, failingGitSources: 0}
                 services: []
                 items: []
                 changeSets: []
@@ -10619,6 +10619,7 @@ components:
         application: {$ref: '#/components/schemas/ApplicationStatus', description: 'The one that was asked for; absent if none was, or if the namespace has nothing of it'}
         tokens: {type: array, items: {$ref: '#/components/schemas/ExpiringToken'}, description: 'Tokens that are in use and about to expire, the next first'}
         stores: {type: array, items: {$ref: '#/components/schemas/FailingStore'}, description: 'Secret stores that fail, the oldest failure first'}
+        git: {$ref: '#/components/schemas/GitFailure', description: 'Why the namespace is not in sync with its Git branch; absent if an owner or application was asked for'}
     FailingStore:
       type: object
       description: A secret store from which references cannot be refreshed, as far as the caller may read their items
@@ -10652,11 +10653,11 @@ components:
         applications: {$ref: '#/components/schemas/ApplicationListing', description: 'Absent unless they were asked for'}
     Finding:
       type: object
-      description: Something that needs attention. It has one of concern, item, changeSet, lock, regression, failure, rollback, token and store; a failure may also have a regression.
+      description: Something that needs attention. It has one of concern, item, changeSet, lock, regression, failure, rollback, token, store and git; a failure may also have a regression.
       required: [namespace, name]
       properties:
         namespace: {type: string, description: 'Its namespace'}
-        name: {type: string, description: 'The name of the service, item, lock, store or application, or the title of the change set'}
+        name: {type: string, description: 'The name of the service, item, lock, store or application, or the title of the change set; "Git" for git'}
         concern: {$ref: '#/components/schemas/ServiceConcern'}
         item: {$ref: '#/components/schemas/AdoptionSummary'}
         changeSet: {$ref: '#/components/schemas/ChangeSet'}
@@ -10667,6 +10668,7 @@ components:
         rollback: {$ref: '#/components/schemas/RolloutEvent', description: 'A rollout that the analysis has rolled back'}
         token: {$ref: '#/components/schemas/ExpiringToken'}
         store: {$ref: '#/components/schemas/FailingStore'}
+        git: {$ref: '#/components/schemas/GitFailure', description: 'Why the namespace is not in sync with its Git branch'}
     NamespaceStatus:
       type: object
       required: [name, counts, servicesDown]
@@ -10677,7 +10679,7 @@ components:
         requiredApprovals: {type: integer, format: int32, description: 'Approvals that a publication needs, 0 for none; absent if the caller may read no items'}
     OverviewCounts:
       type: object
-      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions, failingServices, rollbacks, expiringTokens, failingStores]
+      required: [services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets, waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems, untriedItems, regressions, failingServices, rollbacks, expiringTokens, failingStores, failingGitSources]
       properties:
         services: {type: integer, format: int32, description: 'All services'}
         servicesInNeed: {type: integer, format: int32, description: 'Services that need attention'}
@@ -10698,6 +10700,7 @@ components:
         rollbacks: {type: integer, format: int32, description: 'Rollouts that the analysis has rolled back within a day, or whose selected instances are all gone'}
         expiringTokens: {type: integer, format: int32, description: 'Applications that use a token that is about to expire'}
         failingStores: {type: integer, format: int32, description: 'Secret stores from which references cannot be refreshed'}
+        failingGitSources: {type: integer, format: int32, description: 'Namespaces that are not in sync with their Git branch'}
     Activity:
       type: object
       description: 'A page of the timeline'

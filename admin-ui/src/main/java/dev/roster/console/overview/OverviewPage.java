@@ -31,7 +31,7 @@ record OverviewPage(Overview state, @Nullable String owner, long keys) {
         return owner == null && keys + counts.services() + counts.items() + counts.attention() + counts.underWay() == 0;
     }
 
-    /** What needs attention: requests, publications, rollouts, stores, services, items, change sets, locks and tokens, each the worst first. */
+    /** What needs attention: requests, publications, rollouts, stores, Git, services, items, change sets, locks and tokens, each the worst first. */
     List<Finding> findings() {
         String ns = state.namespace();
         List<ChangeRegression> regressions = Objects.requireNonNullElse(state.regressions(), List.of());
@@ -44,6 +44,7 @@ record OverviewPage(Overview state, @Nullable String owner, long keys) {
                                 .map(one -> Finding.of(ns, one)),
                         Objects.requireNonNullElse(state.stores(), List.<FailingStore>of()).stream()
                                 .map(one -> Finding.of(ns, one)),
+                        Stream.ofNullable(state.git()).map(one -> Finding.of(ns, one)),
                         state.services().stream()
                                 .map(one -> Finding.of(ns, one.name(), one.concern())
                                         .withOriginalName(one.originalName())),

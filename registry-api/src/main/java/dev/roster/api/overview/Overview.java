@@ -2,6 +2,7 @@ package dev.roster.api.overview;
 
 import dev.roster.api.config.AdoptionSummary;
 import dev.roster.api.config.ChangeSet;
+import dev.roster.api.config.GitFailure;
 import dev.roster.api.config.GrayRelease;
 import dev.roster.api.coordination.ClaimSummary;
 import dev.roster.api.registry.HostMaintenance;
@@ -34,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  * @param application the one that was asked for; null if none was, or if the namespace has nothing of it
  * @param tokens those that are in use and about to expire, the next first; null from an older server
  * @param stores secret stores that fail, the oldest failure first; null from an older server
+ * @param git why the namespace is not in sync with its Git branch; null if it is or has none, if an owner or application
+ *     was asked for, and from an older server
  */
 public record Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
         List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
@@ -41,7 +44,7 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
         @Nullable List<AdoptionSummary> ineffectiveItems, @Nullable List<ChangeRegression> regressions,
         @Nullable List<RequestFailure> failures, @Nullable List<RolloutEvent> rollbacks,
         @Nullable ApplicationStatus application, @Nullable List<ExpiringToken> tokens,
-        @Nullable List<FailingStore> stores) {
+        @Nullable List<FailingStore> stores, @Nullable GitFailure git) {
     public Overview {
         services = List.copyOf(services);
         items = List.copyOf(items);
@@ -63,7 +66,7 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
             List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners,
             @Nullable List<AdoptionSummary> ineffectiveItems) {
         this(namespace, revision, counts, services, items, changeSets, approvals, grayReleases, locks, maintenance,
-                owners, ineffectiveItems, null, null, null, null, null, null);
+                owners, ineffectiveItems, null, null, null, null, null, null, null);
     }
 
     /** Creates an overview without property states. */

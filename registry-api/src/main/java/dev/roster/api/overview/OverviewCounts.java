@@ -23,11 +23,12 @@ package dev.roster.api.overview;
  * @param rollbacks rollouts that the analysis has rolled back within a day, or whose selected instances are all gone
  * @param expiringTokens applications that use a token that is about to expire
  * @param failingStores secret stores from which references cannot be refreshed
+ * @param failingGitSources namespaces that are not in sync with their Git branch
  */
 public record OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
         int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
         int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions,
-        int failingServices, int rollbacks, int expiringTokens, int failingStores) {
+        int failingServices, int rollbacks, int expiringTokens, int failingStores, int failingGitSources) {
 
     /** Creates counts without regressions. */
     public OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
@@ -35,7 +36,7 @@ public record OverviewCounts(int services, int servicesInNeed, int instances, in
             int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems) {
         this(services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets,
                 waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems,
-                untriedItems, 0, 0, 0, 0, 0);
+                untriedItems, 0, 0, 0, 0, 0, 0);
     }
 
     /** Creates counts without property states. */
@@ -46,10 +47,10 @@ public record OverviewCounts(int services, int servicesInNeed, int instances, in
                 waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, 0, 0);
     }
 
-    /** Returns how many services, items, change sets, locks, publications, rollouts, tokens and stores need attention. */
+    /** Returns how many {@linkplain Finding findings} need attention. */
     public int attention() {
         return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks + regressions
-                + failingServices + rollbacks + expiringTokens + failingStores;
+                + failingServices + rollbacks + expiringTokens + failingStores + failingGitSources;
     }
 
     /** Returns how many change sets and gray releases are in progress. */

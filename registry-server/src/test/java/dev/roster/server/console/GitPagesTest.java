@@ -39,6 +39,25 @@ class GitPagesTest extends ChangesTest {
     }
 
     @Test
+    void theOverviewListsTheRepositoryWhileItsHeadIsNotPublished() {
+        publish("own", "a: 0\n");
+        follow("REFUSE");
+        open("");
+        assertThat(shown("main")).contains("1 thing needs attention", "An admin must confirm a commit.");
+
+        browser.click("View repository");
+        push("Publish this commit");
+        open("");
+        assertThat(shown("h1")).isEqualTo("Nothing needs attention");
+
+        host.commit(Map.of("orders.yml", "b: c: d"));
+        open("/git");
+        push("Fetch now");
+        open("");
+        assertThat(shown("main")).contains("1 thing needs attention", "changes that could not be published");
+    }
+
+    @Test
     void tellsReadersWhyACommitWasRefused() {
         follow("REFUSE");
         String good = host.head();

@@ -4,12 +4,14 @@ import dev.roster.api.overview.RolloutEvent;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.Emergencies;
+import dev.roster.server.config.GitMark;
 import dev.roster.server.config.NamespaceRules;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.delivery.Adoption;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.delivery.ItemAdoption;
 import dev.roster.server.config.delivery.ItemAdoptions;
+import dev.roster.server.config.git.GitSources;
 import dev.roster.server.config.gray.Audience;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
@@ -87,7 +89,8 @@ public final class NamespaceSummaries {
 
     /**
      * Returns what the caller may read of many namespaces, by name. Adds those in which the caller has a grant, so that
-     * their presence does not reveal hidden content, and those with only locks, change sets, calls or tokens.
+     * their presence does not reveal hidden content, and those with only locks, change sets, calls, tokens or a
+     * Git source.
      *
      * @param withContent the namespaces with services, items or keys
      * @param contains text that names must contain
@@ -95,7 +98,8 @@ public final class NamespaceSummaries {
     public List<NamespaceHealth> ofAll(Caller caller, List<NamespaceName> withContent, String contains) {
         List<NamespaceName> names = Stream
                 .of(withContent, caller.rights().granted().keySet(), claims.namespacesWithLocks(),
-                        changeSets.namespaces(), survey.namespacesWithMissingServices(), tokens.namespaces(caller))
+                        changeSets.namespaces(), survey.namespacesWithMissingServices(), tokens.namespaces(caller),
+                        GitMark.following(store.view()))
                 .<NamespaceName>flatMap(Collection::stream).filter(name -> name.value().contains(contains))
                 .filter(name -> caller.rights().allowSomewhere(Role.READER, name, null)).distinct().sorted().toList();
         Map<NamespaceName, List<ItemAdoption>> reported = items.reported(caller, names);
@@ -135,7 +139,8 @@ public final class NamespaceSummaries {
                 new ReferenceStatuses(store.view()).failing(namespace).stream()
                         .filter(one -> caller.may(Role.READER,
                                 AccessScope.of(AccessScope.Kind.ITEMS, namespace, one.item())))
-                        .toList());
+                        .toList(),
+                GitSources.failure(store.view(), caller, namespace).orElse(null));
     }
 
     private List<RolloutEvent> rollbacks(Caller caller, NamespaceName namespace, List<GrayRelease> active) {

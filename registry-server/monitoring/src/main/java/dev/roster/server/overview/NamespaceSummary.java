@@ -7,6 +7,7 @@ import dev.roster.server.config.Emergencies.Unreviewed;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.changeset.ChangeSet;
 import dev.roster.server.config.delivery.ItemAdoption;
+import dev.roster.server.config.git.Fetch;
 import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.coordination.OrderedClaims;
 import dev.roster.server.registry.OperatorOverrides.HostMaintenance;
@@ -26,6 +27,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The status of a namespace, limited to what one caller may read.
@@ -43,12 +45,14 @@ import java.util.stream.Stream;
  * @param rollbacks rollouts that the analysis has rolled back and nothing has followed yet, or that have lost their instances
  * @param tokens those that are in use and about to expire, the next first
  * @param references those that cannot be refreshed from their secret stores
+ * @param git why the namespace is not in sync with its Git branch; it belongs to no owner or application
  */
 public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> items, List<ChangeSet> changeSets,
         int approvals,
         List<GrayRelease> grayReleases, List<OrderedClaims> locks, List<Unreviewed> emergencies,
         List<HostMaintenance> maintenance, List<Regression> regressions, List<FailingService> failing,
-        List<RolloutEvent> rollbacks, List<TokenExpiries.Expiry> tokens, List<ReferenceStatus> references) {
+        List<RolloutEvent> rollbacks, List<TokenExpiries.Expiry> tokens, List<ReferenceStatus> references,
+        Fetch.@Nullable Failure git) {
 
     private static final Set<ChangeSet.Status> WAITING = Set.of(ChangeSet.Status.IN_REVIEW, ChangeSet.Status.APPROVED,
             ChangeSet.Status.SCHEDULED);
@@ -124,7 +128,7 @@ public record NamespaceSummary(List<ServiceHealth> services, List<ItemAdoption> 
                 only(failing, one -> service.test(one.key().name().value())),
                 only(rollbacks, one -> isCanary(one) ? service.test(one.name()) : item.test(new ItemName(one.name()))),
                 only(tokens, one -> service.test(one.application())),
-                only(references, one -> item.test(new ItemName(one.item()))));
+                only(references, one -> item.test(new ItemName(one.item()))), null);
     }
 
     static boolean isCanary(RolloutEvent rollout) {

@@ -99,6 +99,36 @@ class GitApiTest extends ServerTest {
     }
 
     @Test
+    void theOverviewHasAFailedFetchOfANamespaceWithoutItems() {
+        String empty = here + "-empty/git";
+        send(json(asAdmin(empty), "PUT", "{\"url\": \"" + host.httpUrl() + "\"}"));
+        try {
+            send(asAdmin(empty + "/fetch").POST(BodyPublishers.noBody()));
+
+            assertThat(send(asAdmin("/api/v1/overview?contains=" + namespace + "-empty")).body())
+                    .contains("\"inNeed\":1", "\"cause\":\"unreachable\"");
+        } finally {
+            send(asAdmin(empty).DELETE());
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"items, null, true, true", "items, \"cart\", true, false", "services, null, false, false"})
+    void theOverviewHasARejectedCommitWithinTheCallersGrants(String kind, String name, boolean listed, boolean named) {
+        send(json(asAdmin("/api/v1/users/" + namespace), "PUT",
+                "{\"role\": \"none\", \"password\": \"" + SECRET + "\"}"));
+        send(json(admin("/grants/user:" + namespace), "PUT", """
+                {"grants": [{"role": "reader", "kind": "%s", "name": %s}]}""".formatted(kind, name)));
+        host.commit(Map.of("orders.yml", "b: c: d"));
+        fetch();
+
+        String overview = send(as(get("/api/v1/overview"), namespace, SECRET)).body();
+
+        assertThat(overview).contains("\"inNeed\":" + (listed ? 1 : 0));
+        assertThat(overview.contains("orders.yml")).as(overview).isEqualTo(named);
+    }
+
+    @Test
     void tellsTheAuditLogOfEachCommit() {
         String pushed = host.commit(Map.of("audited.yml", "a: 1"));
 

@@ -2,6 +2,7 @@ package dev.roster.server.api.config;
 
 import dev.roster.api.config.GitSourceRequest;
 import dev.roster.api.config.GitStatus;
+import dev.roster.server.api.wire.GitRecords;
 import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.config.git.GitCredentials;
 import dev.roster.server.config.git.GitFetcher;

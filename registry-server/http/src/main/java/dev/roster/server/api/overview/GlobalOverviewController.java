@@ -7,6 +7,7 @@ import dev.roster.api.overview.OverviewCounts;
 import dev.roster.server.api.wire.AdoptionRecords;
 import dev.roster.server.api.wire.ChangeSetRecords;
 import dev.roster.server.api.wire.CoordinationRecords;
+import dev.roster.server.api.wire.GitRecords;
 import dev.roster.server.api.wire.HealthRecords;
 import dev.roster.server.api.wire.SpaceRecords;
 import dev.roster.server.argument.InvalidArgumentException;
@@ -56,7 +57,7 @@ final class GlobalOverviewController {
 
     /** Worst first. Failures come before the lesser issues of services, which can be many. */
     private enum Severity {
-        REQUESTS_FAIL, SERVICE_DOWN, REGRESSION, ROLLBACK, STORE, ITEM_FAILED, CHANGE_SET_FAILED, TOKEN, SERVICE_WARNING, ITEM_NOT_APPLIED, LOCK_HELD
+        REQUESTS_FAIL, SERVICE_DOWN, REGRESSION, ROLLBACK, STORE, GIT, ITEM_FAILED, CHANGE_SET_FAILED, TOKEN, SERVICE_WARNING, ITEM_NOT_APPLIED, LOCK_HELD
     }
 
     /** A finding whose record is created only if it is listed; {@code rank} orders those of one severity. */
@@ -161,6 +162,9 @@ final class GlobalOverviewController {
         summary.tokens().forEach(token -> found
                 .add(new Ranked(Severity.TOKEN, 0, () -> Finding.of(name, OverviewController.token(token)))));
         summary.failingStores().forEach(one -> found.add(new Ranked(Severity.STORE, 0, () -> Finding.of(name, one))));
+        Stream.ofNullable(summary.git())
+                .forEach(
+                        one -> found.add(new Ranked(Severity.GIT, 0, () -> Finding.of(name, GitRecords.failure(one)))));
         return found;
     }
 
@@ -176,6 +180,7 @@ final class GlobalOverviewController {
                 sum.applyAsInt(OverviewCounts::hostsInMaintenance), sum.applyAsInt(OverviewCounts::ineffectiveItems),
                 sum.applyAsInt(OverviewCounts::untriedItems), sum.applyAsInt(OverviewCounts::regressions),
                 sum.applyAsInt(OverviewCounts::failingServices), sum.applyAsInt(OverviewCounts::rollbacks),
-                sum.applyAsInt(OverviewCounts::expiringTokens), sum.applyAsInt(OverviewCounts::failingStores));
+                sum.applyAsInt(OverviewCounts::expiringTokens), sum.applyAsInt(OverviewCounts::failingStores),
+                sum.applyAsInt(OverviewCounts::failingGitSources));
     }
 }

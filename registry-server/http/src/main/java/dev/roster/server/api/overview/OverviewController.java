@@ -8,6 +8,7 @@ import dev.roster.api.rollout.ChangeRegression;
 import dev.roster.server.api.wire.AdoptionRecords;
 import dev.roster.server.api.wire.ChangeSetRecords;
 import dev.roster.server.api.wire.CoordinationRecords;
+import dev.roster.server.api.wire.GitRecords;
 import dev.roster.server.api.wire.GrayRecords;
 import dev.roster.server.api.wire.HealthRecords;
 import dev.roster.server.api.wire.RegistryRecords;
@@ -100,7 +101,8 @@ final class OverviewController {
                 first(shown.failing(), limit, activity.writer(caller, true)::failure),
                 first(shown.rollbacks(), limit, one -> one), status,
                 first(shown.tokens(), limit, OverviewController::token),
-                first(shown.failingStores(), limit, one -> one));
+                first(shown.failingStores(), limit, one -> one),
+                shown.git() == null ? null : GitRecords.failure(shown.git()));
         return ResponseEntity.ok().header(RevisionHeader.NAME, Long.toString(revision)).body(overview);
     }
 
@@ -112,7 +114,7 @@ final class OverviewController {
                 shown.grayReleases().size(), shown.locks().size(), shown.emergencies().size(),
                 shown.maintenance().size(), shown.ineffectiveItems().size(), shown.untriedItems().size(),
                 shown.otherRegressions().size(), shown.failing().size(), shown.rollbacks().size(),
-                shown.tokens().size(), shown.failingStores().size());
+                shown.tokens().size(), shown.failingStores().size(), shown.git() == null ? 0 : 1);
     }
 
     static ChangeRegression regression(Regression one) {

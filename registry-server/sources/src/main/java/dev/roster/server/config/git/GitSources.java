@@ -85,7 +85,7 @@ public final class GitSources {
     /** Returns a namespace's status, empty if it has no Git source. */
     public Optional<SourceStatus> find(Caller caller, NamespaceName namespace) {
         caller.requireSomewhere(Role.READER, namespace, Kind.ITEMS);
-        boolean seesAll = caller.may(Role.READER, AccessScope.every(Kind.ITEMS, namespace));
+        boolean seesAll = seesAll(caller, namespace);
         ReadView view = store.view();
         AppliedCommit applied = AppliedCommit.find(view, namespace).map(one -> seesAll ? one : bare(one)).orElse(null);
         Fetch fetch = Fetch.find(view, namespace).map(one -> seesAll ? one : bare(one)).orElse(null);
@@ -103,6 +103,17 @@ public final class GitSources {
         caller.require(Role.ADMIN, AccessScope.EVERYWHERE);
         return GitSource.find(Outcome.await(store.linearizableView()), namespace)
                 .filter(source -> source.settings().allOrNothing()).isPresent();
+    }
+
+    /** Returns why a namespace's last fetch failed, as far as the caller may know; empty if it did not. */
+    public static Optional<Failure> failure(ReadView view, Caller caller, NamespaceName namespace) {
+        return Fetch.find(view, namespace)
+                .filter(_ -> caller.rights().allowSomewhere(Role.READER, namespace, Kind.ITEMS))
+                .map(one -> seesAll(caller, namespace) ? one : bare(one)).map(Fetch::failure);
+    }
+
+    private static boolean seesAll(Caller caller, NamespaceName namespace) {
+        return caller.may(Role.READER, AccessScope.every(Kind.ITEMS, namespace));
     }
 
     private static AppliedCommit bare(AppliedCommit applied) {

@@ -1,4 +1,4 @@
-package dev.roster.server.api.config;
+package dev.roster.server.api.wire;
 
 import dev.roster.api.config.GitCommit;
 import dev.roster.api.config.GitFailure;
@@ -7,6 +7,7 @@ import dev.roster.api.config.GitRemark;
 import dev.roster.api.config.GitRollout;
 import dev.roster.api.config.GitSourceRequest;
 import dev.roster.api.config.GitStatus;
+import dev.roster.server.api.wire.GitRecords;
 import dev.roster.server.config.git.AppliedCommit;
 import dev.roster.server.config.git.Commit;
 import dev.roster.server.config.git.Fetch;
@@ -27,13 +28,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Maps between Git sources and their API records. */
-final class GitRecords {
+public final class GitRecords {
     private static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
     private GitRecords() {}
 
     /** Reads settings; {@code allOrNothing} applies if the request leaves that out. */
-    static Settings settings(GitSourceRequest request, boolean allOrNothing) {
+    public static Settings settings(GitSourceRequest request, boolean allOrNothing) {
         GitLocation location = new GitLocation(Objects.requireNonNullElse(request.url(), ""),
                 Objects.requireNonNullElse(request.branch(), "main"),
                 Objects.requireNonNullElse(request.folder(), ""), paths("searchPaths", request.searchPaths()),
@@ -58,7 +59,7 @@ final class GitRecords {
         return given == null ? List.of() : given;
     }
 
-    static GitStatus status(SourceStatus status) {
+    public static GitStatus status(SourceStatus status) {
         GitSource source = status.source();
         Settings settings = source.settings();
         GitLocation location = settings.location();
@@ -87,7 +88,7 @@ final class GitRecords {
                                 .map(one -> new GitRollout(one.item().value(), one.version(), one.running())).toList());
     }
 
-    private static GitFailure failure(Failure failure) {
+    public static GitFailure failure(Failure failure) {
         Commit commit = failure.commit();
         return new GitFailure(GitFailure.Cause.valueOf(failure.cause().name()), commit == null ? null : commit(commit),
                 failure.reason(), remarks(failure.faults()));
