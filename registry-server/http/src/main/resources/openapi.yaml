@@ -10619,7 +10619,7 @@ components:
         application: {$ref: '#/components/schemas/ApplicationStatus', description: 'The one that was asked for; absent if none was, or if the namespace has nothing of it'}
         tokens: {type: array, items: {$ref: '#/components/schemas/ExpiringToken'}, description: 'Tokens that are in use and about to expire, the next first'}
         stores: {type: array, items: {$ref: '#/components/schemas/FailingStore'}, description: 'Secret stores that fail, the oldest failure first'}
-        git: {$ref: '#/components/schemas/GitFailure', description: 'Why the namespace is not in sync with its Git branch; absent if an owner or application was asked for'}
+        gitFailure: {$ref: '#/components/schemas/GitFailure', description: 'Why the namespace is not in sync with its Git branch; absent if an owner or application was asked for'}
     FailingStore:
       type: object
       description: A secret store from which references cannot be refreshed, as far as the caller may read their items
@@ -10653,11 +10653,11 @@ components:
         applications: {$ref: '#/components/schemas/ApplicationListing', description: 'Absent unless they were asked for'}
     Finding:
       type: object
-      description: Something that needs attention. It has one of concern, item, changeSet, lock, regression, failure, rollback, token, store and git; a failure may also have a regression.
+      description: Something that needs attention. It has one of concern, item, changeSet, lock, regression, failure, rollback, token, store and gitFailure; a failure may also have a regression.
       required: [namespace, name]
       properties:
         namespace: {type: string, description: 'Its namespace'}
-        name: {type: string, description: 'The name of the service, item, lock, store or application, or the title of the change set; "Git" for git'}
+        name: {type: string, description: 'The name of the service, item, lock, store or application, or the title of the change set; "Git" for a Git failure'}
         concern: {$ref: '#/components/schemas/ServiceConcern'}
         item: {$ref: '#/components/schemas/AdoptionSummary'}
         changeSet: {$ref: '#/components/schemas/ChangeSet'}
@@ -10668,7 +10668,7 @@ components:
         rollback: {$ref: '#/components/schemas/RolloutEvent', description: 'A rollout that the analysis has rolled back'}
         token: {$ref: '#/components/schemas/ExpiringToken'}
         store: {$ref: '#/components/schemas/FailingStore'}
-        git: {$ref: '#/components/schemas/GitFailure', description: 'Why the namespace is not in sync with its Git branch'}
+        gitFailure: {$ref: '#/components/schemas/GitFailure', description: 'Why the namespace is not in sync with its Git branch'}
     NamespaceStatus:
       type: object
       required: [name, counts, servicesDown]
@@ -10700,7 +10700,7 @@ components:
         rollbacks: {type: integer, format: int32, description: 'Rollouts that the analysis has rolled back within a day, or whose selected instances are all gone'}
         expiringTokens: {type: integer, format: int32, description: 'Applications that use a token that is about to expire'}
         failingStores: {type: integer, format: int32, description: 'Secret stores from which references cannot be refreshed'}
-        failingGitSources: {type: integer, format: int32, description: 'Namespaces that are not in sync with their Git branch'}
+        failingGitSources: {type: integer, format: int32, description: 'Namespaces that are not in sync with their Git branch, also if a commit waits for confirmation'}
     Activity:
       type: object
       description: 'A page of the timeline'

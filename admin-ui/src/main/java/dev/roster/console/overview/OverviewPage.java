@@ -44,7 +44,7 @@ record OverviewPage(Overview state, @Nullable String owner, long keys) {
                                 .map(one -> Finding.of(ns, one)),
                         Objects.requireNonNullElse(state.stores(), List.<FailingStore>of()).stream()
                                 .map(one -> Finding.of(ns, one)),
-                        Stream.ofNullable(state.git()).map(one -> Finding.of(ns, one)),
+                        Stream.ofNullable(state.gitFailure()).map(one -> Finding.of(ns, one)),
                         state.services().stream()
                                 .map(one -> Finding.of(ns, one.name(), one.concern())
                                         .withOriginalName(one.originalName())),

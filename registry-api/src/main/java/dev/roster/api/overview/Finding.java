@@ -10,11 +10,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Something that needs attention. One of concern, item, change set, lock, regression, failure, rollback, token, store and git is
+ * Something that needs attention. One of concern, item, change set, lock, regression, failure, rollback, token, store and Git failure is
  * set; a failure may also have a regression.
  *
  * @param namespace its namespace
- * @param name the name of the service, item, lock, store or application, or the title of the change set; "Git" for git
+ * @param name the name of the service, item, lock, store or application, or the title of the change set; "Git" for a Git failure
  * @param concern why a service needs attention
  * @param item an item that a client could not apply; if none has failed, a client needs a restart or overrides a change
  * @param changeSet a change set that was not published at its scheduled time
@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
  * @param rollback a rollout that the analysis has rolled back, or a running one whose selected instances are all gone
  * @param token a token that is in use and about to expire
  * @param store a secret store that fails
- * @param git why the namespace is not in sync with its Git branch
+ * @param gitFailure why the namespace is not in sync with its Git branch
  */
 public record Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
         @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock, @Nullable String originalName,
         @Nullable ChangeRegression regression, @Nullable RequestFailure failure, @Nullable RolloutEvent rollback,
-        @Nullable ExpiringToken token, @Nullable FailingStore store, @Nullable GitFailure git) {
+        @Nullable ExpiringToken token, @Nullable FailingStore store, @Nullable GitFailure gitFailure) {
 
     /** Creates one that is not about a regression. */
     public Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
@@ -52,7 +52,7 @@ public record Finding(String namespace, String name, @Nullable ServiceConcern co
     /** Returns a copy with the original name of its service. */
     public Finding withOriginalName(@Nullable String original) {
         return new Finding(namespace, name, concern, item, changeSet, lock, original, regression, failure, rollback,
-                token, store, git);
+                token, store, gitFailure);
     }
 
     /** Returns the finding about an item. */

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param application the one that was asked for; null if none was, or if the namespace has nothing of it
  * @param tokens those that are in use and about to expire, the next first; null from an older server
  * @param stores secret stores that fail, the oldest failure first; null from an older server
- * @param git why the namespace is not in sync with its Git branch; null if it is or has none, if an owner or application
+ * @param gitFailure why the namespace is not in sync with its Git branch; null if it is or has none, if an owner or application
  *     was asked for, and from an older server
  */
 public record Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
@@ -44,7 +44,7 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
         @Nullable List<AdoptionSummary> ineffectiveItems, @Nullable List<ChangeRegression> regressions,
         @Nullable List<RequestFailure> failures, @Nullable List<RolloutEvent> rollbacks,
         @Nullable ApplicationStatus application, @Nullable List<ExpiringToken> tokens,
-        @Nullable List<FailingStore> stores, @Nullable GitFailure git) {
+        @Nullable List<FailingStore> stores, @Nullable GitFailure gitFailure) {
     public Overview {
         services = List.copyOf(services);
         items = List.copyOf(items);

@@ -54,7 +54,8 @@ class GitPagesTest extends ChangesTest {
         open("/git");
         push("Fetch now");
         open("");
-        assertThat(shown("main")).contains("1 thing needs attention", "changes that could not be published");
+        assertThat(shown("main")).contains("1 thing needs attention", "changes that could not be published",
+                "orders.yml");
     }
 
     @Test
