@@ -2,6 +2,7 @@ package dev.roster.server.registry;
 
 import dev.roster.routing.InstanceLabels;
 import dev.roster.server.registry.OperatorOverrides.OperatorOverride;
+import dev.roster.server.registry.instance.Check;
 import dev.roster.server.registry.instance.CheckStatus;
 import dev.roster.server.registry.instance.FailingIndicator;
 import dev.roster.server.registry.instance.FlapRules;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -140,9 +142,7 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
 
     private RegisteredInstance registered(Registration again, Instant since, Instant now, FlapRules rules) {
         List<CheckState> kept = again.checks().stream()
-                .map(check -> checks.stream().filter(state -> state.check().equals(check)).findFirst()
-                        .orElseGet(() -> CheckState.initial(check, now)))
-                .toList();
+                .map(check -> stateOf(check).orElseGet(() -> CheckState.initial(check, now))).toList();
         return counted(
                 new RegisteredInstance(key, again, kept, interventions, since, now, now, stability, revision), now,
                 rules);
@@ -160,6 +160,17 @@ public record RegisteredInstance(InstanceKey key, Registration registration, Lis
                 .map(state -> state.check().id().equals(id) ? change.apply(state) : state).toList();
         return counted(new RegisteredInstance(key, registration, changed, interventions, registeredAt, now, now,
                 stability, revision), now, rules);
+    }
+
+    /** Returns a copy with the self-reported status of a later record, and its results of the same checks. */
+    RegisteredInstance withHealthOf(RegisteredInstance later) {
+        List<CheckState> results = checks.stream().map(own -> later.stateOf(own.check()).orElse(own)).toList();
+        return dated(new RegisteredInstance(key, registration.withStatus(later.registration.status()), results,
+                interventions, registeredAt, later.statusSince, later.healthySince, later.stability, revision));
+    }
+
+    private Optional<CheckState> stateOf(Check check) {
+        return checks.stream().filter(state -> state.check().equals(check)).findFirst();
     }
 
     /** Returns a copy with other operator overrides. */

@@ -54,6 +54,7 @@ import dev.roster.server.config.transfer.ConfigImports;
 import dev.roster.server.config.undo.Undos;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.fixture.git.GitHost;
+import dev.roster.server.registry.KeptFailures;
 import dev.roster.server.rollout.flags.FlagSwitch;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.AuditStamp;
@@ -128,6 +129,7 @@ final class ConfigCenter implements AutoCloseable {
     final ApolloNamespaces apollo;
     final ApolloReleases apolloReleases;
     final GitFetcher fetcher;
+    final GitSources sources;
     private final Restoration restoration;
 
     ConfigCenter(Path directory, Edits edits) {
@@ -155,13 +157,14 @@ final class ConfigCenter implements AutoCloseable {
                 metrics);
         restoration = new Restoration(store, directory, () -> Long.MAX_VALUE, local.clock, new KeptFlags(local.clock),
                 new KeptAborts(),
-                new WithdrawnSchedules());
+                new WithdrawnSchedules(), new KeptFailures(store));
 
         Stream.concat(Stream.of(ADMIN, ON_CALL), EDITORS.stream()).forEach(this::createUser);
         NAMESPACES.forEach(namespace -> vault.seal(store.view(), new SecretPlace(namespace, "first"),
                 DocumentFormat.PROPERTIES, "a={secret}b"));
         new NamespaceRules(store).set(ADMIN, PROD, 0, new NamespaceRules.ReviewRules(true, 1, false, 0));
-        new GitSources(store, vault, clones).set(ADMIN, REPO, 0, new GitSource.Settings(
+        sources = new GitSources(store, vault, clones);
+        sources.set(ADMIN, REPO, 0, new GitSource.Settings(
                 new GitLocation(host.httpUrl(), "main", "", List.of()), "", List.of(), Duration.ofMinutes(1), edits),
                 new GitCredentials.Update(null, null, null));
     }

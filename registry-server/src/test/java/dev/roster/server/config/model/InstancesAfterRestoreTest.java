@@ -1,0 +1,127 @@
+package dev.roster.server.config.model;
+
+import static dev.roster.server.config.model.ConfigCenter.ADMIN;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.server.config.git.GitSource;
+import dev.roster.server.registry.InstanceHealth;
+import dev.roster.server.registry.RegisteredInstance;
+import dev.roster.server.registry.Registration;
+import dev.roster.server.registry.RegistryRules;
+import dev.roster.server.registry.RegistryView;
+import dev.roster.server.registry.ServiceCatalog;
+import dev.roster.server.registry.UnhealthyInstances;
+import dev.roster.server.registry.instance.Check;
+import dev.roster.server.registry.instance.CheckMethod;
+import dev.roster.server.registry.instance.CheckStatus;
+import dev.roster.server.registry.instance.Endpoint;
+import dev.roster.server.registry.instance.FailingIndicator;
+import dev.roster.server.registry.instance.InstanceStatus;
+import dev.roster.server.registry.instance.Traits;
+import dev.roster.server.registry.name.CheckId;
+import dev.roster.server.registry.name.InstanceId;
+import dev.roster.server.registry.name.InstanceKey;
+import dev.roster.server.registry.name.ServiceKey;
+import dev.roster.server.registry.name.ServiceName;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A restore offers no instance that is known to have failed since the backup. */
+class InstancesAfterRestoreTest {
+    private static final InstanceKey KEY = new InstanceKey(new ServiceKey(ConfigCenter.STAGE, new ServiceName("db")),
+            new InstanceId("a"));
+    private static final Duration TTL = Duration.ofSeconds(30);
+
+    @AutoClose
+    private final ConfigCenter center;
+    private final ServiceCatalog catalog;
+
+    InstancesAfterRestoreTest(@TempDir Path directory) {
+        center = new ConfigCenter(directory, GitSource.Edits.REFUSE);
+        catalog = new ServiceCatalog(center.store, center.local.clock, new Random(1));
+    }
+
+    @Test
+    void aFailedCheckStaysFailedUntilItsNextResult() {
+        Check check = new Check(new CheckId("alive"), new CheckMethod.Report(TTL), CheckStatus.PASSING, null);
+        InstanceHealth health = new InstanceHealth(center.store, center.local.clock, new Random(2));
+        register(1, InstanceStatus.UP, check);
+        byte[] backup = center.backup();
+        health.report(ADMIN, KEY, check.id(), CheckStatus.CRITICAL, "No disk");
+
+        center.restore(backup);
+        center.restore(backup);
+
+        assertThat(status()).hasValue(InstanceStatus.DOWN);
+        health.report(ADMIN, KEY, check.id(), CheckStatus.PASSING, "");
+        assertThat(status()).hasValue(InstanceStatus.UP);
+    }
+
+    @Test
+    void anInstanceThatReportedItselfDownStaysDownAndStillExpires() {
+        register(1, InstanceStatus.UP);
+        byte[] backup = center.backup();
+        register(1, InstanceStatus.DOWN);
+
+        center.restore(backup);
+
+        assertThat(status()).hasValue(InstanceStatus.DOWN);
+        center.local.pass(TTL.multipliedBy(2));
+        assertThat(status()).isEmpty();
+    }
+
+    @Test
+    void anUnhealthyApplicationIsNotRestored() {
+        register(1, InstanceStatus.UP);
+        byte[] backup = center.backup();
+        new UnhealthyInstances(center.store, center.local.clock, new Random(2), RegistryRules.DEFAULT).report(ADMIN,
+                KEY, register(1, InstanceStatus.DOWN), List.of(new FailingIndicator("db", "Refused")));
+
+        center.restore(backup);
+
+        assertThat(status()).isEmpty();
+    }
+
+    @Test
+    void aFailureAtAnotherAddressIsNotKept() {
+        register(1, InstanceStatus.UP);
+        byte[] backup = center.backup();
+        register(2, InstanceStatus.DOWN);
+
+        center.restore(backup);
+
+        assertThat(status()).hasValue(InstanceStatus.UP);
+    }
+
+    @Test
+    void aFailureFromAnEarlierBackupIsNotKept() {
+        register(1, InstanceStatus.DOWN);
+        byte[] earlier = center.backup();
+        register(1, InstanceStatus.UP);
+        byte[] later = center.backup();
+
+        center.restore(earlier);
+        center.restore(later);
+
+        assertThat(status()).hasValue(InstanceStatus.UP);
+    }
+
+    private Registration register(int port, InstanceStatus status, Check... checks) {
+        center.local.clock.advance(Duration.ofSeconds(1));
+        Registration registration = new Registration(new Endpoint("127.0.0.1", port, false, Map.of()), TTL, status,
+                Traits.NONE, List.of(checks));
+        catalog.register(ADMIN, KEY, registration);
+        return registration;
+    }
+
+    private Optional<InstanceStatus> status() {
+        return new RegistryView(center.store.view()).findInstance(KEY).map(RegisteredInstance::status);
+    }
+}
