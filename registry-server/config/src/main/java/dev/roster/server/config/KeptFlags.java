@@ -5,6 +5,7 @@ import dev.roster.server.config.check.KilledFlags;
 import dev.roster.server.platform.Sha256;
 import dev.roster.server.store.BackupAmendment;
 import dev.roster.server.store.Key;
+import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.ReadView;
@@ -155,21 +156,51 @@ public final class KeptFlags implements BackupAmendment {
     }
 
     /** They also cover flags that only commits after the backup have added. */
-    private static List<Operation> overrides(Map<Key, KeyValue> backup, NamespaceName namespace, ReadView present) {
+    private List<Operation> overrides(Map<Key, KeyValue> backup, NamespaceName namespace, ReadView present) {
         KeyValue stored = backup.get(GitOverrides.key(namespace));
         GitOverrides then = stored == null
                 ? new GitOverrides(namespace, List.of())
                 : GitOverrides.read(namespace, stored.value());
         GitOverrides kept = then;
-        for (GitOverrides.Disabled flag : GitOverrides.read(present, namespace).flags()) {
-            ItemState set = state(backup, new ItemKey(namespace, flag.item()));
-            Release restored = set.head() == null ? null : release(backup, set.item(), set.head());
+        List<GitOverrides.Disabled> disabled = present.find(GitMark.of(namespace)).isPresent()
+                ? GitOverrides.read(present, namespace).flags()
+                : disabledWithoutGit(backup, namespace, present);
+        for (GitOverrides.Disabled flag : disabled) {
+            Release restored = findRelease(backup, new ItemKey(namespace, flag.item())).orElse(null);
             if (!then.of(flag.item()).contains(flag.flag()) && (restored == null
                     || isReplaced(restored, new ConfigView(present)) || isNotedSince(restored, flag.flag(), present))) {
                 kept = kept.with(flag);
             }
         }
         return kept.equals(then) ? List.of() : List.of(kept.store());
+    }
+
+    /** A namespace that the restore connects to its repository again has no overrides, but needs them. */
+    private List<GitOverrides.Disabled> disabledWithoutGit(Map<Key, KeyValue> backup, NamespaceName namespace,
+            ReadView present) {
+        KeyRange heads = ConfigKeys.heads(namespace, "");
+        return Stream.concat(backup.keySet().stream().filter(heads::contains),
+                present.read(heads, Integer.MAX_VALUE).keys().stream().map(KeyValue::key))
+                .filter(this::reads).distinct().map(ConfigKeys::readHead)
+                .flatMap(set -> disabledOrAddedSince(backup, set, present)
+                        .map(flag -> new GitOverrides.Disabled(set.name(),
+                                flag, ReleaseEntry.AUTOMATIC, "It was disabled when a backup was restored",
+                                clock.instant())))
+                .toList();
+    }
+
+    /** Returns the flags that are kept disabled, and the disabled ones that the backup lacks. */
+    private static Stream<String> disabledOrAddedSince(Map<Key, KeyValue> backup, ItemKey set, ReadView present) {
+        Optional<Release> then = findRelease(backup, set);
+        Map<String, Boolean> known = then.map(KeptFlags::states).orElse(Map.of());
+        Map<String, Boolean> now = new ConfigView(present).findRelease(set).map(KeptFlags::states).orElse(Map.of());
+        return Stream.concat(then.stream().flatMap(one -> disabledSince(one, present).stream()), now.entrySet().stream()
+                .filter(flag -> !flag.getValue() && !known.containsKey(flag.getKey())).map(Map.Entry::getKey))
+                .distinct();
+    }
+
+    private static Optional<Release> findRelease(Map<Key, KeyValue> backup, ItemKey item) {
+        return Optional.ofNullable(backup.get(ConfigKeys.head(item))).map(head -> release(backup, item, head));
     }
 
     private static ItemState state(Map<Key, KeyValue> backup, ItemKey item) {
