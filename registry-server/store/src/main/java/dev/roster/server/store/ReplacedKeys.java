@@ -46,9 +46,4 @@ public final class ReplacedKeys {
         return view.find(key(original)).map(copy -> new KeyValue(original, copy.value(), copy.created(),
                 copy.modified(), copy.version(), copy.lease()));
     }
-
-    /** Returns whether a key with a prefix was copied. */
-    public static boolean hasAny(ReadView view, Key prefix) {
-        return view.count(KeyRange.prefix(key(prefix))) > 0;
-    }
 }

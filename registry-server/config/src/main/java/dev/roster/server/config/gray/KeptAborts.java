@@ -1,10 +1,8 @@
 package dev.roster.server.config.gray;
 
-import dev.roster.server.config.GitMark;
 import dev.roster.server.config.GrayMark;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.KeptFlags;
-import dev.roster.server.config.PendingChange;
 import dev.roster.server.config.delivery.Adoption.Count;
 import dev.roster.server.config.gray.GrayRelease.GrayEvent;
 import dev.roster.server.config.gray.GrayReleases.GrayKeys;
@@ -58,9 +56,6 @@ public final class KeptAborts implements BackupAmendment {
         }
         // A group ends as a whole, also where only one of its releases was replaced by a later publication.
         List<Operation> operations = new ArrayList<>(ReplacedKeys.copy(present, GrayKeys.allEnded(), taken));
-        GitMark.following(present)
-                .forEach(namespace -> operations
-                        .addAll(ReplacedKeys.copy(present, PendingChange.keys(namespace), taken)));
         for (GrayRelease one : active) {
             GrayEvent end = groups.get(one.group());
             if (end != null) {

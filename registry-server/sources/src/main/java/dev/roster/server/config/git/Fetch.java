@@ -4,6 +4,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Value;
 import dev.roster.server.store.ValueReader;
 import dev.roster.server.store.ValueWriter;
@@ -76,9 +77,10 @@ public record Fetch(Instant at, long asOf, @Nullable Failure failure) {
         return view.find(GitKeys.fetch(namespace)).map(stored -> read(stored.value()));
     }
 
-    /** Returns whether the source was changed or a fetch was requested since this one began. */
+    /** Returns whether the source was changed, a fetch requested or a backup restored since this one began. */
     boolean isOutdated(ReadView view, NamespaceName namespace) {
-        return view.find(GitKeys.request(namespace)).filter(request -> request.modified().value() > asOf).isPresent();
+        return RestoreMark.read(view).revision() > asOf || view.find(GitKeys.request(namespace))
+                .filter(request -> request.modified().value() > asOf).isPresent();
     }
 
     /** Returns the operation that requests a fetch. Repeated requests are served by one fetch. */

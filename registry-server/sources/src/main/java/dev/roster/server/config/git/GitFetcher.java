@@ -10,8 +10,6 @@ import dev.roster.server.config.ConfigView;
 import dev.roster.server.config.GitMark;
 import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.LargeChanges;
-import dev.roster.server.config.PendingChange;
-import dev.roster.server.config.RolloutPolicy;
 import dev.roster.server.config.WriteRules;
 import dev.roster.server.config.git.CommitReader.Difference;
 import dev.roster.server.config.git.Fetch.Cause;
@@ -28,14 +26,12 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.CommandResult.TxnResult;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.Key;
 import dev.roster.server.store.LargeTxn;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.ReplacedKeys;
 import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.InvalidCommandException;
@@ -51,7 +47,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -145,14 +140,17 @@ public final class GitFetcher {
                 ReadView now = requireUnchanged(store.view());
                 Optional<AppliedCommit> applied = AppliedCommit.find(now, namespace)
                         .filter(one -> one.location().equals(source.location()));
+                boolean restored = isRestored(now);
                 Commit head = branch.head();
                 Optional<AppliedCommit> same = applied.filter(one -> one.commit().id().equals(head.id()));
                 if (same.isPresent() && same.get().complete()) {
-                    return end(null, "unchanged");
+                    return restored ? restate(same.get().store(namespace), null) : end(null, "unchanged");
                 }
                 Difference difference = read(branch, Portion.ALL);
                 if (same.isPresent() && difference.changes().isEmpty() && difference.tracking().isEmpty()) {
-                    return restate(same.get(), difference);
+                    AppliedCommit next = applied(same.get().commit(), same.get().at(), difference);
+                    return restate(next.equals(same.get()) && !restored ? List.of() : next.store(namespace),
+                            difference.failure());
                 }
                 if (applied.isEmpty() && !difference.losses().isEmpty() && !head.id().equals(confirmed)) {
                     return fail(new Failure(Cause.UNCONFIRMED, head,
@@ -160,11 +158,11 @@ public final class GitFetcher {
                                     + " of the items that are there",
                             difference.losses()));
                 }
-                if (applied.isPresent() && same.isEmpty() && !difference.changes().isEmpty() && mayHaveBeenStopped(now)
+                if (applied.isPresent() && same.isEmpty() && !difference.changes().isEmpty() && restored
                         && !head.id().equals(confirmed)) {
                     return fail(new Failure(Cause.UNCONFIRMED, head,
-                            "A backup was restored, which does not know whether later commits were stopped."
-                                    + " Revert those that were, then confirm",
+                            "A backup was restored, and the branch has later changes."
+                                    + " Revert those that must not return, then confirm",
                             difference.losses()));
                 }
                 warn(publishWhatFits(branch, difference));
@@ -176,28 +174,20 @@ public final class GitFetcher {
             }
         }
 
-        /**
-         * A default plan can stop a commit, also one that the restore has removed. A backup knows of none until a fetch has
-         * found its commit still at the head.
-         */
-        private boolean mayHaveBeenStopped(ReadView now) {
-            Predicate<Key> restored = key -> now.find(key).filter(RestoreMark.read(now)::brought).isPresent();
-            return restored.test(GitKeys.applied(namespace))
-                    && (lastFailure != null || restored.test(GitKeys.fetch(namespace)))
-                    && (!RolloutPolicy.of(now, namespace).defaultSteps().isEmpty()
-                            || ReplacedKeys.hasAny(now, PendingChange.keys(namespace).from()));
+        /** Whether the applied commit comes from a backup, and no fetch since has found the branch in agreement with it. */
+        private boolean isRestored(ReadView now) {
+            return now.find(GitKeys.applied(namespace)).filter(RestoreMark.read(now)::brought).isPresent();
         }
 
-        /** Ends a fetch that has read the applied commit again and found nothing more to publish. */
-        private Optional<String> restate(AppliedCommit known, Difference difference) {
-            AppliedCommit next = applied(known.commit(), known.at(), difference);
-            List<Operation> operations = new ArrayList<>(next.equals(known) ? List.of() : next.store(namespace));
-            operations.add(ended(difference.failure()));
+        /** Ends a fetch that has found the applied commit again, and nothing more to publish. */
+        private Optional<String> restate(List<Operation> writes, @Nullable Failure failure) {
+            List<Operation> operations = new ArrayList<>(writes);
+            operations.add(ended(failure));
             if (!propose(unchanged, operations).succeeded()) {
                 return Optional.empty();
             }
-            warn(difference.failure());
-            return Optional.of(difference.failure() == null ? "unchanged" : "refused");
+            warn(failure);
+            return Optional.of(failure == null ? "unchanged" : "refused");
         }
 
         private AppliedCommit applied(Commit head, Instant at, Difference difference) {

@@ -1,0 +1,113 @@
+package dev.roster.server.config.model;
+
+import static dev.roster.server.config.model.ConfigCenter.ADMIN;
+import static dev.roster.server.config.model.ConfigCenter.REPO;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.roster.api.flags.FlagStateRequest;
+import dev.roster.server.config.ItemKey;
+import dev.roster.server.config.ItemName;
+import dev.roster.server.config.git.Fetch;
+import dev.roster.server.config.git.GitSource;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A repository does not go back with a restore. The namespace has no default plan. */
+class GitAfterRestoreTest {
+    @AutoClose
+    private final ConfigCenter center;
+    private final byte[] backup;
+
+    GitAfterRestoreTest(@TempDir Path directory) {
+        center = new ConfigCenter(directory, GitSource.Edits.REFUSE);
+        commit("orders", "a: 1");
+        commit("roster.flags.orders", flags(1));
+        backup = center.backup();
+    }
+
+    @Test
+    void aLaterCommitWaitsForConfirmation() {
+        commit("orders", "a: 666");
+
+        center.restore(backup);
+        fetch();
+
+        assertThat(content("orders")).isEqualTo("a: 1");
+        assertThat(center.sources.get(ADMIN, REPO).fetch().failure().cause()).isEqualTo(Fetch.Cause.UNCONFIRMED);
+        center.fetcher.fetch(ADMIN, REPO, center.host.head());
+        assertThat(content("orders")).isEqualTo("a: 666");
+    }
+
+    @Test
+    void aRevertNeedsNoConfirmation() {
+        commit("orders", "a: 666");
+        center.restore(backup);
+        fetch();
+
+        commit("orders", "a: 1");
+        commit("orders", "a: 2");
+
+        assertThat(content("orders")).isEqualTo("a: 2");
+    }
+
+    @Test
+    void aFailedFetchBringsNoConfirmationBack() {
+        center.restore(backup);
+        fetch();
+        commit("application", "b: c: d");
+
+        commit("application", "b: c");
+
+        assertThat(content("application")).isEqualTo("b: c");
+    }
+
+    @Test
+    void aFetchIsDueAtOnce() {
+        center.restore(backup);
+        assertThat(center.sources.get(ADMIN, REPO).isPending()).isTrue();
+
+        fetch();
+        assertThat(center.sources.get(ADMIN, REPO).isPending()).isFalse();
+    }
+
+    /** The backup has the flags of orders, and not those of billing. */
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "billing"})
+    void aFlagStaysDisabledIfTheRestoreConnectsTheRepositoryAgain(String application) {
+        String set = "roster.flags." + application;
+        commit(set, flags(2));
+        center.flags.set(ADMIN, REPO, application, "beta", new FlagStateRequest(false, null));
+        center.sources.remove(ADMIN, REPO);
+
+        center.restore(backup);
+        center.restore(backup);
+        center.fetcher.fetch(ADMIN, REPO, center.host.head());
+        commit(set, flags(3));
+
+        assertThat(content(set)).contains("a: 3", "DISABLED");
+        center.flags.set(ADMIN, REPO, application, "beta", new FlagStateRequest(true, null));
+        assertThat(content(set)).contains("ENABLED");
+    }
+
+    private static String flags(int value) {
+        return "flags: {beta: {state: ENABLED, variants: {a: " + value + "}, defaultVariant: a}}";
+    }
+
+    private void commit(String item, String content) {
+        center.host.commit(Map.of(item + ".yml", content));
+        fetch();
+    }
+
+    private void fetch() {
+        center.fetcher.fetch(ADMIN, REPO, null);
+    }
+
+    private String content(String item) {
+        return center.view().getRelease(new ItemKey(REPO, new ItemName(item))).content();
+    }
+}
