@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class KeptFlags implements BackupAmendment {
     private static final Key CONFIG = Key.of("config/");
+    private static final String NOTES = "config/disabled/";
     private static final int FORMAT = 1;
 
     private final InstantSource clock;
@@ -101,7 +103,7 @@ public final class KeptFlags implements BackupAmendment {
     }
 
     private static Key note(ItemKey set, String flag) {
-        return ReplacedKeys.key(Key.of("config/disabled/" + set + '/' + flag));
+        return ReplacedKeys.key(Key.of(NOTES + set + '/' + flag));
     }
 
     private static Map<String, Boolean> states(Release set) {
@@ -179,24 +181,35 @@ public final class KeptFlags implements BackupAmendment {
     private List<GitOverrides.Disabled> disabledWithoutGit(Map<Key, KeyValue> backup, NamespaceName namespace,
             ReadView present) {
         KeyRange heads = ConfigKeys.heads(namespace, "");
-        return Stream.concat(backup.keySet().stream().filter(heads::contains),
-                present.read(heads, Integer.MAX_VALUE).keys().stream().map(KeyValue::key))
-                .filter(this::reads).distinct().map(ConfigKeys::readHead)
-                .flatMap(set -> disabledOrAddedSince(backup, set, present)
-                        .map(flag -> new GitOverrides.Disabled(set.name(),
-                                flag, ReleaseEntry.AUTOMATIC, "It was disabled when a backup was restored",
-                                clock.instant())))
+        Map<ItemKey, List<String>> noted = noted(present, namespace);
+        Stream<ItemKey> stored = Stream
+                .concat(backup.keySet().stream().filter(heads::contains),
+                        present.read(heads, Integer.MAX_VALUE).keys().stream().map(KeyValue::key))
+                .filter(this::reads).map(ConfigKeys::readHead);
+        return Stream.concat(stored, noted.keySet().stream()).distinct()
+                .flatMap(set -> disabledOrAddedSince(backup, set, present, noted.getOrDefault(set, List.of()))
+                        .map(flag -> new GitOverrides.Disabled(set.name(), flag, ReleaseEntry.AUTOMATIC,
+                                "It was disabled when a backup was restored", clock.instant())))
                 .toList();
     }
 
-    /** Returns the flags that are kept disabled, and the disabled ones that the backup lacks. */
-    private static Stream<String> disabledOrAddedSince(Map<Key, KeyValue> backup, ItemKey set, ReadView present) {
+    private static Map<ItemKey, List<String>> noted(ReadView present, NamespaceName namespace) {
+        Key prefix = ReplacedKeys.key(Key.of(NOTES + namespace + '/'));
+        return present.read(KeyRange.prefix(prefix), Integer.MAX_VALUE).keys().stream()
+                .map(note -> note.key().utf8().substring(prefix.utf8().length()).split("/", 2))
+                .collect(Collectors.groupingBy(path -> new ItemKey(namespace, new ItemName(path[0])),
+                        Collectors.mapping(path -> path[1], Collectors.toList())));
+    }
+
+    /** Returns the flags that are kept disabled, and the disabled or noted ones that the backup lacks. */
+    private static Stream<String> disabledOrAddedSince(Map<Key, KeyValue> backup, ItemKey set, ReadView present,
+            List<String> noted) {
         Optional<Release> then = findRelease(backup, set);
         Map<String, Boolean> known = then.map(KeptFlags::states).orElse(Map.of());
         Map<String, Boolean> now = new ConfigView(present).findRelease(set).map(KeptFlags::states).orElse(Map.of());
-        return Stream.concat(then.stream().flatMap(one -> disabledSince(one, present).stream()), now.entrySet().stream()
-                .filter(flag -> !flag.getValue() && !known.containsKey(flag.getKey())).map(Map.Entry::getKey))
-                .distinct();
+        Stream<String> added = Stream.concat(now.keySet().stream(), noted.stream())
+                .filter(flag -> !now.getOrDefault(flag, false) && !known.containsKey(flag));
+        return Stream.concat(then.stream().flatMap(one -> disabledSince(one, present).stream()), added).distinct();
     }
 
     private static Optional<Release> findRelease(Map<Key, KeyValue> backup, ItemKey item) {

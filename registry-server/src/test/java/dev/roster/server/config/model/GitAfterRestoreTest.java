@@ -94,6 +94,21 @@ class GitAfterRestoreTest {
         assertThat(content(set)).contains("ENABLED");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "billing"})
+    void aNewFlagStaysDisabledThroughAStateWithNeitherItNorTheRepository(String application) {
+        String set = "roster.flags." + application;
+        commit(set, flags(2).replace("beta", "gamma"));
+        center.flags.set(ADMIN, REPO, application, "gamma", new FlagStateRequest(false, null));
+        center.restore(backup);
+        center.sources.remove(ADMIN, REPO);
+
+        center.restore(backup);
+        center.fetcher.fetch(ADMIN, REPO, center.host.head());
+
+        assertThat(content(set)).contains("gamma", "DISABLED");
+    }
+
     private static String flags(int value) {
         return "flags: {beta: {state: ENABLED, variants: {a: " + value + "}, defaultVariant: a}}";
     }
