@@ -7752,8 +7752,8 @@ paths:
       summary: Restore a backup, replacing all data
       description: >-
         The file is checked from end to end first; then it replaces the state of all members at one moment, or not at all.
-        Streams end and clients read again; users, passwords and tokens are those of the backup; leases get a full period. Role
-        admin.
+        Streams end and clients read again; users, passwords and tokens are those of the backup; leases get a full period.
+        Instances that send heartbeats stay registered. Role admin.
       parameters:
         - name: confirm
           in: query

@@ -11,6 +11,7 @@ import dev.roster.server.config.reference.NewerValues;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.job.Job;
 import dev.roster.server.registry.KeptFailures;
+import dev.roster.server.registry.LiveInstances;
 import dev.roster.server.rollout.canary.KeptRollbacks;
 import dev.roster.server.security.KeptPeople;
 import dev.roster.server.settings.DataDirectory;
@@ -35,7 +36,7 @@ class BackupConfiguration {
             SecretVault vault) {
         return new Restoration(store, data.scratch("received"), replicator::largestState, clock,
                 new NewerValues(vault), new KeptPeople(), new KeptRollbacks(), new KeptFlags(clock), new KeptAborts(),
-                new WithdrawnSchedules(), new KeptFailures(store));
+                new WithdrawnSchedules(), new KeptFailures(store), new LiveInstances(store, clock));
     }
 
     @Bean

@@ -5,7 +5,9 @@ import static dev.roster.system.operations.MemberCalls.PATIENCE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.api.registry.InstanceRegistration;
 import dev.roster.api.security.Role;
+import dev.roster.client.LeasedInstance;
 import dev.roster.test.FreePorts;
 import dev.roster.test.RosterProcess;
 import java.net.URI;
@@ -14,7 +16,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -127,6 +131,20 @@ class AfterRestoreIT {
         restore(backup);
 
         assertThat(query.thenApply(HttpResponse::body)).succeedsWithin(PATIENCE).isEqualTo("before");
+    }
+
+    @Test
+    void instancesThatStartedSinceStayWithTheirSharedLease() {
+        List<LeasedInstance> instances = List.of(server.client().leasedInstance("late", "a"),
+                server.client().leasedInstance("late", "b"));
+        byte[] backup = backup();
+        instances.forEach(
+                one -> one.register(new InstanceRegistration("127.0.0.1", 1, null, Duration.ofMinutes(5), null, null)));
+
+        restore(backup);
+
+        assertThat(server.client().registry().get("late").instances()).hasSize(2);
+        instances.forEach(LeasedInstance::renew);
     }
 
     private static void publish(String content) {

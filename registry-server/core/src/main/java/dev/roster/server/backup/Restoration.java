@@ -10,6 +10,8 @@ import dev.roster.server.store.DataVersion;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.KeyValue;
+import dev.roster.server.store.Lease;
+import dev.roster.server.store.LeaseId;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.DeleteKeys;
 import dev.roster.server.store.Operation.PutKey;
@@ -119,12 +121,12 @@ public final class Restoration {
         ReadView present = Outcome.await(store.linearizableView());
         Revision taken = file.contents().header().revision();
         Revision amended = new Revision(Math.max(taken.value(), present.revision().value()) + 1);
-        Map<Key, Value> values = new HashMap<>();
+        Map<Key, PutKey> values = new HashMap<>();
         Set<Key> removed = new HashSet<>();
         Consumer<Operation> apply = change -> {
             switch (change) {
                 case PutKey put -> {
-                    values.put(put.key(), put.value());
+                    values.put(put.key(), put);
                     keys.put(put.key(), new KeyValue(put.key(), put.value(), amended, amended, 1, put.lease()));
                 }
                 case DeleteKeys delete -> {
@@ -137,6 +139,10 @@ public final class Restoration {
         };
         ReplacedKeys.carry(present, clock.instant()).forEach(apply);
         amendments.forEach(by -> by.amend(keys, taken, present, amended).forEach(apply));
+        Map<LeaseId, Lease> leases = new HashMap<>();
+        values.values().forEach(put -> store.findLease(put.lease()).ifPresent(lease -> leases.put(lease.id(), lease)));
+        // A lease may have expired meanwhile.
+        values.values().removeIf(put -> !put.lease().isNone() && !leases.containsKey(put.lease()));
         if (values.isEmpty() && removed.isEmpty()) {
             return file;
         }
@@ -144,7 +150,7 @@ public final class Restoration {
         try {
             try (DataInputStream input = open(file);
                     var output = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(copy)))) {
-                BackupWriter.copy(input, file.contents(), values, removed, amended, output);
+                BackupWriter.copy(input, file.contents(), values, leases.values(), removed, amended, output);
             }
             return BackupFile.check(Files.move(copy, file.path(), StandardCopyOption.REPLACE_EXISTING));
         } finally {

@@ -10,6 +10,7 @@ import dev.roster.server.security.ApplicationItems;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.LeaseId;
+import java.util.List;
 
 /** The keys of the registry, see the package's description. */
 public final class RegistryKeys {
@@ -119,6 +120,15 @@ public final class RegistryKeys {
     /** Returns the range of the hosts of a namespace that are in maintenance. */
     static KeyRange hosts(NamespaceName namespace) {
         return KeyRange.prefix(HOSTS + namespace + '/');
+    }
+
+    static KeyRange hosts() {
+        return KeyRange.prefix(HOSTS);
+    }
+
+    /** Returns the ranges of the keys that heartbeats and check reports can keep alive. */
+    static List<KeyRange> leased() {
+        return List.of(all(), unhealthy(), reports(), KeyRange.prefix(DETAILS), KeyRange.prefix(LEASES));
     }
 
     /** Returns the range of the definition of a service and all its instances. */

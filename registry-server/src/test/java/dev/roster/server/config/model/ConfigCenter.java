@@ -55,6 +55,7 @@ import dev.roster.server.config.undo.Undos;
 import dev.roster.server.fixture.LocalStore;
 import dev.roster.server.fixture.git.GitHost;
 import dev.roster.server.registry.KeptFailures;
+import dev.roster.server.registry.LiveInstances;
 import dev.roster.server.rollout.flags.FlagSwitch;
 import dev.roster.server.security.AuditLog;
 import dev.roster.server.security.AuditStamp;
@@ -157,7 +158,7 @@ final class ConfigCenter implements AutoCloseable {
                 metrics);
         restoration = new Restoration(store, directory, () -> Long.MAX_VALUE, local.clock, new KeptFlags(local.clock),
                 new KeptAborts(),
-                new WithdrawnSchedules(), new KeptFailures(store));
+                new WithdrawnSchedules(), new KeptFailures(store), new LiveInstances(store, local.clock));
 
         Stream.concat(Stream.of(ADMIN, ON_CALL), EDITORS.stream()).forEach(this::createUser);
         NAMESPACES.forEach(namespace -> vault.seal(store.view(), new SecretPlace(namespace, "first"),

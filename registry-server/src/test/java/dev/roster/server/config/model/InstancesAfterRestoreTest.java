@@ -4,6 +4,7 @@ import static dev.roster.server.config.model.ConfigCenter.ADMIN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.server.config.git.GitSource;
+import dev.roster.server.registry.HostMaintenances;
 import dev.roster.server.registry.InstanceHealth;
 import dev.roster.server.registry.RegisteredInstance;
 import dev.roster.server.registry.Registration;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A restore offers no instance that is known to have failed since the backup. */
+/** A restore keeps the instances that are alive, and offers none that is known to have failed since the backup. */
 class InstancesAfterRestoreTest {
     private static final InstanceKey KEY = new InstanceKey(new ServiceKey(ConfigCenter.STAGE, new ServiceName("db")),
             new InstanceId("a"));
@@ -65,28 +66,65 @@ class InstancesAfterRestoreTest {
     }
 
     @Test
-    void anInstanceThatReportedItselfDownStaysDownAndStillExpires() {
+    void aFailureOutlastsTheRestoreOfABackupThatWasTooOldUnlessItHasEnded() {
+        byte[] tooOld = center.backup();
         register(1, InstanceStatus.UP);
         byte[] backup = center.backup();
-        register(1, InstanceStatus.DOWN);
+
+        for (InstanceStatus reported : List.of(InstanceStatus.DOWN, InstanceStatus.UP)) {
+            register(1, reported);
+            center.restore(tooOld);
+            center.restore(backup);
+
+            assertThat(status()).hasValue(reported);
+        }
+    }
+
+    @Test
+    void aNewInstanceReplacesThoseThatHaveStoppedAndKeepsItsLease() {
+        InstanceKey old = new InstanceKey(KEY.service(), new InstanceId("old"));
+        catalog.register(ADMIN, old, leased(InstanceStatus.UP));
+        byte[] backup = center.backup();
+        center.local.pass(TTL.multipliedBy(2));
+        catalog.register(ADMIN, KEY, leased(InstanceStatus.UP));
 
         center.restore(backup);
 
-        assertThat(status()).hasValue(InstanceStatus.DOWN);
+        assertThat(new RegistryView(center.store.view()).findInstance(old)).isEmpty();
+        for (int i = 0; i < 4; i++) {
+            center.local.pass(TTL.dividedBy(2));
+            catalog.renew(ADMIN, KEY);
+        }
+        assertThat(status()).hasValue(InstanceStatus.UP);
         center.local.pass(TTL.multipliedBy(2));
         assertThat(status()).isEmpty();
     }
 
     @Test
-    void anUnhealthyApplicationIsNotRestored() {
-        register(1, InstanceStatus.UP);
+    void anUnhealthyApplicationStaysUnhealthy() {
+        var unhealthy = new UnhealthyInstances(center.store, center.local.clock, new Random(2), RegistryRules.DEFAULT);
+        catalog.register(ADMIN, KEY, leased(InstanceStatus.UP));
         byte[] backup = center.backup();
-        new UnhealthyInstances(center.store, center.local.clock, new Random(2), RegistryRules.DEFAULT).report(ADMIN,
-                KEY, register(1, InstanceStatus.DOWN), List.of(new FailingIndicator("db", "Refused")));
+        catalog.register(ADMIN, KEY, leased(InstanceStatus.DOWN));
+        unhealthy.report(ADMIN, KEY, leased(InstanceStatus.DOWN), List.of(new FailingIndicator("db", "Refused")));
 
         center.restore(backup);
 
         assertThat(status()).isEmpty();
+        assertThat(RegistryView.withUnhealthy(center.store.view()).findInstance(KEY)).isPresent();
+    }
+
+    @Test
+    void aLiveInstanceIsInMaintenanceIfTheBackupHasThatOfItsHost() {
+        byte[] without = center.backup();
+        new HostMaintenances(center.store, center.local.clock).begin(ADMIN, ConfigCenter.STAGE, "127.0.0.1", "");
+        byte[] with = center.backup();
+        catalog.register(ADMIN, KEY, leased(InstanceStatus.UP));
+
+        center.restore(without);
+        assertThat(status()).hasValue(InstanceStatus.UP);
+        center.restore(with);
+        assertThat(status()).hasValue(InstanceStatus.OUT_OF_SERVICE);
     }
 
     @Test
@@ -113,12 +151,18 @@ class InstancesAfterRestoreTest {
         assertThat(status()).hasValue(InstanceStatus.UP);
     }
 
-    private Registration register(int port, InstanceStatus status, Check... checks) {
+    /** Registers a persistent instance. */
+    private void register(int port, InstanceStatus status, Check... checks) {
         center.local.clock.advance(Duration.ofSeconds(1));
-        Registration registration = new Registration(new Endpoint("127.0.0.1", port, false, Map.of()), TTL, status,
-                Traits.NONE, List.of(checks));
-        catalog.register(ADMIN, KEY, registration);
-        return registration;
+        catalog.register(ADMIN, KEY, new Registration(endpoint(port), null, status, Traits.NONE, List.of(checks)));
+    }
+
+    private static Registration leased(InstanceStatus status) {
+        return new Registration(endpoint(1), TTL, status, Traits.NONE, List.of());
+    }
+
+    private static Endpoint endpoint(int port) {
+        return new Endpoint("127.0.0.1", port, false, Map.of());
     }
 
     private Optional<InstanceStatus> status() {

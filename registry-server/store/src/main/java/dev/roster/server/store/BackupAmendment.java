@@ -17,7 +17,7 @@ public interface BackupAmendment {
     }
 
     /**
-     * Returns the puts and the deletions of single keys to apply.
+     * Returns the puts and the deletions of single keys to apply. A put may name a lease of the present state.
      *
      * @param backup the keys that any amendment reads, with the changes of the amendments before this one
      * @param taken the revision of the backup

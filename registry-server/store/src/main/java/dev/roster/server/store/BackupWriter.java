@@ -1,6 +1,7 @@
 package dev.roster.server.store;
 
 import dev.roster.server.store.BackupReader.BackupHeader;
+import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OperationResult.KeysRead;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
 import java.io.DataInput;
@@ -77,20 +78,26 @@ public final class BackupWriter {
         return keys;
     }
 
-    /** Copies a backup with known contents as if some keys had been written or removed at a later revision. */
-    public static void copy(DataInput input, BackupReader.Contents contents, Map<Key, Value> values, Set<Key> removed,
+    /**
+     * Copies a backup with known contents as if some keys had been written or removed at a later revision.
+     *
+     * @param values a put without a lease keeps the one that its key has in the backup
+     * @param leases those that the puts name
+     */
+    public static void copy(DataInput input, BackupReader.Contents contents, Map<Key, PutKey> values,
+            Collection<Lease> leases, Set<Key> removed,
             Revision revision, DataOutput output) throws IOException {
         ChunkWriter chunks = begin(output,
                 new BackupHeader(contents.header().origin(), revision, contents.header().time()),
                 contents.dataVersion());
-        Copier copier = new Copier(chunks, values, removed, revision);
+        Copier copier = new Copier(chunks, values, leases, removed, revision);
         try {
             BackupReader.read(input::readFully, copier);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
         copier.add(copier.values);
-        end(output, chunks, contents.leases(), contents.keys() + copier.added);
+        end(output, chunks, copier.writtenLeases, contents.keys() + copier.added);
     }
 
     private static final class Copier implements BackupReader.Sink {
@@ -99,32 +106,47 @@ public final class BackupWriter {
         private final Revision revision;
 
         /** Those that are not written yet. */
-        private final NavigableMap<Key, Value> values;
+        private final NavigableMap<Key, PutKey> values;
+        private final NavigableMap<Long, Duration> leases = new TreeMap<>();
         private final Set<Key> removed;
+        private long writtenLeases;
 
         /** Negative if more keys were removed. */
         private long added;
 
-        Copier(ChunkWriter chunks, Map<Key, Value> values, Set<Key> removed, Revision revision) {
+        Copier(ChunkWriter chunks, Map<Key, PutKey> values, Collection<Lease> leases, Set<Key> removed,
+                Revision revision) {
             this.removed = removed;
             this.chunks = chunks;
             this.values = new TreeMap<>(values);
             this.revision = revision;
+            leases.forEach(lease -> this.leases.put(lease.id().value(), lease.ttl()));
         }
 
         /** Writes keys that the backup lacks, and removes them from the map. */
-        void add(Map<Key, Value> missing) throws IOException {
-            for (Map.Entry<Key, Value> key : missing.entrySet()) {
-                writeKey(chunks, new KeyValue(key.getKey(), key.getValue(), revision, revision, 1, LeaseId.NONE));
+        void add(Map<Key, PutKey> missing) throws IOException {
+            writeLeases(leases);
+            for (Map.Entry<Key, PutKey> key : missing.entrySet()) {
+                writeKey(chunks, new KeyValue(key.getKey(), key.getValue().value(), revision, revision, 1,
+                        key.getValue().lease()));
                 added++;
             }
             missing.clear();
         }
 
+        private void writeLeases(Map<Long, Duration> next) throws IOException {
+            for (Map.Entry<Long, Duration> lease : next.entrySet()) {
+                writeLease(chunks, new LeaseId(lease.getKey()), lease.getValue());
+                writtenLeases++;
+            }
+            next.clear();
+        }
+
         @Override
         public void lease(LeaseId id, Duration ttl) {
+            leases.putIfAbsent(id.value(), ttl);
             try {
-                writeLease(chunks, id, ttl);
+                writeLeases(leases.headMap(id.value(), true));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
@@ -136,12 +158,13 @@ public final class BackupWriter {
                 added--;
                 return;
             }
-            Value value = values.remove(key.key());
+            PutKey put = values.remove(key.key());
             try {
                 add(values.headMap(key.key()));
-                writeKey(chunks, value == null
+                writeKey(chunks, put == null
                         ? key
-                        : new KeyValue(key.key(), value, key.created(), revision, key.version() + 1, key.lease()));
+                        : new KeyValue(key.key(), put.value(), key.created(), revision, key.version() + 1,
+                                put.lease().isNone() ? key.lease() : put.lease()));
             } catch (IOException e) {
                 throw new UncheckedIOException(e);
             }
