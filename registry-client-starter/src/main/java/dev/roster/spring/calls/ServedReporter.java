@@ -76,7 +76,12 @@ final class ServedReporter {
                     "Roster does not accept reports of served requests, so they count for no rollout: {}",
                     e.getMessage());
             logged = true;
-            pausedUntil = now + (status == 403 ? TICKS_AFTER_DENIAL : status == 429 ? DEFAULT_TICKS : MAX_TICKS);
+            pausedUntil = now + switch (status) {
+                case 403 -> TICKS_AFTER_DENIAL;
+                // A member of 0.2.0 lacks the route. Failures must not go unseen for long after its upgrade.
+                case 404, 429 -> DEFAULT_TICKS;
+                default -> MAX_TICKS;
+            };
         } catch (RuntimeException e) {
             // Credentials come from the application and may throw anything; the schedule must continue.
             LOG.debug("The served requests were not reported", e);

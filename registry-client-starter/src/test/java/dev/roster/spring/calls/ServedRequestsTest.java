@@ -103,8 +103,16 @@ class ServedRequestsTest {
     }
 
     @Test
-    void aServerWithoutTheRouteIsAskedOnceAMinute() {
+    void aServerWithoutTheRouteIsAskedAtTheUsualIntervalSinceItMayBeUpgraded() {
         rejection = 404;
+        serve(100, 500);
+
+        assertThat(sent).hasSize(10);
+    }
+
+    @Test
+    void aServerThatRejectsTheReportIsAskedOnceAMinute() {
+        rejection = 400;
         serve(100, 500);
 
         assertThat(sent).hasSize(2);
