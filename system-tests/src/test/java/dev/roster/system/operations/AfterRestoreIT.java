@@ -35,6 +35,8 @@ import tools.jackson.databind.json.JsonMapper;
 class AfterRestoreIT {
 
     private static final int CONSUL_PORT = FreePorts.next();
+    private static final InstanceRegistration INSTANCE = new InstanceRegistration("127.0.0.1", 1, null,
+            Duration.ofMinutes(5), null, null);
 
     private static HttpClient http;
     private static RosterProcess server;
@@ -138,13 +140,24 @@ class AfterRestoreIT {
         List<LeasedInstance> instances = List.of(server.client().leasedInstance("late", "a"),
                 server.client().leasedInstance("late", "b"));
         byte[] backup = backup();
-        instances.forEach(
-                one -> one.register(new InstanceRegistration("127.0.0.1", 1, null, Duration.ofMinutes(5), null, null)));
+        instances.forEach(one -> one.register(INSTANCE));
 
         restore(backup);
 
         assertThat(server.client().registry().get("late").instances()).hasSize(2);
         instances.forEach(LeasedInstance::renew);
+    }
+
+    @Test
+    void anInstanceThatHasLeftALiveSharedLeaseDoesNotReturn() {
+        List.of("stays", "leaves").forEach(service -> server.client().leasedInstance(service, "a").register(INSTANCE));
+        byte[] backup = backup();
+        server.client().registry().deregister("leaves", "a");
+
+        restore(backup);
+
+        assertThat(server.client().registry().find("leaves", "a")).isEmpty();
+        assertThat(server.client().registry().find("stays", "a")).isPresent();
     }
 
     private static void publish(String content) {

@@ -61,7 +61,8 @@ public final class KeptFlags implements BackupAmendment {
 
     /** Of a set's history, only the current and the staged version are needed. Their keys come after those that name them. */
     @Override
-    public boolean reads(Key key, Map<Key, KeyValue> earlier) {
+    public boolean reads(KeyValue stored, Map<Key, KeyValue> earlier) {
+        Key key = stored.key();
         if (!ConfigKeys.versions().contains(key)) {
             return reads(key);
         }

@@ -113,7 +113,7 @@ public final class Restoration {
         NavigableMap<Key, KeyValue> keys = new TreeMap<>();
         try (DataInputStream input = open(file)) {
             BackupReader.read(input, key -> {
-                if (amendments.stream().anyMatch(by -> by.reads(key.key(), keys))) {
+                if (amendments.stream().anyMatch(by -> by.reads(key, keys))) {
                     keys.put(key.key(), key);
                 }
             });

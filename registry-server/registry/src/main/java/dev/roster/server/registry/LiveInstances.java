@@ -21,8 +21,8 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Keeps the instances that send heartbeats when a backup is restored, because processes do not go back with it. They replace
- * the backup's instances with a TTL. A service that has no instance now gets those of the backup, whose clients may not
+ * Keeps the instances with a TTL when a backup is restored, because processes do not go back with it. They replace
+ * the backup's. A service that has no instance now gets those of the backup, whose clients may not
  * have reached this cluster yet.
  */
 public final class LiveInstances implements BackupAmendment {
@@ -40,16 +40,19 @@ public final class LiveInstances implements BackupAmendment {
 
     @Override
     public boolean reads(Key key) {
-        return HOSTS.contains(key) || (isInstance(key) && hasEnded(store.view(), key));
+        return HOSTS.contains(key);
+    }
+
+    @Override
+    public boolean reads(KeyValue stored, Map<Key, KeyValue> earlier) {
+        return reads(stored.key()) || isSuperseded(stored, store.view());
     }
 
     @Override
     public List<Operation> amend(NavigableMap<Key, KeyValue> backup, Revision taken, ReadView present,
             Revision amended) {
         List<Operation> operations = new ArrayList<>();
-        backup.values().stream().filter(one -> isInstance(one.key()) && hasEnded(present, one.key()))
-                .filter(one -> !one.lease().isNone()
-                        || present.find(RegistryKeys.unhealthy(RegistryKeys.read(one.key()))).isPresent())
+        backup.values().stream().filter(one -> isSuperseded(one, present))
                 .forEach(one -> operations.add(new Operation.DeleteKeys(one.key())));
         for (Lease lease : store.leases()) {
             List<Key> keys = store.keysOf(lease.id());
@@ -67,12 +70,18 @@ public final class LiveInstances implements BackupAmendment {
         return RegistryKeys.isUnhealthy(key) || (REGISTRY.contains(key) && !RegistryKeys.isDefinition(key));
     }
 
-    private static boolean hasEnded(ReadView present, Key instance) {
-        if (present.find(instance).isPresent()) {
+    /** Returns whether a key of the backup is an instance to leave out. On a shared lease that lives on, it would never expire. */
+    private static boolean isSuperseded(KeyValue stored, ReadView present) {
+        Key key = stored.key();
+        if (!isInstance(key) || present.find(key).isPresent()) {
             return false;
         }
-        ServiceKey service = RegistryKeys.service(instance);
-        return !present.read(RegistryKeys.instances(service), 1).keys().isEmpty()
+        if (stored.lease().isNone()) {
+            return present.find(RegistryKeys.unhealthy(RegistryKeys.read(key))).isPresent();
+        }
+        ServiceKey service = RegistryKeys.service(key);
+        return SharedLease.isShared(present, stored.lease())
+                || !present.read(RegistryKeys.instances(service), 1).keys().isEmpty()
                 || !present.read(RegistryKeys.unhealthy(service), 1).keys().isEmpty();
     }
 

@@ -11,9 +11,9 @@ public interface BackupAmendment {
     /** Returns whether a key of the backup is needed for {@link #amend}. */
     boolean reads(Key key);
 
-    /** Decides the same with the help of the keys before it that were needed. */
-    default boolean reads(Key key, Map<Key, KeyValue> earlier) {
-        return reads(key);
+    /** Decides the same with the help of its lease, or of the keys before it that were needed. */
+    default boolean reads(KeyValue stored, Map<Key, KeyValue> earlier) {
+        return reads(stored.key());
     }
 
     /**
