@@ -7753,7 +7753,7 @@ paths:
       description: >-
         The file is checked from end to end first; then it replaces the state of all members at one moment, or not at all.
         Streams end and clients read again; users, passwords and tokens are those of the backup; leases get a full period.
-        Instances that send heartbeats stay registered. Role admin.
+        Instances with a TTL stay registered, except those of Consul and ZooKeeper clients. Role admin.
       parameters:
         - name: confirm
           in: query
