@@ -165,12 +165,12 @@ public final class KeptFlags implements BackupAmendment {
                 ? new GitOverrides(namespace, List.of())
                 : GitOverrides.read(namespace, stored.value());
         GitOverrides kept = then;
-        List<GitOverrides.Disabled> disabled = present.find(GitMark.of(namespace)).isPresent()
-                ? GitOverrides.read(present, namespace).flags()
-                : disabledWithoutGit(backup, namespace, present);
+        List<GitOverrides.Disabled> disabled = Stream
+                .concat(GitOverrides.read(present, namespace).flags().stream(), needed(backup, namespace, present))
+                .toList();
         for (GitOverrides.Disabled flag : disabled) {
             Release restored = findRelease(backup, new ItemKey(namespace, flag.item())).orElse(null);
-            if (!then.of(flag.item()).contains(flag.flag()) && (restored == null
+            if (!kept.of(flag.item()).contains(flag.flag()) && (restored == null
                     || isReplaced(restored, new ConfigView(present)) || isNotedSince(restored, flag.flag(), present))) {
                 kept = kept.with(flag);
             }
@@ -178,9 +178,11 @@ public final class KeptFlags implements BackupAmendment {
         return kept.equals(then) ? List.of() : List.of(kept.store());
     }
 
-    /** A namespace that the restore connects to its repository again has no overrides, but needs them. */
-    private List<GitOverrides.Disabled> disabledWithoutGit(Map<Key, KeyValue> backup, NamespaceName namespace,
-            ReadView present) {
+    /**
+     * A flag has no override if a commit disabled it, or if the repository was disconnected. It needs one, because the restore
+     * returns to a commit that enables it.
+     */
+    private Stream<GitOverrides.Disabled> needed(Map<Key, KeyValue> backup, NamespaceName namespace, ReadView present) {
         KeyRange heads = ConfigKeys.heads(namespace, "");
         Map<ItemKey, List<String>> noted = noted(present, namespace);
         Stream<ItemKey> stored = Stream
@@ -190,8 +192,7 @@ public final class KeptFlags implements BackupAmendment {
         return Stream.concat(stored, noted.keySet().stream()).distinct()
                 .flatMap(set -> disabledOrAddedSince(backup, set, present, noted.getOrDefault(set, List.of()))
                         .map(flag -> new GitOverrides.Disabled(set.name(), flag, ReleaseEntry.AUTOMATIC,
-                                "It was disabled when a backup was restored", clock.instant())))
-                .toList();
+                                "It was disabled when a backup was restored", clock.instant())));
     }
 
     private static Map<ItemKey, List<String>> noted(ReadView present, NamespaceName namespace) {
@@ -202,15 +203,19 @@ public final class KeptFlags implements BackupAmendment {
                         Collectors.mapping(path -> path[1], Collectors.toList())));
     }
 
-    /** Returns the flags that are kept disabled, and the disabled or noted ones that the backup lacks. */
+    /** Returns the flags that are kept disabled. Without a repository now, also the disabled or noted ones that the backup lacks. */
     private static Stream<String> disabledOrAddedSince(Map<Key, KeyValue> backup, ItemKey set, ReadView present,
             List<String> noted) {
         Optional<Release> then = findRelease(backup, set);
+        Stream<String> kept = then.stream().flatMap(one -> disabledSince(one, present).stream());
+        if (present.find(GitMark.of(set.namespace())).isPresent()) {
+            return kept;
+        }
         Map<String, Boolean> known = then.map(KeptFlags::states).orElse(Map.of());
         Map<String, Boolean> now = new ConfigView(present).findRelease(set).map(KeptFlags::states).orElse(Map.of());
         Stream<String> added = Stream.concat(now.keySet().stream(), noted.stream())
                 .filter(flag -> !now.getOrDefault(flag, false) && !known.containsKey(flag));
-        return Stream.concat(then.stream().flatMap(one -> disabledSince(one, present).stream()), added).distinct();
+        return Stream.concat(kept, added).distinct();
     }
 
     private static Optional<Release> findRelease(Map<Key, KeyValue> backup, ItemKey item) {

@@ -5,6 +5,7 @@ import static dev.roster.server.config.model.ConfigCenter.REPO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.flags.FlagStateRequest;
+import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.git.Fetch;
@@ -73,6 +74,32 @@ class GitAfterRestoreTest {
 
         fetch();
         assertThat(center.sources.get(ADMIN, REPO).isPending()).isFalse();
+    }
+
+    @Test
+    void aFlagThatACommitHadDisabledIsNotEnabledByAnUnrelatedEdit() {
+        String set = "roster.flags.orders";
+        commit(set, flags(1).replace("ENABLED", "DISABLED"));
+        center.restore(backup);
+
+        commit(set, flags(1));
+        commit(set, flags(2));
+
+        assertThat(content(set)).contains("a: 2", "DISABLED");
+        assertThat(center.sources.get(ADMIN, REPO).overrides()).extracting(GitOverrides.Disabled::flag)
+                .containsExactly("beta");
+    }
+
+    @Test
+    void aFlagIsOverriddenOnlyUntilTheBranchAgrees() {
+        String set = "roster.flags.orders";
+        commit(set, flags(1).replace("ENABLED", "DISABLED"));
+        center.restore(backup);
+        fetch();
+
+        assertThat(center.sources.get(ADMIN, REPO).overrides()).isEmpty();
+        commit(set, flags(2));
+        assertThat(content(set)).isEqualTo(flags(2));
     }
 
     /** The backup has the flags of orders, and not those of billing. */
