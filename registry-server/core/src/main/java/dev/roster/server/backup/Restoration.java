@@ -47,6 +47,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAccumulator;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -267,8 +268,10 @@ public final class Restoration {
         String prefix = "cluster/restore/part/" + file.id() + "/";
         boolean restored = false;
         try {
+            long highest = highestVersion(file);
             stage(file, prefix);
-            Value mark = RestoreMark.next(Outcome.await(store.linearizableView()), file.id(), clock.instant());
+            Value mark = RestoreMark.next(Outcome.await(store.linearizableView()), file.id(), clock.instant(), highest,
+                    file.contents().header().time());
             Restored result = Outcome.await(store.restore(
                     new Restore(Key.of(prefix), ontoEmpty, new PutKey(RestoreMark.KEY, mark))));
             restored = true;
@@ -283,6 +286,14 @@ public final class Restoration {
                 removeParts(prefix);
             }
         }
+    }
+
+    private static long highestVersion(BackupFile file) throws IOException {
+        LongAccumulator highest = new LongAccumulator(Math::max, 0);
+        try (DataInputStream input = open(file)) {
+            BackupReader.read(input, key -> highest.accumulate(RestoreMark.versionOf(key.key())));
+        }
+        return highest.get();
     }
 
     private void requireRoom(BackupFile file) {

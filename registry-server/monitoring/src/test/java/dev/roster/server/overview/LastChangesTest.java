@@ -125,7 +125,7 @@ class LastChangesTest {
 
     private void markRestore() {
         Outcome.await(local.store.commit(Txn.when(List.of(), new Operation.PutKey(RestoreMark.KEY,
-                RestoreMark.next(local.store.view(), "backup", local.clock.instant())))));
+                RestoreMark.next(local.store.view(), "backup", local.clock.instant(), 0, local.clock.instant())))));
     }
 
     private void serve(int seconds, long version, int errors) {

@@ -258,6 +258,22 @@ class AfterRestoreTest {
     }
 
     @Test
+    void anotherClusterUsesNoVersionAgainThatWasAheadOfTheClock(@TempDir Path directory) {
+        center.restore(center.backup());
+        center.restore(center.backup());
+        publish("a: 1");
+        byte[] backup = center.backup();
+        long lost = publish("a: 2");
+
+        try (ConfigCenter other = new ConfigCenter(directory, GitSource.Edits.REFUSE)) {
+            other.restore(backup);
+
+            assertThat(other.releases.publish(ADMIN, ORDERS, new Publication(DocumentFormat.YAML, "a: 3", null),
+                    new Expectation.Version(lost - 1)).release().entry().version()).isGreaterThan(lost);
+        }
+    }
+
+    @Test
     void aBlockingQueryOfConsulGetsAHigherIndex() {
         byte[] backup = center.backup();
         publish("a: 1");

@@ -2,6 +2,9 @@ package dev.roster.server.store;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * What the last restore of a backup has recorded. Backups exclude it.
@@ -20,6 +23,9 @@ public record RestoreMark(String backup, long revision, Instant at, long version
     private static final RestoreMark NONE = new RestoreMark("", 0, Instant.EPOCH, 0);
     private static final Instant ORIGIN = Instant.parse("2026-01-01T00:00:00Z");
 
+    /** The end of a version's key. Real numbers are small, so a damaged key cannot make the floor overflow. */
+    private static final Pattern VERSION = Pattern.compile("/(00\\p{XDigit}{14})$");
+
     /** For the writes between reading the last mark and the restore. */
     private static final int MARGIN = 1000;
 
@@ -37,12 +43,25 @@ public record RestoreMark(String backup, long revision, Instant at, long version
     /**
      * Returns the value for a restore that replaces this view. Each version took a revision here. What another cluster did
      * after the backup is unknown, so the floor also grows by one per second.
+     *
+     * @param highest the highest item version in the backup, which earlier restores can have put ahead of the clock
+     * @param taken the time of the backup
      */
-    public static Value next(ReadView view, String backup, Instant now) {
+    public static Value next(ReadView view, String backup, Instant now, long highest, Instant taken) {
         RestoreMark last = read(view);
-        long floor = Math.max(Duration.between(ORIGIN, now).toSeconds(),
-                last.versionFloor + view.revision().value() - last.revision + MARGIN);
+        long here = last.versionFloor + view.revision().value() - last.revision;
+        long there = highest + Math.max(0, Duration.between(taken, now).toSeconds());
+        long floor = Math.max(Duration.between(ORIGIN, now).toSeconds(), Math.max(here, there) + MARGIN);
         return Value.of(backup + " 2 " + now.toEpochMilli() + " " + floor);
+    }
+
+    /** Returns the number of the item version that a key holds, 0 for any other key. */
+    public static long versionOf(Key key) {
+        if (!key.startsWith(ImageFile.COLD_PREFIX)) {
+            return 0;
+        }
+        Matcher number = VERSION.matcher(key.utf8());
+        return number.find() ? HexFormat.fromHexDigitsToLong(number.group(1)) : 0;
     }
 
     /** Returns whether a key has not been written since it was restored. */

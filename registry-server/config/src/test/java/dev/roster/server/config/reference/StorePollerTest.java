@@ -160,7 +160,8 @@ class StorePollerTest extends ReferenceFixture {
         poll();
         rotate(2);
         Outcome.await(local.store.commit(Txn.when(List.of(),
-                new PutKey(RestoreMark.KEY, RestoreMark.next(local.store.view(), "backup", local.clock.instant())))));
+                new PutKey(RestoreMark.KEY, RestoreMark.next(local.store.view(), "backup", local.clock.instant(), 0,
+                        local.clock.instant())))));
         poller.round();
 
         assertThat(delivered()).isEqualTo(login(2));
