@@ -109,7 +109,7 @@ public final class LastChanges {
         List<TimelineEntry> reached = timeline.list(READS_ALL, new TimelineQuery(service.namespace(), service.name(),
                 EnumSet.range(Topic.CONFIGURATION, Topic.DEPLOYMENTS), "", onset.at().minus(BEFORE),
                 TimelineEntry.Position.after(onset.at()), MAX_CANDIDATES))
-                .stream().filter(one -> one.topic() == Topic.ROUTING
+                .stream().filter(one -> !isPause(one)).filter(one -> one.topic() == Topic.ROUTING
                         || (one.relation() == Relation.DEPENDENCY
                                 ? one.item().filter(ofDependency.negate()).isEmpty()
                                 : hadReached(one, onset)))
@@ -123,6 +123,13 @@ public final class LastChanges {
         return hasStartedAnInstance(service, healthy, onset.at())
                 ? reached
                 : reached.stream().filter(one -> isUntried(one, onset) || !wasCompleteBefore(one, healthy)).toList();
+    }
+
+    /** Pausing and resuming a gray release change nothing for clients. */
+    private static boolean isPause(TimelineEntry entry) {
+        return entry.change() instanceof Change.OfGrayRelease(var _, var _, var event)
+                && (event.kind() == GrayRelease.GrayEvent.Kind.PAUSED
+                        || event.kind() == GrayRelease.GrayEvent.Kind.RESUMED);
     }
 
     private boolean hasStartedAnInstance(ServiceKey service, Instant from, Instant to) {

@@ -14,7 +14,9 @@ import dev.roster.server.config.changeset.ChangeSetPublisher;
 import dev.roster.server.config.changeset.ChangeSets;
 import dev.roster.server.config.delivery.DeliveryReports;
 import dev.roster.server.config.format.DocumentFormat;
+import dev.roster.server.config.gray.GrayRelease;
 import dev.roster.server.config.gray.GrayReleases;
+import dev.roster.server.config.gray.GrayStep;
 import dev.roster.server.config.secret.SecretVault;
 import dev.roster.server.fixture.Callers;
 import dev.roster.server.fixture.LocalStore;
@@ -37,6 +39,7 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,9 +59,10 @@ class LastChangesTest {
     private final RequestHistory requests = new RequestHistory(new NoPeers(), _ -> true, local.clock);
     private final ServedRequests served = new ServedRequests(local.store, requests, (_, _) -> false, new NoPeers(),
             _ -> true, local.clock);
-    private final Timeline timeline = new Timeline(local.store, new ChangeSets(local.store, local.clock),
-            new GrayReleases(local.store, releases, new ChangeSetPublisher(local.store, releases, local.clock),
-                    new DeliveryReports(local.store, "a", local.clock, meters), local.clock),
+    private final GrayReleases grays = new GrayReleases(local.store, releases,
+            new ChangeSetPublisher(local.store, releases, local.clock),
+            new DeliveryReports(local.store, "a", local.clock, meters), local.clock);
+    private final Timeline timeline = new Timeline(local.store, new ChangeSets(local.store, local.clock), grays,
             new HostMaintenances(local.store, local.clock), new InstanceHistory(local.store, local.clock),
             new LogLevelHistory(local.store), requests);
 
@@ -123,15 +127,34 @@ class LastChangesTest {
         assertThat(blamed()).map(TimelineEntry::change).singleElement().isInstanceOf(Change.OfRotation.class);
     }
 
+    @Test
+    void theStartOfAGrayReleaseIsNamedInsteadOfItsPause() {
+        GrayRelease release = grays.start(ADMIN, ITEM, 1L, new Publication(DocumentFormat.YAML, "a: 2", null),
+                new GrayRelease.GrayPlan(List.of(new GrayStep(Set.of(), List.of(), Map.of(), 10, Duration.ofHours(1))),
+                        false, 0, 0, 0));
+        serve(10, Map.of(), 0);
+        var _ = grays.pause(ADMIN, ITEM, release.version(), release.number(), null);
+        serve(10, Map.of(), 0);
+        serve(5, Map.of(), 9);
+
+        assertThat(blamed()).map(TimelineEntry::change).singleElement().isInstanceOfSatisfying(
+                Change.OfGrayRelease.class,
+                change -> assertThat(change.event().kind()).isEqualTo(GrayRelease.GrayEvent.Kind.STARTED));
+    }
+
     private void markRestore() {
         Outcome.await(local.store.commit(Txn.when(List.of(), new Operation.PutKey(RestoreMark.KEY,
                 RestoreMark.next(local.store.view(), "backup", local.clock.instant(), 0, local.clock.instant())))));
     }
 
     private void serve(int seconds, long version, int errors) {
+        serve(seconds, Map.of(ITEM.toString(), version), errors);
+    }
+
+    private void serve(int seconds, Map<String, Long> versions, int errors) {
         for (int second = 0; second < seconds; second++) {
             local.pass(Duration.ofSeconds(1));
-            served.report(ADMIN, ORDERS, new RequestReportRequest("one", null, null, Map.of(ITEM.toString(), version),
+            served.report(ADMIN, ORDERS, new RequestReportRequest("one", null, null, versions,
                     List.of(ITEM.toString()), Duration.ofSeconds(1), errors, 0, 0, 0, List.of(9)));
             requests.send();
         }
