@@ -41,9 +41,10 @@ class GitPagesTest extends ChangesTest {
     @Test
     void theOverviewListsTheRepositoryWhileItsHeadIsNotPublished() {
         publish("own", "a: 0\n");
+        publish("second", "a: 0\n");
         follow("REFUSE");
         open("");
-        assertThat(shown("main")).contains("1 thing needs attention", "An admin must confirm a commit.");
+        assertThat(shown("main")).contains("1 thing needs attention", "An admin must confirm a commit.", "and 1 more");
 
         browser.click("View repository");
         push("Publish this commit");
