@@ -166,6 +166,16 @@ class GitEditsTest extends GitFixture {
     }
 
     @Test
+    void saysThatWaitingDoesNotHelpWhileTheHeadNeedsConfirmation() {
+        commit(new ItemChange.Publish(item("stock"), new Publication(DocumentFormat.YAML, "a: 0", null),
+                new Expectation.Absent()));
+        set(settings(host.httpUrl(), "", Edits.COMMIT), KEPT);
+        assertThat(push(FILES).cause()).isEqualTo(Fetch.Cause.UNCONFIRMED);
+
+        assertThatThrownBy(() -> edit("stock", 1, "a: 2")).hasMessageContaining("An admin must confirm it first");
+    }
+
+    @Test
     void overwritesNoPushOfOthers() {
         follow(Edits.COMMIT, FILES);
         host.commit(Map.of("stock.yml", "a: 5"));

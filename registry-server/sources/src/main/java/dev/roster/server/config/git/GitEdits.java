@@ -126,8 +126,10 @@ public final class GitEdits implements Upstream {
         if (applied == null || !applied.location().equals(source.location())
                 || !(isHead(applied.commit(), branch) || isHeadRejected(view, namespace, branch))) {
             requestFetch(namespace);
-            throw new FollowsGitException(namespace, "its commit " + branch.head().id()
-                    + " is not published. Try again in a moment, or see the namespace's Git status");
+            throw new FollowsGitException(namespace, "its commit " + branch.head().id() + " is not published. "
+                    + (hasFailed(view, namespace, branch, Cause.UNCONFIRMED)
+                            ? "An admin must confirm it first"
+                            : "Try again in a moment, or see the namespace's Git status"));
         }
         EditedFiles files = new EditedFiles(view, namespace, branch, versions);
         files.requireSameWhenFetched(source.location());
@@ -140,8 +142,12 @@ public final class GitEdits implements Upstream {
 
     /** Waiting does not help then, and the files that it has not changed must stay open to a rollback. */
     private static boolean isHeadRejected(ReadView view, NamespaceName namespace, Branch branch) {
+        return hasFailed(view, namespace, branch, Cause.REFUSED);
+    }
+
+    private static boolean hasFailed(ReadView view, NamespaceName namespace, Branch branch, Cause cause) {
         return Fetch.find(view, namespace).map(Fetch::failure)
-                .filter(failure -> failure.cause() == Cause.REFUSED && isHead(failure.commit(), branch)).isPresent();
+                .filter(failure -> failure.cause() == cause && isHead(failure.commit(), branch)).isPresent();
     }
 
     private Pushed pushCommit(ReadView view, GitSource source, Branch branch, List<Release> versions) {
