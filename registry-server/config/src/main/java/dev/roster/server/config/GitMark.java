@@ -4,6 +4,7 @@ import dev.roster.server.argument.NamespaceName;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
 import java.util.List;
 
 /** The key that marks a namespace as Git-backed. While it exists, items change only together with the repository. */
@@ -15,6 +16,16 @@ public final class GitMark {
     /** Returns the key of a namespace. */
     public static Key of(NamespaceName namespace) {
         return Key.of(SOURCE + namespace);
+    }
+
+    /** Returns the key of the commit that a namespace has applied. */
+    public static Key applied(NamespaceName namespace) {
+        return Key.of("config/git/applied/" + namespace);
+    }
+
+    /** Returns whether the applied commit comes from a backup, and no fetch since has found the branch in agreement with it. */
+    public static boolean isRestored(ReadView view, NamespaceName namespace) {
+        return view.find(applied(namespace)).filter(RestoreMark.read(view)::brought).isPresent();
     }
 
     /** Returns the range of the keys of all namespaces. */

@@ -9,8 +9,11 @@ import dev.roster.server.config.GitOverrides;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
 import dev.roster.server.config.git.Fetch;
+import dev.roster.server.config.git.FileWarning;
+import dev.roster.server.config.git.GitCredentials;
 import dev.roster.server.config.git.GitSource;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -42,6 +45,46 @@ class GitAfterRestoreTest {
         assertThat(center.sources.get(ADMIN, REPO).fetch().failure().cause()).isEqualTo(Fetch.Cause.UNCONFIRMED);
         center.fetcher.fetch(ADMIN, REPO, center.host.head());
         assertThat(content("orders")).isEqualTo("a: 666");
+    }
+
+    @Test
+    void aBrokenFileDoesNotEndTheWait() {
+        GitSource source = center.sources.get(ADMIN, REPO).source();
+        GitSource.Settings strict = source.settings();
+        center.sources.set(ADMIN, REPO, source.number(),
+                new GitSource.Settings(strict.location(), "", List.of(), strict.pollInterval(), strict.edits(), false,
+                        false),
+                new GitCredentials.Update(null, null, null));
+        byte[] lenient = center.backup();
+        commit("orders", "a: 666");
+        commit("orders", "a: 666\nb: [");
+        center.restore(lenient);
+        fetch();
+        assertThat(center.sources.get(ADMIN, REPO).fetch().failure().faults()).extracting(FileWarning::file)
+                .containsExactly("orders.yml");
+
+        commit("orders", "a: 666\nb: []");
+
+        assertThat(content("orders")).isEqualTo("a: 1");
+        center.fetcher.fetch(ADMIN, REPO, center.host.head());
+        assertThat(content("orders")).startsWith("a: 666");
+    }
+
+    @Test
+    void disablingADisabledFlagOverridesTheCommitsThatWait() {
+        String set = "roster.flags.orders";
+        commit(set, flags(1).replace("ENABLED", "DISABLED"));
+        center.flags.set(ADMIN, REPO, "orders", "beta", new FlagStateRequest(false, null));
+        byte[] beforeLaunch = center.backup();
+        commit(set, flags(2));
+        assertThat(content(set)).as("without a restore").contains("ENABLED");
+        center.restore(beforeLaunch);
+        fetch();
+
+        center.flags.set(ADMIN, REPO, "orders", "beta", new FlagStateRequest(false, null));
+        center.fetcher.fetch(ADMIN, REPO, center.host.head());
+
+        assertThat(content(set)).contains("a: 2", "DISABLED");
     }
 
     @Test

@@ -141,6 +141,11 @@ public final class FlagSwitch {
                         .map(pending -> stateIn(pending, request)).orElse(false);
     }
 
+    /** After a restore, the commits that wait for confirmation may enable a flag that is disabled now. */
+    private static boolean mayBeEnabledInGit(ReadView view, Request request) {
+        return GitMark.isRestored(view, request.item.namespace()) && !isOverridden(view, request);
+    }
+
     /** Returns nothing if it has only made room for the next attempt. */
     private OptionalLong disable(ReadView view, Request request) {
         ConfigView items = new ConfigView(view);
@@ -148,7 +153,8 @@ public final class FlagSwitch {
         Boolean enabled = stateIn(current, request);
         OptionalLong gray = items.grayVersion(request.item);
         Boolean staged = gray.isEmpty() ? null : stateIn(items.getRelease(request.item, gray.getAsLong()), request);
-        boolean publishes = Boolean.TRUE.equals(enabled) || isEnabledOnlyInGit(view, request);
+        boolean publishes = Boolean.TRUE.equals(enabled) || isEnabledOnlyInGit(view, request)
+                || (enabled != null && mayBeEnabledInGit(view, request));
         if (enabled == null && staged == null && !publishes) {
             throw request.unknownFlag();
         }
@@ -180,7 +186,7 @@ public final class FlagSwitch {
                         request.caller.name(), request.emergency == null ? null : request.emergency.reason(),
                         clock.instant())));
         // Pushing this text would drop the changes of the file that the default plan has not released.
-        if (PendingChange.find(view, request.item).isEmpty()) {
+        if (Boolean.TRUE.equals(enabled) && PendingChange.find(view, request.item).isEmpty()) {
             commit(request, next, revision);
         }
         return OptionalLong.of(revision);

@@ -32,7 +32,6 @@ import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
-import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.StoreException.InvalidCommandException;
 import dev.roster.server.store.StoreException.StateFullException;
@@ -47,6 +46,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -140,7 +140,7 @@ public final class GitFetcher {
                 ReadView now = requireUnchanged(store.view());
                 Optional<AppliedCommit> applied = AppliedCommit.find(now, namespace)
                         .filter(one -> one.location().equals(source.location()));
-                boolean restored = isRestored(now);
+                boolean restored = GitMark.isRestored(now, namespace);
                 Commit head = branch.head();
                 Optional<AppliedCommit> same = applied.filter(one -> one.commit().id().equals(head.id()));
                 if (same.isPresent() && same.get().complete()) {
@@ -158,12 +158,14 @@ public final class GitFetcher {
                                     + " of the items that are there",
                             difference.losses()));
                 }
-                if (applied.isPresent() && same.isEmpty() && !difference.changes().isEmpty() && restored
-                        && !head.id().equals(confirmed)) {
+                // A broken file is no change yet, but the commit that fixes it would publish it.
+                List<FileWarning> broken = difference.failure() == null ? List.of() : difference.failure().faults();
+                if (applied.isPresent() && same.isEmpty() && !(difference.changes().isEmpty() && broken.isEmpty())
+                        && restored && !head.id().equals(confirmed)) {
                     return fail(new Failure(Cause.UNCONFIRMED, head,
                             "A backup was restored, and the branch has later changes."
                                     + " Revert those that must not return, then confirm",
-                            difference.losses()));
+                            Stream.concat(broken.stream(), difference.losses().stream()).toList()));
                 }
                 warn(publishWhatFits(branch, difference));
                 return Optional.of("published");
@@ -172,11 +174,6 @@ public final class GitFetcher {
             } catch (OvertakenException e) {
                 return Optional.empty();
             }
-        }
-
-        /** Whether the applied commit comes from a backup, and no fetch since has found the branch in agreement with it. */
-        private boolean isRestored(ReadView now) {
-            return now.find(GitKeys.applied(namespace)).filter(RestoreMark.read(now)::brought).isPresent();
         }
 
         /** Ends a fetch that has found the applied commit again, and nothing more to publish. */

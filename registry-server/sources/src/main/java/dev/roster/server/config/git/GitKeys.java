@@ -1,6 +1,7 @@
 package dev.roster.server.config.git;
 
 import dev.roster.server.argument.NamespaceName;
+import dev.roster.server.config.GitMark;
 import dev.roster.server.store.Compare;
 import dev.roster.server.store.Key;
 import dev.roster.server.store.KeyRange;
@@ -16,7 +17,7 @@ final class GitKeys {
     private GitKeys() {}
 
     static Key applied(NamespaceName namespace) {
-        return Key.of("config/git/applied/" + namespace);
+        return GitMark.applied(namespace);
     }
 
     static Key options(NamespaceName namespace) {
