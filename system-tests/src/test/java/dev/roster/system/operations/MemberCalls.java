@@ -52,8 +52,10 @@ final class MemberCalls implements AutoCloseable {
                 .join();
     }
 
+    /** Sends no token, like the chart's probes. A member that diverged before it had read its users cannot check one. */
     int probe(RosterProcess member, String name) {
-        return send(member, "GET", "/actuator/health/" + name, "").statusCode();
+        return http.sendAsync(HttpRequest.newBuilder(member.address().resolve("/actuator/health/" + name))
+                .timeout(Duration.ofSeconds(30)).build(), BodyHandlers.discarding()).join().statusCode();
     }
 
     /** Writes a key until that is acknowledged. */
