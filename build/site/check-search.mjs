@@ -1,5 +1,5 @@
 // check-search.mjs SITE QUESTIONS: asks the built site's own search worker, and fails unless nine in ten questions have
-// a right page among their first three results.
+// a right page among their first three results, and every question has a result.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInThisContext } from 'node:vm';
@@ -18,6 +18,7 @@ let deliver;
 Object.assign(globalThis, { self: globalThis, addEventListener: (_, listener) => { deliver = listener; } });
 globalThis.importScripts = (path) => runInThisContext(read(path));
 importScripts(settings.search);
+importScripts('assets/search.js');
 
 /**
  * @param {number} type
@@ -35,10 +36,12 @@ await ask(SETUP, {
 
 const questions = readFileSync(questionsFile, 'utf8').split('\n').filter((line) => /^[^#]/.test(line));
 let found = 0;
+let empty = 0;
 for (const line of questions) {
   const [question, ...expected] = line.split(/\s*\|\s*/);
-  const { data } = await ask(QUERY, question);
+  const { data } = await ask(QUERY, globalThis.__search.transform(question));
   const pages = data.items.slice(0, 3).map(([best]) => best.location.replace(/\/?(#.*)?$/, ''));
+  empty += pages.length === 0 ? 1 : 0;
   if (pages.some((page) => expected.includes(page))) {
     found++;
   } else {
@@ -46,4 +49,4 @@ for (const line of questions) {
   }
 }
 console.log(`Search: ${found} of ${questions.length} questions have a right page among the first three results`);
-process.exitCode = found >= 0.9 * questions.length ? 0 : 1;
+process.exitCode = found >= 0.9 * questions.length && empty === 0 ? 0 : 1;
