@@ -15,7 +15,6 @@ theme:
     - {media: '(prefers-color-scheme: light)', scheme: default, toggle: {icon: material/weather-night, name: Dark theme}}
     - {media: '(prefers-color-scheme: dark)', scheme: slate, toggle: {icon: material/weather-sunny, name: Light theme}}
 extra_css: [assets/roster.css]
-extra_javascript: [assets/search.js]
 
 markdown_extensions:
   - pymdownx.highlight

@@ -18,7 +18,9 @@ let deliver;
 Object.assign(globalThis, { self: globalThis, addEventListener: (_, listener) => { deliver = listener; } });
 globalThis.importScripts = (path) => runInThisContext(read(path));
 importScripts(settings.search);
-importScripts('assets/search.js');
+// The theme's bundle takes the query transformation from the scripts that precede it.
+const scripts = [...read('index.html').matchAll(/<script src="(.*?)"/g)].map(([, path]) => path);
+scripts.slice(0, scripts.findIndex((path) => path.includes('/bundle.'))).forEach(importScripts);
 
 /**
  * @param {number} type
@@ -39,7 +41,7 @@ let found = 0;
 let empty = 0;
 for (const line of questions) {
   const [question, ...expected] = line.split(/\s*\|\s*/);
-  const { data } = await ask(QUERY, globalThis.__search.transform(question));
+  const { data } = await ask(QUERY, globalThis.__search?.transform(question) ?? question);
   const pages = data.items.slice(0, 3).map(([best]) => best.location.replace(/\/?(#.*)?$/, ''));
   empty += pages.length === 0 ? 1 : 0;
   if (pages.some((page) => expected.includes(page))) {
