@@ -167,11 +167,14 @@ public final class RosterProcess implements AutoCloseable {
         if (running == null) {
             return;
         }
-        List<ProcessHandle> all = Stream.concat(running.descendants(), Stream.of(running.toHandle())).toList();
-        all.forEach(ProcessHandle::destroyForcibly);
-        all.forEach(handle -> handle.onExit().join());
-        // The Process learns of the exit after its handle, and counts as alive until then.
-        running.onExit().join();
+        // After its exit, the pid may be another process's, whose descendants would be killed and whose exit awaited.
+        if (running.isAlive()) {
+            List<ProcessHandle> all = Stream.concat(running.descendants(), Stream.of(running.toHandle())).toList();
+            all.forEach(ProcessHandle::destroyForcibly);
+            all.forEach(handle -> handle.onExit().join());
+            // The Process learns of the exit after its handle, and counts as alive until then.
+            running.onExit().join();
+        }
         paused = false;
     }
 
