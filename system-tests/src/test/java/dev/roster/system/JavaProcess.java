@@ -60,6 +60,6 @@ public record JavaProcess(Process process, Path log) implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        Processes.kill(process);
     }
 }

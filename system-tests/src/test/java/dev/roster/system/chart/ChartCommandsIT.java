@@ -3,6 +3,7 @@ package dev.roster.system.chart;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.system.Processes;
 import dev.roster.system.chart.Containers.Container;
 import dev.roster.system.chart.Containers.Mount;
 import dev.roster.test.JavaCommand;
@@ -74,7 +75,7 @@ class ChartCommandsIT {
             assertThat(run(containers, chart, "shrink")).contains("[demo-roster-0] stay");
             run(containers, chart, "backup");
         } finally {
-            server.destroyForcibly().onExit().join();
+            Processes.kill(server);
         }
 
         assertThat(containers.claim("backups")).isDirectoryContaining("glob:**.backup");

@@ -2,6 +2,7 @@ package dev.roster.system.chart;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Processes;
 import dev.roster.system.Tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -80,7 +81,7 @@ final class ControlPlane implements AutoCloseable {
     }
 
     void killApiServer() {
-        apiServer.destroyForcibly().onExit().join();
+        Processes.kill(apiServer);
     }
 
     /** Starts it again. It has no history then, so watches that resume at an earlier version are expired. */
@@ -228,6 +229,6 @@ final class ControlPlane implements AutoCloseable {
 
     @Override
     public void close() {
-        processes.reversed().forEach(process -> process.destroyForcibly().onExit().join());
+        processes.reversed().forEach(Processes::kill);
     }
 }

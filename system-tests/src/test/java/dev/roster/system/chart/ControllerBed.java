@@ -20,6 +20,7 @@ import dev.roster.client.ApiCall;
 import dev.roster.client.Credentials;
 import dev.roster.client.PageRequest;
 import dev.roster.client.RosterClient;
+import dev.roster.system.Processes;
 import dev.roster.test.RosterProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -294,7 +295,7 @@ final class ControllerBed implements AutoCloseable {
     @Override
     public void close() {
         try (kubernetes; server; var _ = roster) {
-            replicas.values().forEach(process -> process.destroyForcibly().onExit().join());
+            replicas.values().forEach(Processes::kill);
         }
     }
 }

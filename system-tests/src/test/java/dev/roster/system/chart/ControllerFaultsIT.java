@@ -11,6 +11,7 @@ import dev.roster.api.registry.Instance;
 import dev.roster.api.security.GrantsRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.client.RosterClient;
+import dev.roster.system.Processes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -114,7 +115,7 @@ class ControllerFaultsIT {
 
     private void leaderIsKilled() throws IOException {
         bed.start("b");
-        bed.leader().destroyForcibly().onExit().join();
+        Processes.kill(bed.leader());
         changeKubernetes();
         changeRoster();
         awaitEqual("a killed leader");

@@ -2,6 +2,7 @@ package dev.roster.system.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.system.Processes;
 import dev.roster.system.chart.PodNetwork.Sandbox;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -147,7 +148,7 @@ final class Pod {
     private void kill() {
         Process running = markDeleted();
         if (running != null) {
-            running.destroyForcibly().onExit().join();
+            Processes.kill(running);
         }
     }
 

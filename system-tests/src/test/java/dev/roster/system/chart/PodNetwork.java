@@ -4,6 +4,7 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.roster.system.Processes;
 import dev.roster.system.Tools;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -194,7 +195,7 @@ public final class PodNetwork implements AutoCloseable {
 
     @Override
     public synchronized void close() {
-        sandboxes.values().forEach(sandbox -> sandbox.pause.destroyForcibly().onExit().join());
+        sandboxes.values().forEach(sandbox -> Processes.kill(sandbox.pause));
         inside.close();
     }
 
@@ -285,7 +286,7 @@ public final class PodNetwork implements AutoCloseable {
         synchronized void close() {
             if (pause.isAlive()) {
                 atBridge("link delete pod" + number);
-                pause.destroyForcibly().onExit().join();
+                Processes.kill(pause);
             }
         }
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Processes;
 import dev.roster.system.chart.PodNetwork.Response;
 import dev.roster.system.chart.PodNetwork.Sandbox;
 import dev.roster.system.image.BuiltImage;
@@ -361,7 +362,7 @@ final class TestBed implements AutoCloseable {
         proxy.close();
         history.forEach(Pod::close);
         workloads.forEach(Pod::close);
-        others.forEach(process -> process.destroyForcibly().onExit().join());
+        others.forEach(Processes::kill);
         dns.close();
         network.close();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.contentOf;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Processes;
 import dev.roster.system.chart.PodNetwork;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -43,7 +44,7 @@ final class TestHost implements AutoCloseable {
         }
 
         void kill() {
-            process.destroyForcibly().onExit().join();
+            Processes.kill(process);
         }
     }
 

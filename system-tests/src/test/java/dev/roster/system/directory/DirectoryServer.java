@@ -3,6 +3,7 @@ package dev.roster.system.directory;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Processes;
 import dev.roster.system.Tools;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -135,7 +136,7 @@ public abstract class DirectoryServer implements AutoCloseable {
     public final void close() {
         if (process != null) {
             process.descendants().forEach(ProcessHandle::destroyForcibly);
-            process.destroyForcibly().onExit().join();
+            Processes.kill(process);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.roster.system.etcd;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Processes;
 import dev.roster.system.Tools;
 import dev.roster.test.FreePorts;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class EtcdProcess implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        Processes.kill(process);
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.delete(file);

@@ -2,6 +2,7 @@ package dev.roster.system.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.system.Processes;
 import dev.roster.system.Tools;
 import dev.roster.test.FreePorts;
 import java.io.IOException;
@@ -99,7 +100,7 @@ final class Kubernetes implements AutoCloseable {
     }
 
     void kill() {
-        processes.reversed().forEach(process -> process.destroyForcibly().onExit().join());
+        processes.reversed().forEach(Processes::kill);
         processes.clear();
     }
 

@@ -7,6 +7,7 @@ import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.api.security.Role;
 import dev.roster.client.ConfigOperations;
+import dev.roster.system.Processes;
 import dev.roster.system.Tools;
 import dev.roster.system.libraries.Comparison.Observation;
 import dev.roster.test.FreePorts;
@@ -103,7 +104,7 @@ class LibrariesIT {
     void stopServers() throws IOException {
         broker.close();
         if (redis != null) {
-            redis.destroyForcibly().onExit().join();
+            Processes.kill(redis);
         }
     }
 

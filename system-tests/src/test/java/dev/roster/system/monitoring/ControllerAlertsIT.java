@@ -3,6 +3,7 @@ package dev.roster.system.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.api.security.Role;
+import dev.roster.system.Processes;
 import dev.roster.system.Tools;
 import dev.roster.system.walkthrough.SampleProcess;
 import dev.roster.test.FreePorts;
@@ -48,7 +49,7 @@ class ControllerAlertsIT {
                         .satisfies(series -> assertThat(series.at("/metric/state").asString()).isEqualTo("silent"));
                 prometheus.assertSawWhatIsClaimedBy(test);
             } finally {
-                controller.destroyForcibly().onExit().join();
+                Processes.kill(controller);
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.roster.system.monitoring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Processes;
 import dev.roster.system.Tools;
 import dev.roster.test.FreePorts;
 import dev.roster.test.RosterProcess;
@@ -186,7 +187,7 @@ public final class Prometheus implements AutoCloseable {
     @Override
     public void close() {
         calls.close();
-        process.destroyForcibly().onExit().join();
+        Processes.kill(process);
     }
 
     /** Something that is done to a server. */

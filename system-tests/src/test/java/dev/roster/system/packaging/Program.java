@@ -3,6 +3,7 @@ package dev.roster.system.packaging;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Processes;
 import dev.roster.system.Scripts;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -94,6 +95,6 @@ record Program(Process process, Path log) implements AutoCloseable {
     @Override
     public void close() {
         process.descendants().forEach(ProcessHandle::destroyForcibly);
-        process.destroyForcibly().onExit().join();
+        Processes.kill(process);
     }
 }

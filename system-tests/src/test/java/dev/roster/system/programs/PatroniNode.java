@@ -3,6 +3,7 @@ package dev.roster.system.programs;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Processes;
 import dev.roster.system.Tools;
 import dev.roster.test.FreePorts;
 import java.io.IOException;
@@ -82,7 +83,7 @@ final class PatroniNode implements AutoCloseable {
     /** Kills Patroni and shuts its database down, so that only the expiry of its lease frees the leader's key. */
     void kill() throws IOException {
         List<ProcessHandle> children = patroni.descendants().toList();
-        patroni.destroyForcibly().onExit().join();
+        Processes.kill(patroni);
         children.forEach(ProcessHandle::destroy);
         // Patroni detaches PostgreSQL from itself.
         Path pidFile = directory.resolve("data/postmaster.pid");

@@ -2,6 +2,7 @@ package dev.roster.system.programs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.roster.system.Processes;
 import dev.roster.system.Tools;
 import dev.roster.test.FreePorts;
 import java.io.IOException;
@@ -64,7 +65,7 @@ class VaultIT {
                 assertThat(vault("LIST", "secret/many", Map.of()).requiredAt("/data/keys").size()).isEqualTo(MANY_KEYS);
                 assertThat(vault("GET", "sys/leader", Map.of()).required("is_self").asBoolean()).isTrue();
             } finally {
-                server.destroyForcibly().onExit().join();
+                Processes.kill(server);
             }
         }
     }

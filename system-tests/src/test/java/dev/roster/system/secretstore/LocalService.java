@@ -3,6 +3,7 @@ package dev.roster.system.secretstore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Processes;
 import dev.roster.test.FreePorts;
 import java.io.IOException;
 import java.net.URI;
@@ -83,7 +84,7 @@ public abstract class LocalService implements AutoCloseable {
     }
 
     public final void kill() {
-        process.destroyForcibly().onExit().join();
+        Processes.kill(process);
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.roster.system.starter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.system.Processes;
 import dev.roster.system.Tools;
 import dev.roster.test.FreePorts;
 import java.io.IOException;
@@ -71,6 +72,6 @@ final class Vault implements AutoCloseable {
 
     @Override
     public void close() {
-        process.destroyForcibly().onExit().join();
+        Processes.kill(process);
     }
 }

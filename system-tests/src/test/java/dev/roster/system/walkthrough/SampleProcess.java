@@ -1,5 +1,6 @@
 package dev.roster.system.walkthrough;
 
+import dev.roster.system.Processes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.JarURLConnection;
@@ -103,7 +104,7 @@ public final class SampleProcess implements AutoCloseable {
 
     /** Ends the process at once, as {@code kill -9} does. */
     void kill() {
-        process.destroyForcibly().onExit().join();
+        Processes.kill(process);
     }
 
     public String log() {
