@@ -112,6 +112,9 @@ public final class NacosUser {
         String ofConfig = time(events, round, contents, text -> () -> publish(name + ".properties", DEFAULT, text));
         String ofNaming = time(events, round, marks,
                 text -> () -> naming.registerInstance(name + "-events", marked(text)));
+        // After a reconnect the client registers its instances again, from a list that it has copied before. That could
+        // overwrite the first change of the next round: https://github.com/alibaba/nacos/issues/9816.
+        insist(() -> naming.deregisterInstance(name + "-events", instance("DEFAULT")));
         System.out.println("round " + round + " done: configuration " + ofConfig + ", instances " + ofNaming);
     }
 
