@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import tools.jackson.databind.json.JsonMapper;
 
 /** A program that serves JSON on a loopback port, with none of this process's environment. */
@@ -72,6 +73,23 @@ public abstract class LocalService implements AutoCloseable {
     /** Suspends the process: it accepts connections, and never responds. */
     public final void freeze() throws IOException {
         signal("STOP");
+        // The signal reaches one thread, and the others go on responding until that one has been scheduled.
+        await("every thread has stopped").atMost(PATIENCE).ignoreExceptions().until(this::isStopped);
+    }
+
+    private boolean isStopped() throws IOException {
+        Path threads = Path.of("/proc", Long.toString(process.pid()), "task");
+        if (!Files.isDirectory(threads)) {
+            return true; // Only Linux tells.
+        }
+        try (Stream<Path> all = Files.list(threads)) {
+            for (Path thread : all.toList()) {
+                if (!Files.readString(thread.resolve("status")).contains("State:\tT")) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     public final void thaw() throws IOException {
