@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RosterProcess implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
+    private static final Duration PAUSE_POLL = Duration.ofMillis(5);
     /** The process runs without the optimizing compiler, where hashing a password takes seconds of CPU time. */
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(30);
@@ -178,10 +179,21 @@ public final class RosterProcess implements AutoCloseable {
         paused = false;
     }
 
-    /** Suspends the server (SIGSTOP): it keeps its connections but does not respond. */
+    /**
+     * Suspends the server (SIGSTOP): it keeps its connections but does not respond. On Linux, waits until all its
+     * threads have stopped.
+     */
     public void pause() {
         signal("STOP");
         paused = true;
+        // The signal reaches one thread, and the others go on responding until that one has been scheduled.
+        long deadline = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        while (isRunning() && ProcessThreads.anyCanRun(server(started()))) {
+            if (System.nanoTime() > deadline) {
+                throw new IllegalStateException("the server is not paused after " + STOP_TIMEOUT);
+            }
+            waitFor(PAUSE_POLL);
+        }
     }
 
     /** Returns whether the server is paused. */

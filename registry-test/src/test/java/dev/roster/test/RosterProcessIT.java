@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** What a test can do to a server. */
 @Tag("e2e")
@@ -63,6 +65,24 @@ class RosterProcessIT {
                 server.resume();
                 await().atMost(Duration.ofSeconds(20)).until(server::isReady);
                 assertThat(impatient.security().identity().name()).isEqualTo("admin");
+            }
+        }
+    }
+
+    /** Only a busy machine delays the signal enough to be seen, so this takes many rounds. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void hasStoppedAllThreadsWhenPauseReturns() {
+        try (RosterProcess server = RosterProcess.builder().build()) {
+            server.start();
+            ProcessHandle process = ProcessHandle.of(server.pid()).orElseThrow();
+            for (int round = 0; round < 200; round++) {
+                await().pollDelay(Duration.ZERO).until(() -> ProcessThreads.anyCanRun(process));
+
+                server.pause();
+
+                assertThat(ProcessThreads.anyCanRun(process)).as("a thread can run in round %d", round).isFalse();
+                server.resume();
             }
         }
     }
