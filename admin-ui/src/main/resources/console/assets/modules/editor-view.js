@@ -28,6 +28,19 @@ const tabbing = [
   }),
 ];
 
+/**
+ * The browser's caret moves to the start of a line that is redrawn without the focus. CodeMirror puts it back on a timer
+ * after the focus returns, which is too late for a key that follows at once. A pointer sets its own position.
+ */
+function restoreCaretOnFocus() {
+  let pointed = false;
+  return EditorView.domEventObservers({
+    pointerdown: () => { pointed = true; },
+    blur: () => { pointed = false; },
+    focus: (_, view) => { if (!pointed) view.focus(); },
+  });
+}
+
 export class CodeEditor {
   #view;
   #format;
@@ -59,7 +72,7 @@ export class CodeEditor {
         lineNumbers(), marks, foldGutter(), history(), drawSelection(), bracketMatching(), search({ top: true }),
         EditorState.allowMultipleSelections.of(true),
         highlightActiveLine(), highlightActiveLineGutter(), highlightSpecialChars({ addSpecialChars: HIDDEN }),
-        tabbing, keymap.of([...searchKeymap, ...defaultKeymap, ...historyKeymap, ...foldKeymap]),
+        restoreCaretOnFocus(), tabbing, keymap.of([...searchKeymap, ...defaultKeymap, ...historyKeymap, ...foldKeymap]),
         EditorView.domEventObservers({ blur: listener.left }),
         EditorView.updateListener.of(update => {
           if (update.docChanged) listener.changed();

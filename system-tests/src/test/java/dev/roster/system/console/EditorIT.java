@@ -120,6 +120,19 @@ class EditorIT {
         assertText(after);
     }
 
+    @Test
+    void keepsTheCursorWhenItsLineIsRedrawnWithoutTheFocus() {
+        open(ConfigFormat.TEXT, "x");
+        console.write("a:\n  b: 1");
+        page.locator("#format").selectOption("YAML");
+        assertThat(console.code().locator(".cm-line:last-child span").first()).isVisible();
+
+        // In one task, as when a key follows the focus before a busy page runs its timers.
+        console.code().evaluate("code => { code.focus(); document.execCommand('insertText', false, '2'); }");
+
+        assertText("a:¶  b: 12");
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             YAML       | ^                                   | port    | 1 | server:¶  port: 1
