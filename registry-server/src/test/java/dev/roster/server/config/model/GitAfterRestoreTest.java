@@ -3,11 +3,15 @@ package dev.roster.server.config.model;
 import static dev.roster.server.config.model.ConfigCenter.ADMIN;
 import static dev.roster.server.config.model.ConfigCenter.REPO;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.api.flags.FlagStateRequest;
 import dev.roster.server.config.GitOverrides;
+import dev.roster.server.config.ItemChange.Expectation;
 import dev.roster.server.config.ItemKey;
 import dev.roster.server.config.ItemName;
+import dev.roster.server.config.Publication;
+import dev.roster.server.config.format.DocumentFormat;
 import dev.roster.server.config.git.Fetch;
 import dev.roster.server.config.git.FileWarning;
 import dev.roster.server.config.git.GitCredentials;
@@ -68,6 +72,43 @@ class GitAfterRestoreTest {
         assertThat(content("orders")).isEqualTo("a: 1");
         center.fetcher.fetch(ADMIN, REPO, center.host.head());
         assertThat(content("orders")).startsWith("a: 666");
+    }
+
+    @Test
+    void theConfirmationNamesAddedItems() {
+        commit("orders-production", "a: 666");
+
+        center.restore(backup);
+        fetch();
+
+        assertThat(center.sources.get(ADMIN, REPO).fetch().failure().faults()).extracting(FileWarning::file)
+                .containsExactly("orders-production");
+    }
+
+    @Test
+    void anEditOnARejectedHeadDoesNotEndTheWait() {
+        restoreBehindRejectedHead();
+
+        assertThatThrownBy(() -> center.releases.publish(ADMIN, new ItemKey(REPO, new ItemName("stock")),
+                new Publication(DocumentFormat.YAML, "size: 2", null), new Expectation.Absent()))
+                .hasMessageContaining("A backup was restored");
+        commit("application", "b: []");
+
+        assertThat(content("orders")).isEqualTo("a: 1");
+    }
+
+    @Test
+    void theKillSwitchOnARejectedHeadWorksAndDoesNotEndTheWait() {
+        restoreBehindRejectedHead();
+
+        center.flags.set(ADMIN, REPO, "orders", "beta", new FlagStateRequest(false, null));
+        commit("application", "b: []");
+
+        assertThat(content("orders")).isEqualTo("a: 1");
+        assertThat(content("roster.flags.orders")).contains("DISABLED");
+        center.fetcher.fetch(ADMIN, REPO, center.host.head());
+        assertThat(content("orders")).isEqualTo("a: 666");
+        assertThat(content("roster.flags.orders")).contains("DISABLED");
     }
 
     @Test
@@ -177,6 +218,20 @@ class GitAfterRestoreTest {
         center.fetcher.fetch(ADMIN, REPO, center.host.head());
 
         assertThat(content(set)).contains("gamma", "DISABLED");
+    }
+
+    private void restoreBehindRejectedHead() {
+        GitSource source = center.sources.get(ADMIN, REPO).source();
+        GitSource.Settings before = source.settings();
+        center.sources.set(ADMIN, REPO, source.number(),
+                new GitSource.Settings(before.location(), "", List.of(), before.pollInterval(), GitSource.Edits.COMMIT),
+                new GitCredentials.Update(null, null, null));
+        byte[] editable = center.backup();
+        commit("orders", "a: 666");
+        commit("application", "b: [");
+        center.restore(editable);
+        fetch();
+        assertThat(center.sources.get(ADMIN, REPO).fetch().failure().cause()).isEqualTo(Fetch.Cause.REFUSED);
     }
 
     private static String flags(int value) {

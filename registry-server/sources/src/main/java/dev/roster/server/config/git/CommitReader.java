@@ -96,6 +96,14 @@ final class CommitReader {
     record Difference(List<ItemChange> changes, List<Operation> tracking, List<FileWarning> notes,
             List<FileWarning> losses, List<String> unavailable, @Nullable Failure failure) {
 
+        /** Returns the items that are new. */
+        List<FileWarning> additions() {
+            return changes.stream()
+                    .filter(change -> change instanceof ItemChange.Publish publish
+                            && publish.expected() instanceof Expectation.Absent)
+                    .map(change -> FileWarning.of(change.item().name().value(), "is added")).toList();
+        }
+
         Difference withReason(String reason) {
             return failure == null
                     ? this

@@ -124,12 +124,10 @@ public final class GitEdits implements Upstream {
         NamespaceName namespace = versions.getFirst().item().namespace();
         AppliedCommit applied = AppliedCommit.find(view, namespace).orElse(null);
         if (applied == null || !applied.location().equals(source.location())
-                || !(isHead(applied.commit(), branch) || isHeadRejected(view, namespace, branch))) {
+                || !(isHead(applied.commit(), branch) || isEditableThoughRejected(view, namespace, branch))) {
             requestFetch(namespace);
-            throw new FollowsGitException(namespace, "its commit " + branch.head().id() + " is not published. "
-                    + (hasFailed(view, namespace, branch, Cause.UNCONFIRMED)
-                            ? "An admin must confirm it first"
-                            : "Try again in a moment, or see the namespace's Git status"));
+            throw new FollowsGitException(namespace,
+                    "its commit " + branch.head().id() + " is not published. " + advice(view, namespace, branch));
         }
         EditedFiles files = new EditedFiles(view, namespace, branch, versions);
         files.requireSameWhenFetched(source.location());
@@ -140,9 +138,21 @@ public final class GitEdits implements Upstream {
         return commit != null && commit.id().equals(branch.head().id());
     }
 
-    /** Waiting does not help then, and the files that it has not changed must stay open to a rollback. */
-    private static boolean isHeadRejected(ReadView view, NamespaceName namespace, Branch branch) {
-        return hasFailed(view, namespace, branch, Cause.REFUSED);
+    /**
+     * Waiting does not help with a rejected head, and the files that it has not changed must stay open to a rollback. But an
+     * edit stores the applied commit again, which would end the wait for confirmation after a restore.
+     */
+    private static boolean isEditableThoughRejected(ReadView view, NamespaceName namespace, Branch branch) {
+        return hasFailed(view, namespace, branch, Cause.REFUSED) && !GitMark.isRestored(view, namespace);
+    }
+
+    private static String advice(ReadView view, NamespaceName namespace, Branch branch) {
+        if (hasFailed(view, namespace, branch, Cause.UNCONFIRMED)) {
+            return "An admin must confirm it first";
+        }
+        return hasFailed(view, namespace, branch, Cause.REFUSED) && GitMark.isRestored(view, namespace)
+                ? "A backup was restored: push a fix for the rejected commit, and ask an admin to confirm it"
+                : "Try again in a moment, or see the namespace's Git status";
     }
 
     private static boolean hasFailed(ReadView view, NamespaceName namespace, Branch branch, Cause cause) {

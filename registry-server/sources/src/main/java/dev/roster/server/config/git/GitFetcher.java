@@ -165,7 +165,8 @@ public final class GitFetcher {
                     return fail(new Failure(Cause.UNCONFIRMED, head,
                             "A backup was restored, and the branch has later changes."
                                     + " Revert those that must not return, then confirm",
-                            Stream.concat(broken.stream(), difference.losses().stream()).toList()));
+                            Stream.of(broken, difference.losses(), difference.additions()).flatMap(List::stream)
+                                    .toList()));
                 }
                 warn(publishWhatFits(branch, difference));
                 return Optional.of("published");
