@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespace where its items are
  * @param id 1 for the first change set of the namespace
- * @param number starts at 1, incremented on each change; its entity tag
+ * @param number its entity tag; incremented on each change, and raised by a restore
  * @param title what it is about
  * @param description further details, null if nothing
  * @param status its workflow status

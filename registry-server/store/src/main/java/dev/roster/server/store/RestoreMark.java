@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param backup the id of the backup; empty if there was no restore
  * @param revision the store revision of the restore
  * @param at when it happened; the epoch if that is not known
- * @param versionFloor a number above all versions of items that the restore may have lost; 0 if not known
+ * @param versionFloor a number above all item versions and change set numbers that the restore may have lost; 0 if not known
  */
 public record RestoreMark(String backup, long revision, Instant at, long versionFloor) {
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A group of item changes, from the first draft to publication.
  *
  * @param key which change set
- * @param number starts at 1, incremented on each update
+ * @param number starts at 1, incremented on each update; a restore raises it above all that it may have lost
  * @param about title and description
  * @param status its lifecycle state
  * @param author who made it
@@ -121,6 +121,11 @@ public record ChangeSet(ChangeSetKey key, long number, About about, Status statu
     ChangeSet with(Status next, String by, Instant now) {
         return new ChangeSet(key, number + 1, about, next, author, createdAt, by, now, drafts, verdicts, null, null,
                 published);
+    }
+
+    ChangeSet numberedAtLeast(long floor) {
+        return new ChangeSet(key, Math.max(number, floor), about, status, author, createdAt, updatedBy, updatedAt, drafts,
+                verdicts, schedule, failure, published);
     }
 
     ChangeSet shownAs(Status shown) {

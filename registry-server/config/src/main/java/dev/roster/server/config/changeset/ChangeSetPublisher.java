@@ -209,7 +209,7 @@ public final class ChangeSetPublisher {
      * @return the updated change set; empty if it is no longer due
      */
     Optional<ChangeSet> publishDue(Caller author, ChangeSetKey key) {
-        ChangeSet seen = store.view().find(ChangeSetKeys.set(key)).map(ChangeSetRecord::read).orElse(null);
+        ChangeSet seen = ChangeSetUpdate.find(store.view(), key).orElse(null);
         Schedule schedule = seen == null ? null : seen.schedule();
         if (seen == null || schedule == null || seen.status() != Status.SCHEDULED) {
             return Optional.empty();

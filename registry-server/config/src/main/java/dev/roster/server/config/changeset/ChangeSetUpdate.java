@@ -11,12 +11,12 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
-import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
 import dev.roster.server.store.Outcome;
 import dev.roster.server.store.ReadView;
+import dev.roster.server.store.RestoreMark;
 import dev.roster.server.store.Store;
 import dev.roster.server.store.Txn;
 import java.time.Instant;
@@ -119,20 +119,28 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
      * @throws ChangeSetNotFoundException if there is none
      */
     static ChangeSet read(ReadView view, ChangeSetKey key) {
-        return ChangeSetRecord.read(find(view, key));
+        return find(view, key).orElseThrow(() -> new ChangeSetNotFoundException(key));
+    }
+
+    /** Reads a change set with a number that nobody has seen before the last restore. */
+    static Optional<ChangeSet> find(ReadView view, ChangeSetKey key) {
+        return view.find(ChangeSetKeys.set(key)).map(ChangeSetRecord::read)
+                .map(set -> set.numberedAtLeast(firstNumber(view)));
+    }
+
+    /** Returns the number of a new change set. Ids are used again after a restore, so the number must differ. */
+    static long firstNumber(ReadView view) {
+        return RestoreMark.read(view).versionFloor() + 1;
     }
 
     /** Returns the compare that holds while the change set is unchanged. */
     static Compare unchanged(ReadView view, ChangeSetKey key) {
-        return Compare.modifiedAt(ChangeSetKeys.set(key), find(view, key).modified());
+        return Compare.modifiedAt(ChangeSetKeys.set(key),
+                view.find(ChangeSetKeys.set(key)).orElseThrow(() -> new ChangeSetNotFoundException(key)).modified());
     }
 
     /** Returns the highest id of a namespace, 0 if there is none. */
     static long lastId(ReadView view, NamespaceName namespace) {
         return view.find(ChangeSetKeys.last(namespace)).map(ChangeSetRecord::readNumber).orElse(0L);
-    }
-
-    private static KeyValue find(ReadView view, ChangeSetKey key) {
-        return view.find(ChangeSetKeys.set(key)).orElseThrow(() -> new ChangeSetNotFoundException(key));
     }
 }

@@ -153,8 +153,8 @@ public final class ChangeSets {
         }
         Accounts.requireStored(view, caller);
         Instant now = clock.instant();
-        return new ChangeSet(key, 1, about, status, caller.name(), now, caller.name(), now, List.of(), List.of(), null,
-                null, List.of());
+        return new ChangeSet(key, ChangeSetUpdate.firstNumber(view), about, status, caller.name(), now, caller.name(), now,
+                List.of(), List.of(), null, null, List.of());
     }
 
     /** Returns a change set. */
@@ -189,7 +189,7 @@ public final class ChangeSets {
         long id = before - 1;
         long oldest = oldest(view, namespace, before);
         while (id >= oldest && sets.size() <= limit) {
-            view.find(ChangeSetKeys.set(new ChangeSetKey(namespace, id))).map(ChangeSetRecord::read)
+            ChangeSetUpdate.find(view, new ChangeSetKey(namespace, id))
                     .filter(set -> ChangeSetUpdate.mayAll(caller, Role.READER, set))
                     .map(set -> Approvals.withHolds(view, set)).filter(wanted).ifPresent(sets::add);
             id--;

@@ -50,8 +50,9 @@ public final class ProposedChangeSet {
         this.view = view;
         this.before = before;
         this.set = before == null
-                ? new ChangeSet(new ChangeSetKey(namespace, ChangeSetUpdate.lastId(view, namespace) + 1), 1, about,
-                        Status.IN_REVIEW, author, now, author, now, List.of(), List.of(), null, null, List.of())
+                ? new ChangeSet(new ChangeSetKey(namespace, ChangeSetUpdate.lastId(view, namespace) + 1),
+                        ChangeSetUpdate.firstNumber(view), about, Status.IN_REVIEW, author, now, author, now, List.of(),
+                        List.of(), null, null, List.of())
                 : before.with(Status.IN_REVIEW, author, now).withDrafts(List.of());
         this.rejected = before == null ? rejected(view, namespace, author) : List.of();
     }
