@@ -215,6 +215,12 @@ class ProblemsTest extends ServerTest {
     }
 
     @Test
+    void saysThatNothingWasDoneWhenGitIsUnavailable() {
+        assertThat(assertProblem(send(asAdmin("/api/failing/git")), 503, "git-unavailable").outcome())
+                .isEqualTo("not-done");
+    }
+
+    @Test
     void mapsFailuresOfAsynchronousHandlers() {
         assertProblem(send(asAdmin("/api/failing/later")), 410, "revision-compacted");
     }

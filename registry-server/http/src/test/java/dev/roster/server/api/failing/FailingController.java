@@ -1,5 +1,6 @@
 package dev.roster.server.api.failing;
 
+import dev.roster.server.config.ConfigException.GitUnavailableException;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Revision;
 import dev.roster.server.store.StoreException.RevisionCompactedException;
@@ -25,6 +26,12 @@ class FailingController {
     @RequiresRole(Role.ADMIN)
     String failure() {
         throw new IllegalStateException("secret");
+    }
+
+    @GetMapping("/git")
+    @RequiresRole(Role.ADMIN)
+    String git() {
+        throw new GitUnavailableException("The repository does not answer");
     }
 
     @GetMapping("/no-leader")
