@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param namespace where its items are
  * @param id 1 for the first change set of the namespace
- * @param number its entity tag; incremented on each change, and raised by a restore
+ * @param number its entity tag; incremented on each change, by more than 1 after a restore
  * @param title what it is about
  * @param description further details, null if nothing
  * @param status its workflow status

@@ -58,6 +58,7 @@ class ReviewAfterRestoreTest {
         center.restore(backup);
         ChangeSet listed = center.sets.list(AUTHOR, PROD, 1, null).sets().getFirst();
 
+        assertThat(listed).isEqualTo(open);
         assertOnlyApprovableAsItIs(read, edit(listed, "a: 666"));
     }
 

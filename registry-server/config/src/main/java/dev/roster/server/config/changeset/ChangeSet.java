@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A group of item changes, from the first draft to publication.
  *
  * @param key which change set
- * @param number starts at 1, incremented on each update; a restore raises it above all that it may have lost
+ * @param number starts at 1, incremented on each update; the first after a restore skips all that may be lost
  * @param about title and description
  * @param status its lifecycle state
  * @param author who made it

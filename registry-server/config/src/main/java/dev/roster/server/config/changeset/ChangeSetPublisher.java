@@ -301,7 +301,8 @@ public final class ChangeSetPublisher {
         List<DraftEntry> rest = new ArrayList<>(set.drafts());
         rest.removeAll(chosen);
         Status status = rest.isEmpty() ? Status.PUBLISHED : set.status();
-        return set.with(status, author, clock.instant()).withDrafts(rest).withPublished(published);
+        return set.numberedAtLeast(ChangeSetUpdate.firstNumber(store.view())).with(status, author, clock.instant())
+                .withDrafts(rest).withPublished(published);
     }
 
     private static List<Operation> operations(ChangeSet set, List<DraftEntry> chosen, ChangeSet next) {

@@ -62,7 +62,7 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
             if (set.number() != expectedNumber) {
                 throw new ChangeSetMismatchException(key, set.number());
             }
-            ChangeSetUpdate update = decision.decide(view, set);
+            ChangeSetUpdate update = decision.decide(view, set.numberedAtLeast(firstNumber(view)));
             AuditContext.note("change set " + key, describe(set), describe(update.next));
             // The next attempt sees the cause of a failure: a new number, or changed namespace rules.
             if (Outcome.await(store.commit(update.transaction(view))).succeeded()) {
@@ -122,13 +122,11 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
         return find(view, key).orElseThrow(() -> new ChangeSetNotFoundException(key));
     }
 
-    /** Reads a change set with a number that nobody has seen before the last restore. */
     static Optional<ChangeSet> find(ReadView view, ChangeSetKey key) {
-        return view.find(ChangeSetKeys.set(key)).map(ChangeSetRecord::read)
-                .map(set -> set.numberedAtLeast(firstNumber(view)));
+        return view.find(ChangeSetKeys.set(key)).map(ChangeSetRecord::read);
     }
 
-    /** Returns the number of a new change set. Ids are used again after a restore, so the number must differ. */
+    /** Returns the lowest number for a new or updated change set. A restore must not free a number for other drafts. */
     static long firstNumber(ReadView view) {
         return RestoreMark.read(view).versionFloor() + 1;
     }
