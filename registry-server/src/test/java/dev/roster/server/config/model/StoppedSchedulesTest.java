@@ -64,6 +64,25 @@ class StoppedSchedulesTest {
         assertThat(current().failure()).contains("one of its items was changed");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aScheduledNewItemIsPublishedUnlessSomeoneCreatedItSince(boolean createdSince) {
+        ItemKey billing = new ItemKey(STAGE, new ItemName("billing"));
+        Publication document = new Publication(DocumentFormat.YAML, "a: 1", null);
+        ChangeSet set = center.sets.create(EDITORS.getFirst(), STAGE, new ChangeSet.About("Billing", null),
+                List.of(new ItemChange.Publish(billing, document, new Expectation.Absent())));
+        center.publisher.schedule(ADMIN, set.key(), set.number(), inAnHour);
+        byte[] backup = center.backup();
+        if (createdSince) {
+            center.releases.publish(ADMIN, billing, document, new Expectation.Absent());
+        }
+
+        center.restore(backup);
+        passTheSchedule();
+
+        assertThat(center.sets.get(ADMIN, set.key()).status()).isEqualTo(createdSince ? Status.OPEN : Status.PUBLISHED);
+    }
+
     @Test
     void anUntouchedScheduleSurvivesAnOlderBackup() {
         center.publisher.schedule(ADMIN, launch.key(), launch.number(), inAnHour);
