@@ -3,6 +3,7 @@ package dev.roster.server.config.model;
 import static dev.roster.server.config.model.ConfigCenter.ADMIN;
 import static dev.roster.server.config.model.ConfigCenter.EDITORS;
 import static dev.roster.server.config.model.ConfigCenter.PROD;
+import static dev.roster.server.config.model.ConfigCenter.STAGE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +21,8 @@ import dev.roster.server.security.Caller;
 import dev.roster.server.store.Outcome;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,11 +68,38 @@ class ReviewAfterRestoreTest {
     @Test
     void aProposalWithAReusedIdHasAnotherNumber() {
         byte[] backup = center.backup();
-        ChangeSet read = propose("a: 1");
+        ChangeSet read = propose(null, "a: 1");
 
         center.restore(backup);
 
-        assertOnlyApprovableAsItIs(read, propose("a: 666"));
+        assertOnlyApprovableAsItIs(read, propose(null, "a: 666"));
+    }
+
+    @Test
+    void aRestoredProposalThatIsRewrittenAgainHasAnotherNumber() {
+        ChangeSet first = propose(null, "a: 0");
+        byte[] backup = center.backup();
+        ChangeSet read = propose(first, "a: 1");
+
+        center.restore(backup);
+
+        assertOnlyApprovableAsItIs(read, propose(first, "a: 666"));
+    }
+
+    @Test
+    void aRestoredSetThatIsPartlyPublishedHasAnotherNumber() {
+        ItemName orders = new ItemName("orders");
+        ItemName billing = new ItemName("billing");
+        ChangeSet both = center.sets.create(AUTHOR, STAGE, ABOUT,
+                List.of(change(new ItemKey(STAGE, orders), "a: 1"), change(new ItemKey(STAGE, billing), "a: 666")));
+        byte[] backup = center.backup();
+        ChangeSet ordersLeft = center.publisher.publish(AUTHOR, both.key(), both.number(), Set.of(billing));
+
+        center.restore(backup);
+        center.publisher.publish(AUTHOR, both.key(), both.number(), Set.of(orders));
+
+        assertThatThrownBy(() -> center.publisher.publish(AUTHOR, both.key(), ordersLeft.number(), Set.of()))
+                .isInstanceOf(ChangeSetMismatchException.class);
     }
 
     private void assertOnlyApprovableAsItIs(ChangeSet read, ChangeSet now) {
@@ -90,8 +120,8 @@ class ReviewAfterRestoreTest {
                 center.sets.saveDraft(AUTHOR, set.key(), set.number(), change(content)).number());
     }
 
-    private ChangeSet propose(String content) {
-        ProposedChangeSet proposal = new ProposedChangeSet(center.sets, center.store.view(), PROD, null, ABOUT,
+    private ChangeSet propose(@Nullable ChangeSet before, String content) {
+        ProposedChangeSet proposal = new ProposedChangeSet(center.sets, center.store.view(), PROD, before, ABOUT,
                 AUTHOR.name(), center.local.clock.instant());
         assertThat(proposal.add(change(content))).isTrue();
         assertThat(Outcome.await(center.store.commit(proposal.transaction(null, true).orElseThrow())).succeeded())
@@ -100,7 +130,11 @@ class ReviewAfterRestoreTest {
     }
 
     private static ItemChange change(String content) {
-        return new ItemChange.Publish(new ItemKey(PROD, new ItemName("orders")),
-                new Publication(DocumentFormat.YAML, content, null), new Expectation.Absent());
+        return change(new ItemKey(PROD, new ItemName("orders")), content);
+    }
+
+    private static ItemChange change(ItemKey item, String content) {
+        return new ItemChange.Publish(item, new Publication(DocumentFormat.YAML, content, null),
+                new Expectation.Absent());
     }
 }

@@ -151,7 +151,7 @@ public final class ChangeSetPublisher {
                     List.of(ChangeSetUpdate.unchanged(view, key)),
                     versions -> {
                         List<Operation> operations = new ArrayList<>(operations(set, set.drafts(),
-                                next(set, set.drafts(), versions, caller.name())));
+                                next(view, set, set.drafts(), versions, caller.name())));
                         operations.addAll(further.apply(view, versions.getFirst()));
                         return operations;
                     }).exempt(Exemption.APPROVED);
@@ -198,8 +198,7 @@ public final class ChangeSetPublisher {
 
     /** Returns the user who scheduled a change set, according to the local replica. */
     Optional<String> scheduledBy(ChangeSetKey key) {
-        return store.view().find(ChangeSetKeys.set(key)).map(ChangeSetRecord::read).map(ChangeSet::schedule)
-                .map(Schedule::by);
+        return ChangeSetUpdate.find(store.view(), key).map(ChangeSet::schedule).map(Schedule::by);
     }
 
     /**
@@ -284,7 +283,7 @@ public final class ChangeSetPublisher {
             return new ChangePlan(author.name(), changes,
                     List.of(ChangeSetUpdate.unchanged(view, key)),
                     versions -> {
-                        ChangeSet next = next(set, chosen, versions, author.name());
+                        ChangeSet next = next(view, set, chosen, versions, author.name());
                         result.clear();
                         result.add(next);
                         return operations(set, chosen, next);
@@ -293,7 +292,8 @@ public final class ChangeSetPublisher {
         return result.getFirst();
     }
 
-    private ChangeSet next(ChangeSet set, List<DraftEntry> chosen, List<ReleaseEntry> versions, String author) {
+    private ChangeSet next(ReadView view, ChangeSet set, List<DraftEntry> chosen, List<ReleaseEntry> versions,
+            String author) {
         List<PublishedDraft> published = new ArrayList<>(set.published());
         for (int i = 0; i < chosen.size(); i++) {
             published.add(new PublishedDraft(chosen.get(i).item(), versions.get(i).version()));
@@ -301,8 +301,8 @@ public final class ChangeSetPublisher {
         List<DraftEntry> rest = new ArrayList<>(set.drafts());
         rest.removeAll(chosen);
         Status status = rest.isEmpty() ? Status.PUBLISHED : set.status();
-        return set.numberedAtLeast(ChangeSetUpdate.firstNumber(store.view())).with(status, author, clock.instant())
-                .withDrafts(rest).withPublished(published);
+        return ChangeSetUpdate.base(view, set).with(status, author, clock.instant()).withDrafts(rest)
+                .withPublished(published);
     }
 
     private static List<Operation> operations(ChangeSet set, List<DraftEntry> chosen, ChangeSet next) {

@@ -11,6 +11,7 @@ import dev.roster.server.security.AuditContext;
 import dev.roster.server.security.Caller;
 import dev.roster.server.security.Role;
 import dev.roster.server.store.Compare;
+import dev.roster.server.store.KeyValue;
 import dev.roster.server.store.Operation;
 import dev.roster.server.store.Operation.PutKey;
 import dev.roster.server.store.OptimisticChange;
@@ -62,7 +63,7 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
             if (set.number() != expectedNumber) {
                 throw new ChangeSetMismatchException(key, set.number());
             }
-            ChangeSetUpdate update = decision.decide(view, set.numberedAtLeast(firstNumber(view)));
+            ChangeSetUpdate update = decision.decide(view, base(view, set));
             AuditContext.note("change set " + key, describe(set), describe(update.next));
             // The next attempt sees the cause of a failure: a new number, or changed namespace rules.
             if (Outcome.await(store.commit(update.transaction(view))).succeeded()) {
@@ -119,22 +120,30 @@ record ChangeSetUpdate(ChangeSet next, List<Compare> compares, List<Operation> f
      * @throws ChangeSetNotFoundException if there is none
      */
     static ChangeSet read(ReadView view, ChangeSetKey key) {
-        return find(view, key).orElseThrow(() -> new ChangeSetNotFoundException(key));
+        return ChangeSetRecord.read(stored(view, key));
     }
 
     static Optional<ChangeSet> find(ReadView view, ChangeSetKey key) {
         return view.find(ChangeSetKeys.set(key)).map(ChangeSetRecord::read);
     }
 
-    /** Returns the lowest number for a new or updated change set. A restore must not free a number for other drafts. */
+    /** Returns what an update of a stored change set starts from: its number skips those that a restore may have lost. */
+    static ChangeSet base(ReadView view, ChangeSet stored) {
+        return stored.numberedAtLeast(firstNumber(view));
+    }
+
+    /** Returns the number of a new change set. A restore frees ids, so it must not free their numbers too. */
     static long firstNumber(ReadView view) {
         return RestoreMark.read(view).versionFloor() + 1;
     }
 
     /** Returns the compare that holds while the change set is unchanged. */
     static Compare unchanged(ReadView view, ChangeSetKey key) {
-        return Compare.modifiedAt(ChangeSetKeys.set(key),
-                view.find(ChangeSetKeys.set(key)).orElseThrow(() -> new ChangeSetNotFoundException(key)).modified());
+        return Compare.modifiedAt(ChangeSetKeys.set(key), stored(view, key).modified());
+    }
+
+    private static KeyValue stored(ReadView view, ChangeSetKey key) {
+        return view.find(ChangeSetKeys.set(key)).orElseThrow(() -> new ChangeSetNotFoundException(key));
     }
 
     /** Returns the highest id of a namespace, 0 if there is none. */

@@ -53,8 +53,7 @@ public final class ProposedChangeSet {
                 ? new ChangeSet(new ChangeSetKey(namespace, ChangeSetUpdate.lastId(view, namespace) + 1),
                         ChangeSetUpdate.firstNumber(view), about, Status.IN_REVIEW, author, now, author, now, List.of(),
                         List.of(), null, null, List.of())
-                : before.numberedAtLeast(ChangeSetUpdate.firstNumber(view)).with(Status.IN_REVIEW, author, now)
-                        .withDrafts(List.of());
+                : ChangeSetUpdate.base(view, before).with(Status.IN_REVIEW, author, now).withDrafts(List.of());
         this.rejected = before == null ? rejected(view, namespace, author) : List.of();
     }
 
