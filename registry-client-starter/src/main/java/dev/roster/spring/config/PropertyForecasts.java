@@ -4,6 +4,7 @@ import dev.roster.api.config.ForecastGroup;
 import dev.roster.api.config.ForecastRequest;
 import dev.roster.api.config.PropertyState;
 import dev.roster.spring.config.binding.PropertyNames;
+import dev.roster.spring.config.binding.PropertyValues;
 import dev.roster.spring.config.live.LiveProperties;
 import dev.roster.spring.config.live.LiveProperties.Effect;
 import dev.roster.spring.config.report.RosterConfigReports;
@@ -22,10 +23,13 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.PropertySource;
 
 /**
  * Predicts the state that a change would give each property that an item sets or the application has asked for. It
@@ -40,6 +44,18 @@ public final class PropertyForecasts {
 
     private final ConfigurableApplicationContext context;
     private final ConfigRefresh refresher;
+    private volatile @Nullable Computed last;
+
+    /**
+     * What a forecast depends on, apart from the {@link LiveProperties}.
+     *
+     * @param sources the name of each property source, followed by its names and values. Values count because they hold
+     * placeholders, complete the names in other placeholders, and configure pools and the refresh.
+     */
+    private record Inputs(List<List<String>> sources, PropertyConsumers.Observed observed) {}
+
+    /** @param live what the {@link LiveProperties} expected for the spellings, which depends on the state of their beans */
+    private record Computed(Inputs inputs, Set<String> spellings, Set<Effect> live, ForecastRequest forecast) {}
 
     private PropertyForecasts(ConfigurableApplicationContext context, ConfigRefresh refresher) {
         this.context = context;
@@ -53,27 +69,58 @@ public final class PropertyForecasts {
                 .map(refresher -> new PropertyForecasts(context, refresher));
     }
 
-    /** Returns the forecast. The first call reads the application's classes. */
+    /**
+     * Returns the forecast. The first call reads the application's classes. Later ones return the same object until a
+     * property, a bean, the known readers of a property or a live effect have changed.
+     */
     public ForecastRequest compute() {
         PropertyConsumers consumers = context.getBean(PropertyStates.class).consumers();
-        PropertyReads reads = PropertyReads.of(context.getEnvironment());
-        return grouped(reads.unnoted(() -> evaluate(consumers, reads)));
+        return PropertyReads.of(context.getEnvironment()).unnoted(() -> {
+            // Before the evaluation, so that the next call notices what changes during it.
+            Inputs inputs = new Inputs(betweenRefreshes(this::sources), consumers.observed());
+            Computed computed = last;
+            if (computed == null || !computed.inputs().equals(inputs)
+                    || !computed.live().equals(Set.copyOf(liveEffects(computed.spellings())))) {
+                computed = evaluate(consumers, inputs);
+                last = computed;
+            }
+            return computed.forecast();
+        });
     }
 
-    private Map<String, PropertyUse> evaluate(PropertyConsumers consumers, PropertyReads reads) {
+    private List<Effect> liveEffects(Set<String> spellings) {
+        return context.getBeanProvider(LiveProperties.class).orderedStream()
+                .flatMap(one -> betweenRefreshes(() -> one.forecast(spellings)).stream()).map(Effect::settled).toList();
+    }
+
+    private List<List<String>> sources() {
+        List<List<String>> sources = new ArrayList<>();
+        for (PropertySource<?> source : context.getEnvironment().getPropertySources()) {
+            List<String> content = new ArrayList<>(List.of(source.getName()));
+            if (source instanceof EnumerablePropertySource<?> enumerable) {
+                for (String name : enumerable.getPropertyNames()) {
+                    content.add(name);
+                    content.add(String.valueOf(PropertyValues.read(source, name)));
+                }
+            }
+            sources.add(content);
+        }
+        return sources;
+    }
+
+    private Computed evaluate(PropertyConsumers consumers, Inputs inputs) {
         PropertyLayers layers = betweenRefreshes(
                 () -> new PropertyLayers(context.getEnvironment().getPropertySources().stream().toList()));
         Map<ConfigurationPropertyName, String> names = new LinkedHashMap<>();
         layers.items().forEach(item -> layers.settingsOf(item)
                 .forEach((name, setting) -> names.putIfAbsent(name, setting.spelling())));
         Set<ConfigurationPropertyName> inItems = Set.copyOf(names.keySet());
-        Stream.concat(reads.names().stream(), consumers.names()).filter(PLAIN_NAME.asMatchPredicate())
+        Stream.concat(inputs.observed().namesRead().stream(), consumers.names()).filter(PLAIN_NAME.asMatchPredicate())
                 .forEach(name -> names.putIfAbsent(PropertyNames.of(name), name));
         names.remove(ConfigurationPropertyName.EMPTY);
         Set<String> spellings = Set.copyOf(names.values());
-        Map<ConfigurationPropertyName, List<Effect>> live = context.getBeanProvider(LiveProperties.class)
-                .orderedStream().flatMap(one -> betweenRefreshes(() -> one.forecast(spellings)).stream())
-                .map(Effect::settled)
+        List<Effect> effects = liveEffects(spellings);
+        Map<ConfigurationPropertyName, List<Effect>> live = effects.stream()
                 .collect(Collectors.groupingBy(effect -> PropertyNames.of(effect.property())));
 
         Map<String, PropertyUse> uses = new LinkedHashMap<>(Map.of("logging.level.*", PropertyUse.IN_EFFECT));
@@ -89,7 +136,7 @@ public final class PropertyForecasts {
                 }
             }
         });
-        return uses;
+        return new Computed(inputs, spellings, Set.copyOf(effects), grouped(uses));
     }
 
     /** Holds the lock of refreshes for one step, so that a refresh need not wait for the whole forecast. */

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sends a new forecast every few minutes: the server's copy expires, and more of the application's code has run. */
+/** Sends the forecast every few minutes, even if it has not changed, because the server's copy expires. */
 final class ForecastSender implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ForecastSender.class);
     private static final Duration REPEAT = Duration.ofMinutes(5);

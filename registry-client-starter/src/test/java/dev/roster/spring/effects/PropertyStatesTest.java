@@ -25,6 +25,7 @@ import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 
 /** The state that is reported for each way of using a property. */
 class PropertyStatesTest {
@@ -60,8 +61,12 @@ class PropertyStatesTest {
     }
 
     private static Map<String, String> forecast(ConfigurableApplicationContext context) {
+        return forecast(PropertyForecasts.of(context).orElseThrow());
+    }
+
+    private static Map<String, String> forecast(PropertyForecasts forecasts) {
         Map<String, String> states = new HashMap<>();
-        PropertyForecasts.of(context).orElseThrow().compute().groups()
+        forecasts.compute().groups()
                 .forEach(group -> group.names().forEach(name -> states
                         .put(relaxed(name), group.state() + (group.detail() == null ? "" : ": " + group.detail()))));
         return states;
@@ -88,6 +93,37 @@ class PropertyStatesTest {
         assertThat(forecast(run("--shop.live=2", "--logging.level.shop.cart=info")))
                 .extractingByKeys("shop.live", "logging.level.shop.cart")
                 .containsOnly("OVERRIDDEN: set by the command line");
+    }
+
+    @Test
+    void aForecastIsComputedAgainOnlyAfterAChange() {
+        roster.publish("orders", "amount: 1\nfooter: a");
+        ConfigurableApplicationContext context = run();
+        PropertyForecasts forecasts = PropertyForecasts.of(context).orElseThrow();
+        // Background threads may still read a property for the first time.
+        await().atMost(PATIENCE).untilAsserted(() -> assertThat(forecasts.compute()).isSameAs(forecasts.compute()));
+        assertThat(forecast(forecasts)).containsEntry("amount", "NOT_USED").doesNotContainKeys("added", "computed")
+                .hasEntrySatisfying("report.title", state -> assertThat(state).startsWith("UNKNOWN"));
+
+        context.getBean("report");
+        assertThat(forecast(forecasts).get("report.title")).as("a new bean").doesNotContain("lazy");
+
+        context.getBean(Shop.Checkout.class).lookUp("computed");
+        assertThat(forecast(forecasts)).as("a new name").containsEntry("computed", "IN_EFFECT");
+
+        context.getBean(Shop.Checkout.class).lookUp("amount");
+        assertThat(forecast(forecasts)).as("a new reader").containsEntry("amount", "IN_EFFECT");
+
+        publish(context, "orders", "amount: 1\nfooter: a\nadded: 1");
+        assertThat(forecast(forecasts)).as("a new property").containsEntry("added", "NOT_USED");
+
+        publish(context, "orders", "amount: 1\nfooter: ${added}\nadded: 1");
+        assertThat(forecast(forecasts).get("added")).as("a new placeholder")
+                .startsWith("NEEDS_RESTART: through footer");
+
+        context.getEnvironment().getPropertySources().addFirst(new MapPropertySource("own", Map.of("added", "2")));
+        assertThat(forecast(forecasts)).as("a new source").containsEntry("added",
+                "OVERRIDDEN: set by property source 'own'");
     }
 
     @Test

@@ -71,8 +71,12 @@ public record PlaceholderUse(DefinedBean bean, AnnotatedElement element, MergedA
             }
         }
         for (Method method : type.getDeclaredMethods()) {
+            if (method.getDeclaredAnnotations().length == 0 || method.isBridge()
+                    || Modifier.isStatic(method.getModifiers())) {
+                continue;
+            }
             MergedAnnotations annotations = MergedAnnotations.from(method);
-            if (!method.isBridge() && !Modifier.isStatic(method.getModifiers()) && !annotations.isPresent(Bean.class)) {
+            if (!annotations.isPresent(Bean.class)) {
                 find(bean, method, uses);
                 if (annotations.isPresent(Autowired.class) || annotations.isPresent("jakarta.inject.Inject")) {
                     findInParameters(bean, method, uses);

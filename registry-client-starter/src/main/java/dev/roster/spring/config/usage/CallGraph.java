@@ -2,6 +2,7 @@ package dev.roster.spring.config.usage;
 
 import dev.roster.spring.config.usage.MethodCode.Member;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /** Which methods of the application's own classes call which, from their byte code. Libraries are not entered. */
 final class CallGraph {
@@ -29,10 +31,16 @@ final class CallGraph {
     private final @Nullable ClassLoader loader;
     private final Map<String, Optional<Class<?>>> types = new HashMap<>();
     private final Map<Class<?>, List<MethodCode>> classes = new LinkedHashMap<>();
-    private final Map<String, List<MethodCode>> bySignature = new HashMap<>();
+    private final Map<QualifiedName, List<MethodCode>> byName = new HashMap<>();
+    private final Set<String> signatures = new HashSet<>();
+    private final Map<Class<?>, List<Class<?>>> subtypes = new HashMap<>();
+    private final Map<Member, List<MethodCode>> targets = new HashMap<>();
     private final Map<MethodCode, Set<MethodCode>> callers = new HashMap<>();
     private final Map<MethodCode, Set<MethodCode>> possibleCallers = new HashMap<>();
+    private int methodCount;
     private boolean complete = true;
+
+    private record QualifiedName(String type, String method) {}
 
     /**
      * Reads the classes of beans, and the own classes that those use.
@@ -61,15 +69,19 @@ final class CallGraph {
         }
         classes.put(type, List.of());
         try {
-            classes.put(type, MethodCode.allOf(type));
+            classes.put(type, MethodCode.allOf(type, methodCount));
             Stream.ofNullable(type.getSuperclass()).forEach(open::add);
             open.addAll(List.of(type.getInterfaces()));
             Arrays.stream(type.getDeclaredFields()).forEach(field -> open.add(field.getType()));
         } catch (IOException | IllegalArgumentException | LinkageError e) {
             complete = false;
         }
+        methodCount += methodsOf(type).size();
+        withSupertypes(type).forEach(parent -> subtypes.computeIfAbsent(parent, key -> new ArrayList<>()).add(type));
         for (MethodCode method : methodsOf(type)) {
-            bySignature.computeIfAbsent(method.name + method.descriptor, key -> new ArrayList<>()).add(method);
+            byName.computeIfAbsent(new QualifiedName(type.getName(), method.name), key -> new ArrayList<>())
+                    .add(method);
+            signatures.add(method.name + method.descriptor);
             Stream.of(method.calls, method.handles, method.reads).flatMap(Set::stream).map(Member::owner).filter(isOwn)
                     .forEach(name -> type(name).ifPresent(open::add));
         }
@@ -94,18 +106,52 @@ final class CallGraph {
     }
 
     private static void add(Map<MethodCode, Set<MethodCode>> edges, MethodCode target, MethodCode caller) {
-        edges.computeIfAbsent(target, key -> new HashSet<>()).add(caller);
+        edges.computeIfAbsent(target, key -> new LinkedHashSet<>()).add(caller);
     }
 
-    private Stream<MethodCode> targets(Member call) {
-        List<MethodCode> candidates = bySignature.getOrDefault(call.name() + call.descriptor(), List.of());
-        Class<?> owner = candidates.isEmpty() ? null : type(call.owner()).orElse(null);
+    private List<MethodCode> targets(Member call) {
+        return targets.computeIfAbsent(call, this::findTargets);
+    }
+
+    private List<MethodCode> findTargets(Member call) {
+        // Saves loading the classes of most calls to libraries.
+        Class<?> owner = signatures.contains(call.name() + call.descriptor()) ? type(call.owner()).orElse(null) : null;
         if (owner == null || owner == Object.class) {
+            return List.of();
+        }
+        Stream<Class<?>> related = call.name().equals("<init>")
+                ? Stream.of(owner)
+                : Stream.concat(withSupertypes(owner).stream(), subtypes.getOrDefault(owner, List.of()).stream());
+        return related.distinct().flatMap(type -> method(type, call.name(), call.descriptor())).toList();
+    }
+
+    /** Returns a type, and all its superclasses and interfaces except {@code Object}. */
+    static Set<Class<?>> withSupertypes(Class<?> type) {
+        Set<Class<?>> found = new LinkedHashSet<>();
+        addWithSupertypes(type, found);
+        return found;
+    }
+
+    private static void addWithSupertypes(@Nullable Class<?> type, Set<Class<?>> found) {
+        if (type != null && type != Object.class && found.add(type)) {
+            addWithSupertypes(type.getSuperclass(), found);
+            for (Class<?> parent : type.getInterfaces()) {
+                addWithSupertypes(parent, found);
+            }
+        }
+    }
+
+    /** Returns the field that an instruction names, if the application's classes have it. */
+    Stream<Field> field(Member member) {
+        try {
+            return isOwn.test(member.owner())
+                    ? type(member.owner()).map(owner -> ReflectionUtils.findField(owner, member.name())).stream()
+                    : Stream.empty();
+        } catch (IllegalStateException e) {
+            // The type of one of its class's fields is absent.
+            complete = false;
             return Stream.empty();
         }
-        return candidates.stream().filter(method -> method.isConstructor()
-                ? method.owner == owner
-                : owner.isAssignableFrom(method.owner) || method.owner.isAssignableFrom(owner));
     }
 
     /** Loads a class without initializing it; empty if it is absent. */
@@ -130,6 +176,17 @@ final class CallGraph {
 
     List<MethodCode> methodsOf(Class<?> type) {
         return classes.getOrDefault(type, List.of());
+    }
+
+    /** Returns the methods with a name that a class declares. */
+    List<MethodCode> methodsNamed(String type, String name) {
+        return byName.getOrDefault(new QualifiedName(type, name), List.of());
+    }
+
+    /** Returns the method that a class declares, if it was read. */
+    Stream<MethodCode> method(Class<?> type, String name, String descriptor) {
+        return methodsNamed(type.getName(), name).stream()
+                .filter(method -> method.owner == type && method.descriptor.equals(descriptor));
     }
 
     /**

@@ -2,12 +2,15 @@ package dev.roster.spring.config.usage;
 
 import dev.roster.spring.config.binding.DefinedBean;
 import java.lang.reflect.Method;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -16,6 +19,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ConcurrentReferenceHashMap;
 
 /** When Spring or a library calls a method of a bean. */
 enum CallTime {
@@ -35,6 +39,16 @@ enum CallTime {
     private static final Pattern START_TYPES = Pattern.compile(".*(Configurer|Runner|Initializer|Registrar)");
     private static final Pattern REQUEST_TYPES = Pattern
             .compile("Object|.*(Indicator|Contributor|Interceptor|Filter|Handler|Converter|Validator|Servlet)");
+
+    /** The methods of libraries' types. The references are soft, so that classes can be unloaded. */
+    private static final Map<Class<?>, Set<Signature>> SIGNATURES = new ConcurrentReferenceHashMap<>();
+
+    private record Signature(String name, int parameters) {
+
+        static Signature of(Method method) {
+            return new Signature(method.getName(), method.getParameterCount());
+        }
+    }
 
     /** Returns it for a method of a bean's class or of a superclass. */
     static CallTime of(Method method, DefinedBean bean, Predicate<String> isOwn) {
@@ -77,10 +91,18 @@ enum CallTime {
         for (Class<?> parent = type.getSuperclass(); parent != null; parent = parent.getSuperclass()) {
             parents.add(parent);
         }
-        return parents.stream().filter(parent -> !isOwn.test(parent.getName()))
-                .filter(parent -> Stream.of(parent.getMethods(), parent.getDeclaredMethods()).flatMap(Arrays::stream)
-                        .anyMatch(declared -> declared.getName().equals(method.getName())
-                                && declared.getParameterCount() == method.getParameterCount()))
-                .map(Class::getSimpleName).toList();
+        List<String> found = new ArrayList<>();
+        for (Class<?> parent : parents) {
+            if (!isOwn.test(parent.getName())
+                    && SIGNATURES.computeIfAbsent(parent, CallTime::signaturesOf).contains(Signature.of(method))) {
+                found.add(parent.getSimpleName());
+            }
+        }
+        return found;
+    }
+
+    private static Set<Signature> signaturesOf(Class<?> type) {
+        return Stream.of(type.getMethods(), type.getDeclaredMethods()).flatMap(Arrays::stream).map(Signature::of)
+                .collect(Collectors.toSet());
     }
 }

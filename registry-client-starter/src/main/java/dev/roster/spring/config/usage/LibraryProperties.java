@@ -5,9 +5,12 @@ import dev.roster.spring.config.binding.DefinedBean;
 import dev.roster.spring.config.binding.PropertyNames;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
@@ -23,10 +26,27 @@ final class LibraryProperties {
     private static final List<String> READ_ONCE = List.of("org.springframework.boot.", "com.zaxxer.hikari.",
             "org.springframework.cloud.openfeign.", "io.github.resilience4j.");
 
-    private LibraryProperties() {}
+    /** The names that this class compares properties with, parsed once. */
+    private static final Map<String, ConfigurationPropertyName> PARENTS = new ConcurrentHashMap<>();
+
+    private final ConfigurableListableBeanFactory beans;
+    private final boolean refreshesFeignOptions;
+
+    /** The simple class names, in lower case, of Resilience4j's beans in {@code @RefreshScope}. */
+    private final Set<String> refreshedResilience4j;
+
+    LibraryProperties(ConfigurableListableBeanFactory beans, List<DefinedBean> defined) {
+        this.beans = beans;
+        this.refreshesFeignOptions = Stream.of(beans.getBeanDefinitionNames())
+                .anyMatch(name -> name.startsWith("scopedTarget.feign.Request.Options"));
+        this.refreshedResilience4j = defined.stream()
+                .filter(bean -> bean.isRefreshScoped() && bean.maker().getName().startsWith("io.github.resilience4j."))
+                .map(bean -> bean.type().getSimpleName().toLowerCase(Locale.ROOT)).collect(Collectors.toSet());
+    }
 
     /** Returns what a property does that Boot reads without a properties bean; null for any other. */
-    static @Nullable PropertyUse withoutBean(ConfigurationPropertyName property, BeanFactory beans) {
+    @Nullable
+    PropertyUse withoutBean(ConfigurationPropertyName property) {
         if (isBelow(property, "info") && beans.containsBean("envInfoContributor")) {
             return PropertyUse.IN_EFFECT;
         }
@@ -45,7 +65,7 @@ final class LibraryProperties {
     }
 
     /** Returns what a property of a library's bean with setters does after a rebind. */
-    static PropertyUse of(DefinedBean bean, ConfigurationPropertyName property, ConfigurableListableBeanFactory beans) {
+    PropertyUse of(DefinedBean bean, ConfigurationPropertyName property) {
         if (isBelow(property, GATEWAY_CLIENT + ".response-timeout")) {
             return PropertyUse.IN_EFFECT;
         }
@@ -53,19 +73,19 @@ final class LibraryProperties {
         boolean once = READ_ONCE.stream().anyMatch(type::startsWith) || isBelow(property, GATEWAY_CLIENT);
         boolean maybeAgain = isBelow(property, "server.error", "spring.web.error")
                 || Stream.of(beans.getDependentBeans(bean.name())).anyMatch(name -> name.startsWith("scopedTarget."))
-                || (type.contains(".openfeign.") && Stream.of(beans.getBeanDefinitionNames())
-                        .anyMatch(name -> name.startsWith("scopedTarget.feign.Request.Options")));
+                || (type.contains(".openfeign.") && refreshesFeignOptions);
         return once && !maybeAgain
                 ? PropertyUse.needsRestart(bean.name(), "what was built from " + bean.label() + " keeps the old value")
                 : PropertyUse.unknown(bean.label() + " has the value, but its library may have read it only once");
     }
 
-    /** Returns whether a bean is Resilience4j's registry for the property, in {@code @RefreshScope} as on Boot 4. */
-    static boolean isRefreshedRegistry(DefinedBean bean, ConfigurationPropertyName property) {
-        return bean.isRefreshScoped() && bean.maker().getName().startsWith("io.github.resilience4j.")
-                && isBelow(property, "resilience4j") && property.getNumberOfElements() > 2
-                && bean.type().getSimpleName().toLowerCase(Locale.ROOT)
-                        .matches("(inmemory)?" + property.getElement(1, Form.UNIFORM) + "registry");
+    /** Returns whether Resilience4j's registry for the property is in {@code @RefreshScope}, as on Boot 4. */
+    boolean hasRefreshedRegistry(ConfigurationPropertyName property) {
+        if (!isBelow(property, "resilience4j") || property.getNumberOfElements() <= 2) {
+            return false;
+        }
+        String registry = property.getElement(1, Form.UNIFORM) + "registry";
+        return refreshedResilience4j.contains(registry) || refreshedResilience4j.contains("inmemory" + registry);
     }
 
     /** Returns whether a property of Resilience4j is one of a named instance, as opposed to a shared configuration. */
@@ -84,6 +104,11 @@ final class LibraryProperties {
     }
 
     private static boolean isBelow(ConfigurationPropertyName property, String... parents) {
-        return Stream.of(parents).anyMatch(parent -> PropertyNames.contains(PropertyNames.of(parent), property));
+        for (String parent : parents) {
+            if (PropertyNames.contains(PARENTS.computeIfAbsent(parent, PropertyNames::of), property)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

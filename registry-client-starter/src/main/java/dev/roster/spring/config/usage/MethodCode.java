@@ -23,6 +23,8 @@ final class MethodCode extends MethodVisitor {
     private static final Set<String> LOOKUPS = Set.of("getProperty", "getRequiredProperty", "containsProperty", "bind",
             "bindOrCreate");
 
+    /** Its place among all methods that were read, which orders what is found about them. */
+    final int position;
     final Class<?> owner;
     final String name;
     final String descriptor;
@@ -43,8 +45,9 @@ final class MethodCode extends MethodVisitor {
         }
     }
 
-    private MethodCode(Class<?> owner, String name, String descriptor) {
+    private MethodCode(int position, Class<?> owner, String name, String descriptor) {
         super(SpringAsmInfo.ASM_VERSION);
+        this.position = position;
         this.owner = owner;
         this.name = name;
         this.descriptor = descriptor;
@@ -53,16 +56,17 @@ final class MethodCode extends MethodVisitor {
     /**
      * Reads the methods that a class declares.
      *
+     * @param first the position of the first one
      * @throws IOException if it has no class file, as in a native image
      */
-    static List<MethodCode> allOf(Class<?> type) throws IOException {
+    static List<MethodCode> allOf(Class<?> type, int first) throws IOException {
         List<MethodCode> methods = new ArrayList<>();
         try (InputStream file = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
             new ClassReader(file).accept(new ClassVisitor(SpringAsmInfo.ASM_VERSION) {
                 @Override
                 public MethodVisitor visitMethod(int access, String name, String descriptor, String signature,
                         String[] exceptions) {
-                    MethodCode method = new MethodCode(type, name, descriptor);
+                    MethodCode method = new MethodCode(first + methods.size(), type, name, descriptor);
                     methods.add(method);
                     return method;
                 }

@@ -13,40 +13,49 @@ import dev.roster.spring.config.usage.PropertyReads.Way;
 import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiFunction;
-import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.context.properties.BoundConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Finds what uses a property after a refresh, and whether it has the new value: properties beans, annotations with
- * placeholders, and code that asks the environment. Creating it reads the application's classes.
+ * placeholders, and code that asks the environment. Creating it reads and indexes the application's classes, so
+ * that the work for one property does not grow with the beans that do not use it.
  */
 public final class PropertyConsumers {
+    private static final Pattern CONDITION = Pattern.compile(".*Condition(\\$.*)?");
+
     private final ConfigurableApplicationContext context;
     private final ConfigurableListableBeanFactory factory;
     private final ConfigurationPropertiesRebinder rebinder;
     private final PropertyReads reads;
     private final List<DefinedBean> beans;
     private final List<PlaceholderUse> placeholders;
-    private final Map<String, Predicate<ConfigurationPropertyName>> references = new ConcurrentHashMap<>();
     private final ValueCopies copies;
-    private final Map<ConfigurationPropertyName, List<MethodCode>> methodsByProperty = new HashMap<>();
+    private final LibraryProperties libraries;
+    private final BoundNames bound;
+    private final NameIndex<DefinedBean> beansByProperty = new NameIndex<>();
+    private final NameIndex<PlaceholderUse> placeholdersByProperty = new NameIndex<>();
+    private final List<PlaceholderUse> expressions;
+    private final Map<String, List<PlaceholderUse>> expressionsByBean = new ConcurrentHashMap<>();
+    private final Set<String> ownBeans;
+    private final Set<String> knownToRebinder = ConcurrentHashMap.newKeySet();
+    private final SingletonSupplier<List<MethodCode>> registryUsers;
 
     /**
      * A property whose value has changed.
@@ -72,10 +81,36 @@ public final class PropertyConsumers {
         this.beans = DefinedBean.allOf(factory);
         this.placeholders = beans.stream().flatMap(bean -> PlaceholderUse.allOf(bean).stream()).toList();
         this.copies = new ValueCopies(factory, beans);
-        copies.methods(method -> true)
-                .forEach(method -> method.propertyNames().stream().map(PropertyNames::of).distinct()
-                        .forEach(
-                                name -> methodsByProperty.computeIfAbsent(name, key -> new ArrayList<>()).add(method)));
+        this.libraries = new LibraryProperties(factory, beans);
+        this.bound = new BoundNames(context);
+        beans.forEach(bean -> beansByProperty.addBelow(PropertyPath.rootsOf(bean), bean));
+        placeholders.forEach(use -> placeholdersByProperty.addReferences(use.text(), use));
+        this.expressions = placeholders.stream().filter(use -> use.text().contains("#{")).toList();
+        this.ownBeans = beans.stream().filter(bean -> copies.isOwn(bean.maker().getName())).map(DefinedBean::name)
+                .collect(Collectors.toSet());
+        this.registryUsers = SingletonSupplier.of(() -> copies.calling(LibraryProperties::createsFromRegistry));
+    }
+
+    /**
+     * What the running application has added to the evidence of its classes. Counts suffice for what only grows.
+     *
+     * @param injections how often one bean depends on another
+     * @param namesRead the names that the environment was asked for
+     * @param readers how many readers those have, and how many of them were read too often to know all
+     */
+    public record Observed(Set<String> singletons, int injections, int boundNames, List<String> namesRead,
+            int readers) {}
+
+    /** Returns what has been observed so far. While it and the environment stay the same, so do the uses of a change. */
+    public Observed observed() {
+        List<String> namesRead = reads.names();
+        int readers = 0;
+        for (String spelling : namesRead) {
+            ConfigurationPropertyName name = PropertyNames.of(spelling);
+            readers += reads.readers(name).size() + (reads.hasMissedReaders(name) ? 1 : 0);
+        }
+        return new Observed(Set.of(factory.getSingletonNames()), Stream.of(factory.getBeanDefinitionNames())
+                .mapToInt(name -> factory.getDependentBeans(name).length).sum(), bound.count(), namesRead, readers);
     }
 
     /**
@@ -101,12 +136,8 @@ public final class PropertyConsumers {
                 beans.stream().flatMap(bean -> PropertyPath.namesOf(bean).stream()));
     }
 
-    private boolean refersTo(PlaceholderUse use, ConfigurationPropertyName property) {
-        return references.computeIfAbsent(use.text(), PropertyNames::referencesOf).test(property);
-    }
-
     private boolean isInAnnotation(ConfigurationPropertyName property) {
-        return placeholders.stream().anyMatch(use -> refersTo(use, property));
+        return !placeholdersByProperty.find(property).isEmpty();
     }
 
     /**
@@ -120,14 +151,15 @@ public final class PropertyConsumers {
                     "an item cannot set it, even after a restart; move it to the application's own files"));
         }
         List<PropertyUse> uses = new ArrayList<>();
-        PropertyUse known = LibraryProperties.withoutBean(change.name(), factory);
+        PropertyUse known = libraries.withoutBean(change.name());
         Stream.ofNullable(known).forEach(uses::add);
-        List<PlaceholderUse> annotations = placeholders.stream().filter(use -> finds(use, change)).toList();
+        List<PlaceholderUse> annotations = placeholdersByProperty.find(change.name()).stream()
+                .filter(use -> finds(use, change)).toList();
         // The application's own uses say nothing about what Spring did with one of its properties at the start.
         boolean startExplained = known != null || change.effects().stream().map(Effect::bean)
                 .anyMatch(bean -> !bean.equals(PropertyHolders.HOLDER_BEAN)
                         && annotations.stream().noneMatch(use -> use.bean().name().equals(bean)));
-        for (DefinedBean bean : beans) {
+        for (DefinedBean bean : beansByProperty.find(change.name())) {
             PropertyPath path = PropertyPath.of(bean, change.name());
             if (path != null && !change.hasEffectOn(bean.name()) && isBound(change, path)) {
                 uses.addAll(ofProperties(bean, path, change));
@@ -162,9 +194,7 @@ public final class PropertyConsumers {
     }
 
     private boolean wasBound(ConfigurationPropertyName property) {
-        BoundConfigurationProperties bound = BoundConfigurationProperties.get(context);
-        return bound != null
-                && bound.getAll().keySet().stream().anyMatch(name -> PropertyNames.isOrIndexes(name, property));
+        return bound.contains(property);
     }
 
     private List<PropertyUse> ofProperties(DefinedBean bean, PropertyPath path, Change change) {
@@ -202,13 +232,11 @@ public final class PropertyConsumers {
     }
 
     private PropertyUse ofLibrary(DefinedBean bean, Change change) {
-        if (beans.stream().noneMatch(other -> LibraryProperties.isRefreshedRegistry(other, change.name()))) {
-            return LibraryProperties.of(bean, change.name(), factory);
+        if (!libraries.hasRefreshedRegistry(change.name())) {
+            return libraries.of(bean, change.name());
         }
         // Annotations ask the registry on each call; code may keep what it got.
-        List<MethodCode> users = copies.methods(method -> method.calls.stream()
-                .anyMatch(call -> LibraryProperties.createsFromRegistry(call.owner())));
-        boolean kept = !change.scopeRefreshed() || !copies.of(users, method -> false).isEmpty();
+        boolean kept = !change.scopeRefreshed() || !copies.of(registryUsers.obtain(), method -> false).isEmpty();
         return kept || !LibraryProperties.isOfInstance(change.name())
                 ? PropertyUse.unknown("Resilience4j's registry has the value, but code may keep an older instance")
                 : PropertyUse.IN_EFFECT;
@@ -219,8 +247,7 @@ public final class PropertyConsumers {
     }
 
     private boolean isOwn(String bean) {
-        return beans.stream().filter(defined -> defined.name().equals(bean))
-                .anyMatch(defined -> copies.isOwn(defined.maker().getName()));
+        return ownBeans.contains(bean);
     }
 
     /** Boot 3.5 remembers that a prefix had no properties, and then skips a bean without a default constructor. */
@@ -232,7 +259,11 @@ public final class PropertyConsumers {
 
     private boolean isRebound(DefinedBean bean) {
         Set<String> never = rebinder.getNeverRefreshable();
-        return rebinder.getBeanNames().contains(bean.name()) && !never.contains(bean.name())
+        // The rebinder copies all names for each call, and never forgets one.
+        if (!knownToRebinder.contains(bean.name())) {
+            knownToRebinder.addAll(rebinder.getBeanNames());
+        }
+        return knownToRebinder.contains(bean.name()) && !never.contains(bean.name())
                 && !never.contains(bean.type().getName());
     }
 
@@ -263,15 +294,16 @@ public final class PropertyConsumers {
     private Stream<PlaceholderUse> inExpressions(DefinedBean bean, Change change) {
         int first = bean.prefix() == null ? 0 : bean.prefix().getNumberOfElements();
         String name = change.name().getElement(Math.min(first, change.name().getNumberOfElements() - 1), Form.UNIFORM);
-        return placeholders.stream().filter(use -> use.text().contains("#{") && use.text().contains(bean.shownName())
-                && use.text().toLowerCase(Locale.ROOT).contains(name));
+        return expressionsByBean
+                .computeIfAbsent(bean.shownName(),
+                        key -> expressions.stream().filter(use -> use.text().contains(key)).toList())
+                .stream().filter(use -> use.text().toLowerCase(Locale.ROOT).contains(name));
     }
 
     /** A placeholder that is not in canonical form finds only its own spelling. */
     private boolean finds(PlaceholderUse use, Change change) {
-        return refersTo(use, change.name())
-                && (!change.isSet() || !PropertyNames.of(use.subject()).equals(change.name())
-                        || context.getEnvironment().containsProperty(use.subject()));
+        return !change.isSet() || !PropertyNames.of(use.subject()).equals(change.name())
+                || context.getEnvironment().containsProperty(use.subject());
     }
 
     private List<PropertyUse> ofAnnotation(PlaceholderUse use, Change change) {
@@ -313,13 +345,13 @@ public final class PropertyConsumers {
 
     private List<PropertyUse> ofReaders(ConfigurationPropertyName property, boolean inAnnotation) {
         List<PropertyUse> uses = new ArrayList<>();
-        List<MethodCode> methods = new ArrayList<>(methodsByProperty.getOrDefault(property, List.of()));
+        List<MethodCode> methods = new ArrayList<>(copies.askingFor(property));
         for (Reader reader : reads.readers(property)) {
             boolean own = copies.isOwn(reader.type());
             if (reader.way() == Way.PLACEHOLDER && inAnnotation && !own) {
                 continue;
             }
-            String who = reader.type().matches(".*Condition(\\$.*)?")
+            String who = CONDITION.matcher(reader.type()).matches()
                     ? "a condition, such as @ConditionalOnProperty,"
                     : ClassUtils.getShortName(reader.type());
             uses.add(switch (reader.time()) {
@@ -328,8 +360,7 @@ public final class PropertyConsumers {
                 case REFRESH -> PropertyUse.IN_EFFECT;
                 case RUN -> own ? PropertyUse.IN_EFFECT : PropertyUse.unknown(who + " has read it and may cache it");
             });
-            methods.addAll(copies.methods(
-                    method -> method.owner.getName().equals(reader.type()) && method.name.equals(reader.method())));
+            methods.addAll(copies.methodsNamed(reader.type(), reader.method()));
         }
         if (!methods.isEmpty()) {
             // Before the readers, since it names the bean.

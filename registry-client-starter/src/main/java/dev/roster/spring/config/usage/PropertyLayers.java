@@ -12,12 +12,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyCaching;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -36,6 +36,7 @@ import org.springframework.core.env.StandardEnvironment;
  */
 public final class PropertyLayers {
     private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+    private static final ConfigurationPropertyName FIRST_ELEMENT = ConfigurationPropertyName.of("[0]");
     /** Such as <code>{sm4}…</code> or {@code ENC(…)}. */
     private static final Pattern ENCODED = Pattern
             .compile("\\{[\\w-]+}.+|\\w+\\(.+\\)|(?i:base64|enc\\w*|cipher)[:@].+");
@@ -47,7 +48,8 @@ public final class PropertyLayers {
     private final List<Layer> layers = new ArrayList<>();
     private final ConfigurableEnvironment resolver = new AbstractEnvironment() {};
     private final Map<ItemName, Map<ConfigurationPropertyName, Setting>> items = new LinkedHashMap<>();
-    private final List<Reference> references = new ArrayList<>();
+    private final NameIndex<Reference> references = new NameIndex<>();
+    private final ConfigurationPropertyCaching caching;
 
     /**
      * A property as one source sets it.
@@ -60,8 +62,8 @@ public final class PropertyLayers {
     /** A source, with its item if it is from Roster. */
     private record Layer(String name, ConfigurationPropertySource properties, @Nullable ItemName item) {}
 
-    private record Reference(ConfigurationPropertyName property, Predicate<ConfigurationPropertyName> targets,
-            Layer layer) {}
+    /** A property whose value in a source has a placeholder. */
+    private record Reference(ConfigurationPropertyName property, Layer layer) {}
 
     public PropertyLayers(List<PropertySource<?>> sources) {
         for (PropertySource<?> source : sources) {
@@ -73,6 +75,9 @@ public final class PropertyLayers {
             }
         }
         ConfigurationPropertySources.attach(resolver);
+        // Otherwise Boot lists the names of a mutable source again for every property that it does not have.
+        caching = ConfigurationPropertyCaching.get(layers.stream().map(Layer::properties).toList());
+        caching.enable();
     }
 
     private void add(PropertySource<?> source, Layer layer) {
@@ -84,7 +89,7 @@ public final class PropertyLayers {
                     items.computeIfAbsent(layer.item(), item -> new LinkedHashMap<>()).putIfAbsent(name, setting);
                 }
                 setting.values().values().stream().filter(text -> text.contains("${"))
-                        .forEach(text -> references.add(new Reference(name, PropertyNames.referencesOf(text), layer)));
+                        .forEach(text -> references.addReferences(text, new Reference(name, layer)));
             });
         }
     }
@@ -131,11 +136,15 @@ public final class PropertyLayers {
         if (property.isEmpty()) {
             return null;
         }
-        ConfigurationPropertyName first = property.append("[0]");
-        return layers.stream().filter(layer -> layer.properties().getConfigurationProperty(property) != null
-                || layer.properties().getConfigurationProperty(first) != null
-                || layer.properties().containsDescendantOf(first) == ConfigurationPropertyState.PRESENT).findFirst()
-                .orElse(null);
+        ConfigurationPropertyName first = property.append(FIRST_ELEMENT);
+        for (Layer layer : layers) {
+            if (layer.properties().getConfigurationProperty(property) != null
+                    || layer.properties().getConfigurationProperty(first) != null
+                    || layer.properties().containsDescendantOf(first) == ConfigurationPropertyState.PRESENT) {
+                return layer;
+            }
+        }
+        return null;
     }
 
     /**
@@ -171,7 +180,8 @@ public final class PropertyLayers {
     @Nullable
     public String overriderOfItems(ConfigurationPropertyName property) {
         Layer winner = winner(property);
-        return winner != null && items.values().stream().noneMatch(item -> isDecodedBy(winner, item.get(property)))
+        return winner != null && winner.item() == null
+                && items.values().stream().noneMatch(item -> isDecodedBy(winner, item.get(property)))
                 && layers.stream()
                         .takeWhile(layer -> layer.item() == null && !layer.name().startsWith("Config resource ")
                                 && !layer.name().equals("defaultProperties"))
@@ -184,6 +194,8 @@ public final class PropertyLayers {
 
     /** Returns the value that the application gets, by element if it is a list; empty if the property is not set. */
     public Map<ConfigurationPropertyName, String> valueOf(ConfigurationPropertyName property) {
+        // This is also asked of earlier layers, whose mutable sources may have other names by now.
+        caching.clear();
         Layer winner = winner(property);
         Map<ConfigurationPropertyName, String> values = new HashMap<>();
         if (winner == null) {
@@ -211,8 +223,8 @@ public final class PropertyLayers {
 
     private void addWithReferrers(ConfigurationPropertyName property, Set<ConfigurationPropertyName> found) {
         if (found.add(property)) {
-            references.stream().filter(reference -> reference.targets().test(property)
-                    && reference.layer().equals(winner(reference.property())))
+            references.find(property).stream()
+                    .filter(reference -> reference.layer().equals(winner(reference.property())))
                     .forEach(reference -> addWithReferrers(reference.property(), found));
         }
     }

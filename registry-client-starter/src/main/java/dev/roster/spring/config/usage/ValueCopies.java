@@ -3,21 +3,28 @@ package dev.roster.spring.config.usage;
 import dev.roster.api.config.PropertyState;
 import dev.roster.spring.config.binding.DefinedBean;
 import dev.roster.spring.config.binding.PlaceholderUse;
+import dev.roster.spring.config.binding.PropertyNames;
 import dev.roster.spring.config.usage.MethodCode.Member;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.springframework.asm.Type;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.annotation.ScannedGenericBeanDefinition;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
@@ -30,15 +37,27 @@ import org.springframework.util.ReflectionUtils;
  */
 final class ValueCopies {
     private static final Set<String> REFLECTIVE_COPIES = Set.of("copyProperties", "convertValue");
+    private static final Pattern CLASS_IN_DESCRIPTOR = Pattern.compile("L[^;]+;");
 
     private final ConfigurableListableBeanFactory factory;
     private final Set<String> packages = new HashSet<>();
     private final Set<Class<?>> renewed = new HashSet<>();
-    private final List<Entry> entries = new ArrayList<>();
     private final CallGraph graph;
+    private final Map<MethodCode, List<Entry>> entries = new HashMap<>();
+    private final Set<MethodCode> calledOnce = new HashSet<>();
+    private final Map<String, Set<MethodCode>> initMethods = new HashMap<>();
+    private final MethodIndex<Field> byFieldRead;
+    private final MethodIndex<String> byDescriptorWritten;
+    private final MethodIndex<String> byDescriptorPassedToLibrary;
+    private final MethodIndex<String> byClassCalled;
+    private final MethodIndex<ConfigurationPropertyName> byPropertyAskedFor;
 
-    /** A method of a bean that may be called only once. */
-    private record Entry(DefinedBean bean, MethodCode method, CallTime time) {}
+    /** The singletons that copy objects by reflection when they are created, each with the position of its entry. */
+    private final Map<String, Integer> reflectiveCopiers = new HashMap<>();
+    private int entryCount;
+
+    /** A method of a bean that may be called only once. Positions follow the order of the beans. */
+    private record Entry(int position, DefinedBean bean, MethodCode method, CallTime time) {}
 
     ValueCopies(ConfigurableListableBeanFactory factory, List<DefinedBean> beans) {
         this.factory = factory;
@@ -46,64 +65,102 @@ final class ValueCopies {
             packages.addAll(AutoConfigurationPackages.get(factory));
         }
         Set<Class<?>> types = new LinkedHashSet<>();
+        Map<Class<?>, List<Class<?>>> children = new HashMap<>();
         for (DefinedBean bean : beans) {
             if (factory.getBeanDefinition(bean.name()) instanceof ScannedGenericBeanDefinition
                     && !isOwn(bean.type().getName())) {
                 packages.add(bean.type().getPackageName());
             }
             types.addAll(List.of(bean.type(), bean.maker()));
-            types.addAll(childConfigurations(bean));
+            types.addAll(childConfigurations(bean, children));
         }
         graph = new CallGraph(types, this::isOwn, factory.getBeanClassLoader());
         for (DefinedBean bean : beans) {
             if (bean.isRefreshScoped() || "request".equals(bean.definition().getScope())) {
                 renewed.add(bean.type());
             } else {
-                addEntries(bean);
+                addEntries(bean, childConfigurations(bean, children));
             }
         }
+        byFieldRead = new MethodIndex<>(graph, method -> method.reads.stream().flatMap(graph::field));
+        byDescriptorWritten = new MethodIndex<>(graph, method -> method.writes.stream().map(Member::descriptor));
+        byDescriptorPassedToLibrary = new MethodIndex<>(graph,
+                method -> method.calls.stream().filter(call -> !isOwn(call.owner()))
+                        .flatMap(call -> CLASS_IN_DESCRIPTOR.matcher(call.descriptor()).results())
+                        .map(MatchResult::group));
+        byClassCalled = new MethodIndex<>(graph,
+                method -> method.calls.stream().filter(call -> !call.name().equals("<init>")).map(Member::owner));
+        byPropertyAskedFor = new MethodIndex<>(graph, method -> method.propertyNames().stream().map(PropertyNames::of));
+        List<MethodCode> copying = graph.methods()
+                .filter(method -> method.calls.stream().map(Member::name).anyMatch(REFLECTIVE_COPIES::contains))
+                .toList();
+        entriesOf(graph.withCallers(copying, false)).stream()
+                .filter(entry -> entry.bean().definition().isSingleton() && entry.time() != CallTime.UNKNOWN)
+                .forEach(entry -> reflectiveCopiers.putIfAbsent(entry.bean().name(), entry.position()));
     }
 
     /** Returns whether a class is in the packages of the application, as opposed to a library. */
     boolean isOwn(String type) {
-        return packages.stream().anyMatch(own -> own.isEmpty() ? !type.contains(".") : type.startsWith(own + "."));
+        for (int dot = type.indexOf('.'); dot >= 0; dot = type.indexOf('.', dot + 1)) {
+            if (packages.contains(type.substring(0, dot))) {
+                return true;
+            }
+        }
+        return packages.contains("") && !type.contains(".");
     }
 
     /** Feign and the load balancer create the beans of such classes in contexts of their own. */
-    private List<Class<?>> childConfigurations(DefinedBean bean) {
+    private List<Class<?>> childConfigurations(DefinedBean bean, Map<Class<?>, List<Class<?>>> known) {
         if (!isOwn(bean.type().getName())) {
             return List.of();
         }
-        return MergedAnnotations.from(bean.type(), SearchStrategy.TYPE_HIERARCHY).stream()
+        return known.computeIfAbsent(bean.type(), type -> MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY)
+                .stream()
                 .flatMap(found -> Stream.of("configuration", "defaultConfiguration")
                         .flatMap(name -> found.getValue(name).stream()))
                 .flatMap(value -> value instanceof Class<?>[] types ? Stream.of(types) : Stream.<Class<?>>empty())
-                .toList();
+                .toList());
     }
 
-    private void addEntries(DefinedBean bean) {
-        childConfigurations(bean).stream().flatMap(type -> graph.methodsOf(type).stream())
-                .forEach(code -> entries.add(new Entry(bean, code, CallTime.UNKNOWN)));
+    private void addEntries(DefinedBean bean, List<Class<?>> childConfigurations) {
+        childConfigurations.stream().flatMap(type -> graph.methodsOf(type).stream())
+                .forEach(code -> addEntry(bean, code, CallTime.UNKNOWN));
         Method made = bean.factoryMethod();
         if (made != null) {
-            codeOf(made).forEach(code -> entries.add(new Entry(bean, code, CallTime.START)));
+            codeOf(made).forEach(code -> addEntry(bean, code, CallTime.START));
         } else {
             graph.methodsOf(bean.type()).stream().filter(MethodCode::isConstructor)
-                    .forEach(code -> entries.add(new Entry(bean, code, CallTime.START)));
+                    .forEach(code -> addEntry(bean, code, CallTime.START));
         }
         if (isOwn(bean.type().getName())) {
             ReflectionUtils.doWithMethods(bean.type(), method -> {
                 CallTime time = CallTime.of(method, bean, this::isOwn);
                 if (time != CallTime.EACH_TIME) {
-                    codeOf(method).forEach(code -> entries.add(new Entry(bean, code, time)));
+                    codeOf(method).forEach(code -> addEntry(bean, code, time));
                 }
             }, method -> isOwn(method.getDeclaringClass().getName()));
         }
     }
 
+    private void addEntry(DefinedBean bean, MethodCode method, CallTime time) {
+        entries.computeIfAbsent(method, key -> new ArrayList<>()).add(new Entry(entryCount++, bean, method, time));
+        if (time != CallTime.UNKNOWN) {
+            calledOnce.add(method);
+        }
+        if (time == CallTime.INIT) {
+            initMethods.computeIfAbsent(bean.name(), key -> new HashSet<>()).add(method);
+        }
+    }
+
+    private List<Entry> entriesOf(Set<MethodCode> methods) {
+        List<Entry> found = new ArrayList<>();
+        methods.forEach(method -> found.addAll(entries.getOrDefault(method, List.of())));
+        found.sort(Comparator.comparingInt(Entry::position));
+        return found;
+    }
+
     private Stream<MethodCode> codeOf(Method method) {
-        return graph.methodsOf(method.getDeclaringClass()).stream().filter(
-                code -> code.name.equals(method.getName()) && code.descriptor.equals(Type.getMethodDescriptor(method)));
+        return graph.method(method.getDeclaringClass(), method.getName(), Type.getMethodDescriptor(method));
     }
 
     /** Returns the copies of a property of a bean that a refresh binds again. */
@@ -115,9 +172,7 @@ final class ValueCopies {
             return List.of(PropertyUse.unknown("a library may have copied it from bean '" + bean.shownName() + "'"));
         }
         // A rebind calls its setters and init methods again, so what they derive is as current as the property.
-        Set<MethodCode> repeated = entries.stream()
-                .filter(entry -> entry.bean().equals(bean) && entry.time() == CallTime.INIT).map(Entry::method)
-                .collect(Collectors.toCollection(HashSet::new));
+        Set<MethodCode> repeated = new HashSet<>(initMethods.getOrDefault(bean.name(), Set.of()));
         PropertyPath.Step last = steps.get(steps.size() - 1);
         Set<Field> fields = fieldsOf(last);
         for (MethodCode method : graph.withCallers(reading(fields), true)) {
@@ -129,22 +184,17 @@ final class ValueCopies {
         List<PropertyUse> uses = new ArrayList<>(of(reading(fields), repeated::contains));
         for (PropertyPath.Step step : steps.subList(0, steps.size() - 1)) {
             // Code that keeps a nested object may be left with the one of before the refresh.
-            String kept = Type.getDescriptor(step.type());
-            List<MethodCode> keepers = graph.methods().filter(method -> method.owner != step.owner()
-                    && method.writes.stream().anyMatch(field -> field.descriptor().equals(kept))).toList();
-            keepers.stream().filter(method -> !renewed.contains(method.owner)).forEach(
-                    method -> uses.add(PropertyUse.unknown(method + " keeps the object that has the property")));
+            byDescriptorWritten.with(Type.getDescriptor(step.type())).stream()
+                    .filter(method -> method.owner != step.owner() && !renewed.contains(method.owner)).forEach(
+                            method -> uses
+                                    .add(PropertyUse.unknown(method + " keeps the object that has the property")));
         }
-        String passed = Type.getDescriptor(bean.type());
-        methods(method -> method.calls.stream()
-                .anyMatch(call -> !isOwn(call.owner()) && call.descriptor().contains(passed)))
+        byDescriptorPassedToLibrary.with(Type.getDescriptor(bean.type()))
                 .forEach(method -> uses.add(PropertyUse.unknown(method + " passes " + bean.label() + " to a library")));
-        Set<String> dependents = Set.of(factory.getDependentBeans(bean.shownName()));
-        of(graph.methods()
-                .filter(method -> method.calls.stream().map(Member::name).anyMatch(REFLECTIVE_COPIES::contains))
-                .toList(), method -> false).stream()
-                .filter(use -> use.holder() != null && dependents.contains(use.holder()))
-                .forEach(use -> uses.add(PropertyUse.unknown("bean '" + use.holder() + "' may have copied it")));
+        Stream.of(factory.getDependentBeans(bean.shownName()))
+                .filter(name -> reflectiveCopiers.containsKey(name) && factory.containsSingleton(name))
+                .sorted(Comparator.comparingInt(name -> reflectiveCopiers.getOrDefault(name, 0)))
+                .forEach(name -> uses.add(PropertyUse.unknown("bean '" + name + "' may have copied it")));
         return uses;
     }
 
@@ -157,16 +207,11 @@ final class ValueCopies {
     }
 
     private List<Field> resolve(Collection<Member> fields) {
-        return fields.stream().filter(field -> isOwn(field.owner())).flatMap(field -> graph.type(field.owner())
-                .map(owner -> ReflectionUtils.findField(owner, field.name())).stream()).toList();
+        return fields.stream().flatMap(graph::field).toList();
     }
 
     private List<MethodCode> reading(Set<Field> fields) {
-        Set<String> names = fields.stream().map(Field::getName).collect(Collectors.toSet());
-        return graph.methods()
-                .filter(method -> resolve(method.reads.stream().filter(read -> names.contains(read.name())).toList())
-                        .stream().anyMatch(fields::contains))
-                .toList();
+        return byFieldRead.withAny(fields);
     }
 
     /** Returns the copies of a {@code @Value} that a refresh injects again, or whose bean it creates again. */
@@ -180,20 +225,26 @@ final class ValueCopies {
                     .collect(Collectors.toSet())), code::contains);
         }
         // Where a parameter went is not known, so any call of the bean may return it.
-        List<MethodCode> callers = graph.methods().filter(method -> method.calls.stream()
-                .anyMatch(call -> !call.name().equals("<init>") && !call.owner().equals(Object.class.getName())
-                        && graph.type(call.owner()).filter(type -> type.isAssignableFrom(use.bean().type()))
-                                .isPresent()))
-                .toList();
+        List<MethodCode> callers = byClassCalled
+                .withAny(CallGraph.withSupertypes(use.bean().type()).stream().map(Class::getName).toList());
         return of(callers, method -> false).stream().filter(copy -> copy.state() == PropertyState.NEEDS_RESTART)
                 .map(copy -> PropertyUse.unknown("bean '" + copy.holder() + "' called bean '" + use.bean().shownName()
                         + "' when it was created"))
                 .toList();
     }
 
-    /** Returns the methods that match. */
-    List<MethodCode> methods(Predicate<MethodCode> filter) {
-        return graph.methods().filter(filter).toList();
+    /** Returns the methods that call a method of a matching class. It tests every class that is called. */
+    List<MethodCode> calling(Predicate<String> type) {
+        return byClassCalled.withAny(byClassCalled.keys().stream().filter(type).toList());
+    }
+
+    /** Returns the methods that may pass the property's name to the environment or a binder. */
+    List<MethodCode> askingFor(ConfigurationPropertyName property) {
+        return byPropertyAskedFor.with(property);
+    }
+
+    List<MethodCode> methodsNamed(String type, String name) {
+        return graph.methodsNamed(type, name);
     }
 
     /**
@@ -205,10 +256,10 @@ final class ValueCopies {
         Set<MethodCode> certain = graph.withCallers(readers, false);
         Set<MethodCode> possible = graph.withCallers(readers, true);
         List<PropertyUse> uses = new ArrayList<>();
-        for (Entry entry : entries) {
+        for (Entry entry : entriesOf(possible)) {
             String bean = entry.bean().name();
             boolean singleton = entry.bean().definition().isSingleton();
-            if (!possible.contains(entry.method()) || repeated.test(entry.method())
+            if (repeated.test(entry.method())
                     || (singleton && !factory.containsSingleton(bean))) {
                 continue;
             }
@@ -222,9 +273,7 @@ final class ValueCopies {
                     ? PropertyUse.needsRestart(bean, "bean '" + bean + "' read it once, in " + entry.method())
                     : PropertyUse.unknown("bean '" + bean + "' may have read it only once, in " + entry.method()));
         }
-        Set<MethodCode> once = entries.stream().filter(entry -> entry.time() != CallTime.UNKNOWN).map(Entry::method)
-                .collect(Collectors.toSet());
-        possible.stream().filter(method -> method.stores() && !method.isConstructor() && !once.contains(method)
+        possible.stream().filter(method -> method.stores() && !method.isConstructor() && !calledOnce.contains(method)
                 && !repeated.test(method) && !renewed.contains(method.owner))
                 .forEach(method -> uses.add(PropertyUse.unknown(method + " reads it and may cache it")));
         if (!graph.isComplete()) {
