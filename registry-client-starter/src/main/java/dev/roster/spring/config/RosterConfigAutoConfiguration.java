@@ -20,8 +20,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.logging.LoggerGroups;
-import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.cloud.autoconfigure.ConfigurationPropertiesRebinderAutoConfiguration;
 import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
 import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration.RefreshProperties;
@@ -86,9 +84,8 @@ public final class RosterConfigAutoConfiguration {
     }
 
     @Bean
-    LoggingLevelRefresher rosterLoggingLevelRefresher(LoggingSystem system, Environment environment,
-            ObjectProvider<LoggerGroups> groups) {
-        return new LoggingLevelRefresher(system, environment, groups.getIfAvailable());
+    LoggingLevelRefresher rosterLoggingLevelRefresher(ConfigurableApplicationContext context) {
+        return new LoggingLevelRefresher(context);
     }
 
     @Bean(defaultCandidate = false, destroyMethod = "shutdownNow")

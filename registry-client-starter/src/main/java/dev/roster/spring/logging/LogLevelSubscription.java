@@ -3,6 +3,7 @@ package dev.roster.spring.logging;
 import dev.roster.api.logging.LogLevelSupport;
 import dev.roster.client.LogLevelReceiver;
 import dev.roster.client.RosterClient;
+import dev.roster.spring.config.live.ConfiguredLogLevels;
 import dev.roster.spring.registration.RosterRegistration;
 import dev.roster.spring.registration.RosterServiceRegistry;
 import org.jspecify.annotations.Nullable;
@@ -70,11 +71,13 @@ final class LogLevelSubscription implements SmartApplicationListener, Disposable
 
     private void subscribe(RosterRegistration registration) {
         LoggingSystem system = context.getBeanProvider(LoggingSystem.class).getIfUnique();
-        if (system == null) {
+        ConfiguredLogLevels configured = context.getBeanProvider(ConfiguredLogLevels.class).getIfUnique();
+        if (system == null || configured == null) {
             return;
         }
         TemporaryLevels target = new TemporaryLevels(system, context.getEnvironment(),
-                context.getBeanProvider(LoggerGroups.class).getIfUnique());
+                context.getBeanProvider(LoggerGroups.class).getIfUnique(),
+                configured::baseLevel);
         levels = target;
         try {
             receiver = context.getBean(RosterClient.class).receiveLogLevels(registration.getServiceId(),

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +35,7 @@ final class TemporaryLevels implements LogLevelReceiver.Target {
     private final LoggingSystem system;
     private final Environment environment;
     private final @Nullable LoggerGroups groups;
+    private final Function<String, @Nullable LogLevel> unconfigured;
 
     /** By id, the oldest first. */
     private final Map<String, Applied> applied = new LinkedHashMap<>();
@@ -49,7 +51,10 @@ final class TemporaryLevels implements LogLevelReceiver.Target {
      */
     private record Baseline(@Nullable LogLevel level, @Nullable LogLevel property) {}
 
-    TemporaryLevels(LoggingSystem system, Environment environment, @Nullable LoggerGroups groups) {
+    /** @param unconfigured returns the level that a logger has without {@code logging.level} */
+    TemporaryLevels(LoggingSystem system, Environment environment, @Nullable LoggerGroups groups,
+            Function<String, @Nullable LogLevel> unconfigured) {
+        this.unconfigured = unconfigured;
         this.system = system;
         this.environment = environment;
         this.groups = groups;
@@ -107,9 +112,7 @@ final class TemporaryLevels implements LogLevelReceiver.Target {
             // A level that began during the refresh has noted the new property with the logger's old level.
             boolean configured = property != null || entry.getValue().property != null;
             if (configured) {
-                // The root logger has no parent to inherit from.
-                entry.setValue(
-                        new Baseline(property == null && logger.equals(ROOT) ? LogLevel.INFO : property, property));
+                entry.setValue(new Baseline(property == null ? unconfigured.apply(logger) : property, property));
             }
             if (configured || temporary(logger).isPresent()) {
                 update(logger);

@@ -7,6 +7,7 @@ import dev.roster.api.logging.LogLevelState;
 import dev.roster.api.logging.TemporaryLogLevel;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -28,8 +29,9 @@ import org.springframework.mock.env.MockPropertySource;
 class TemporaryLevelsTest {
     private final LoggingSystem system = new JavaLoggingSystem(getClass().getClassLoader());
     private final MockEnvironment environment = new MockEnvironment();
+    private final Map<String, LogLevel> unconfigured = new HashMap<>(Map.of("ROOT", LogLevel.INFO));
     private final TemporaryLevels levels = new TemporaryLevels(system, environment,
-            new LoggerGroups(Map.of("money", List.of("temporary.cart", "temporary.bank"))));
+            new LoggerGroups(Map.of("money", List.of("temporary.cart", "temporary.bank"))), unconfigured::get);
 
     private final Level rootLevel = Logger.getLogger("").getLevel();
 
@@ -112,7 +114,7 @@ class TemporaryLevelsTest {
                 }
                 system.setLogLevel(logger, level);
             }
-        }, environment, null);
+        }, environment, null, unconfigured::get);
         TemporaryLogLevel cart = level("temporary.cart", "DEBUG");
         fragile.apply(cart);
 
@@ -122,6 +124,19 @@ class TemporaryLevelsTest {
         fragile.restore(cart);
 
         assertThat(cartAndBank()).containsExactly(null, null);
+    }
+
+    @Test
+    void aLevelWhosePropertyWasRemovedEndsAtThatOfTheLoggingConfiguration() {
+        unconfigured.put("temporary.cart", LogLevel.ERROR);
+        configure("temporary.cart", LogLevel.WARN, "temporary.cart");
+        TemporaryLogLevel cart = apply("temporary.cart", "DEBUG");
+
+        configure("temporary.cart", null);
+        levels.refreshed();
+        levels.restore(cart);
+
+        assertThat(cartAndBank()).containsExactly(LogLevel.ERROR, null);
     }
 
     @Test
@@ -146,7 +161,8 @@ class TemporaryLevelsTest {
             public void setLogLevel(String logger, LogLevel level) {}
         };
 
-        assertThatThrownBy(() -> new TemporaryLevels(deaf, environment, null).apply(level("temporary.cart", "DEBUG")))
+        assertThatThrownBy(() -> new TemporaryLevels(deaf, environment, null, unconfigured::get)
+                .apply(level("temporary.cart", "DEBUG")))
                 .hasMessageContaining("did not set temporary.cart to DEBUG");
     }
 

@@ -267,7 +267,6 @@ final class ConfigStartup {
         ConfigurableListableBeanFactory beans = context.getBeanFactory();
         finished = true;
         places.endPreviews();
-        List<PropertySource<?>> before = environment.getPropertySources().stream().toList();
         RosterConnectionDetails details = serviceConnection(beans);
         ImportSettings settings = importer.settings(environment);
         importer.tolerate(mayDoWithout(settings, environment) ? WAIT_IN_TESTS : null, false);
@@ -280,7 +279,7 @@ final class ConfigStartup {
         }
         if (importer.followIdentity(environment) || again) {
             ItemDecoders.wrap(context);
-            LoggingLevelRefresher.refreshLevelsOfItems(context, before);
+            LoggingLevelRefresher.refreshLevels(context);
         }
         ImportPlaces.remove(environment);
         Connection open = importer.connection();

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.InstantiationAwareBeanPostProcessor;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.PropertySource;
 
 /**
  * Runs the {@link StartTrial} at the two moments when it can help. When the environment is complete, but before logging
@@ -63,13 +62,12 @@ final class StartTrials {
     }
 
     private static void tryBeans(StartTrial trial, ConfigurableApplicationContext context, Log log) {
-        List<PropertySource<?>> before = context.getEnvironment().getPropertySources().stream().toList();
         if (trial.run(() -> problems(context, log))) {
             log.warn("The conditions of beans and the setup of logging have already seen the rejected version. If it"
                     + " changes one of them, restart the application: the next start uses the last good copy from the"
                     + " beginning");
             ItemDecoders.wrap(context);
-            LoggingLevelRefresher.refreshLevelsOfItems(context, before);
+            LoggingLevelRefresher.refreshLevels(context);
         }
         context.getBean(ImportedItems.class).accept();
     }

@@ -50,11 +50,11 @@ final class LibraryProperties {
         if (isBelow(property, "info") && beans.containsBean("envInfoContributor")) {
             return PropertyUse.IN_EFFECT;
         }
-        if (isBelow(property, "logging.level")) {
-            // Brackets are left to Spring Cloud, which does not reset a level.
-            return property.toString().contains("[")
-                    ? PropertyUse.unknown("the logger's name is in brackets")
-                    : PropertyUse.IN_EFFECT;
+        if (isBelow(property, "logging.group.web", "logging.group.sql")) {
+            return PropertyUse.unknown("once replaced, the members of a built-in group may return only with a restart");
+        }
+        if (isBelow(property, "logging.level", "logging.group")) {
+            return PropertyUse.IN_EFFECT;
         }
         if (isBelow(property, "spring.config", "spring.profiles")) {
             return new PropertyUse(PropertyState.NOT_USED, null, "imports and profiles in an item are ignored");
