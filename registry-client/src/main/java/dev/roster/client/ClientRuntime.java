@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,7 @@ final class ClientRuntime {
     private final ExecutorService listeners;
     private final LastGood lastGood;
     private final AddressBook addresses;
+    private final Supplier<HttpClient> http;
     private final Requests requests;
     private final WatchStream<Subscriptions> stream;
     private final BiFunction<Session, FollowedKeys, WatchStream<FollowedKeys>> newKeyStream;
@@ -67,10 +69,9 @@ final class ClientRuntime {
         RevisionFloor floor = new RevisionFloor(settings.addresses, clock);
         addresses = new AddressBook(settings.addresses, clock, random);
         addresses.untilConnected(settings.untilConnected);
-        HttpClient http = settings.httpClient;
-        Transport transport = new Transport(http == null ? newHttpClient(settings) : http, settings.requestTimeout,
-                settings.silence,
-                floor);
+        HttpClient givenHttp = settings.httpClient;
+        http = givenHttp == null ? newHttpClient(settings) : () -> givenHttp;
+        Transport transport = new Transport(http, settings.requestTimeout, settings.silence, floor);
         requests = new Requests(transport, addresses, floor, clock, random, settings.pause);
         credentials = new RenewedCredentials(settings.credentials);
         Session once = new Session(requests, credentials, settings.namespace, Consistency.LOCAL, Duration.ZERO);
@@ -219,10 +220,13 @@ final class ClientRuntime {
         if (ownScheduler) {
             scheduler.shutdownNow();
         }
+        if (http instanceof OwnHttpClient own) {
+            own.close();
+        }
         lastGood.flush();
     }
 
-    private static HttpClient newHttpClient(RosterClientBuilder settings) {
+    private static OwnHttpClient newHttpClient(RosterClientBuilder settings) {
         HttpClient.Builder http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
                 .followRedirects(HttpClient.Redirect.NEVER).connectTimeout(settings.connectTimeout);
         SSLContext sslContext = settings.sslContext;
@@ -235,7 +239,7 @@ final class ClientRuntime {
         if (proxy != null) {
             http.proxy(proxy);
         }
-        return http.build();
+        return new OwnHttpClient(http);
     }
 
     private static ScheduledExecutorService newScheduler(int threads, String name) {

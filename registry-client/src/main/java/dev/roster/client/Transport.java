@@ -28,13 +28,13 @@ final class Transport {
     private static final String EVENTS = "text/event-stream";
     private static final String BYTES = "application/octet-stream";
 
-    private final HttpClient http;
+    private final Supplier<HttpClient> http;
     private final Duration requestTimeout;
     private final Duration silence;
     private final RevisionFloor floor;
 
     /** A download may pause for {@code silence}, and any other body for the timeout of its request. */
-    Transport(HttpClient http, Duration requestTimeout, Duration silence, RevisionFloor floor) {
+    Transport(Supplier<HttpClient> http, Duration requestTimeout, Duration silence, RevisionFloor floor) {
         this.http = http;
         this.requestTimeout = requestTimeout;
         this.silence = silence;
@@ -96,7 +96,8 @@ final class Transport {
     private HttpResponse<InputStream> respond(URI address, Call call, Supplier<Credentials> credentials)
             throws IOException, InterruptedException {
         Duration timeout = shorterTimeout(call).orElse(requestTimeout).plus(call.patience());
-        HttpResponse<InputStream> response = http.send(request(address, call, credentials).timeout(timeout).build(),
+        HttpResponse<InputStream> response = http.get().send(
+                request(address, call, credentials).timeout(timeout).build(),
                 head -> new ResponseBody(timeout));
         revision(response).ifPresent(floor::observe);
         return response;
@@ -135,7 +136,7 @@ final class Transport {
             throws InterruptedException {
         HttpRequest request = request(address, call, credentials).timeout(timeout).build();
         try {
-            HttpResponse<InputStream> response = http.send(request, head -> body(request, head, timeout));
+            HttpResponse<InputStream> response = http.get().send(request, head -> body(request, head, timeout));
             if (response.statusCode() == 200 && isForeign(response)) {
                 response.body().close();
                 return new Opened(foreign(address, response), InputStream.nullInputStream(), null);
