@@ -6,7 +6,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.web.server.context.ConfigurableWebServerApplicationContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -28,10 +27,10 @@ final class GrpcPort implements ApplicationListener<GrpcServerStartedEvent>, Sma
     private final @Nullable Integer configured;
 
     GrpcPort(ConfigurableApplicationContext context, RosterRegistration registration,
-            RosterDiscoveryProperties properties) {
+            RosterDiscoveryProperties properties, MainServer server) {
         this.context = context;
         this.registration = registration;
-        boolean alone = !(context instanceof ConfigurableWebServerApplicationContext);
+        boolean alone = server != MainServer.WEB;
         this.isMainPort = alone && properties.port() == null;
         String alias = registration.getMetadata().get(InstanceMetadata.GRPC_PORT);
         this.setsAlias = alias == null;

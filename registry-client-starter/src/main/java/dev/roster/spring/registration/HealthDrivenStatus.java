@@ -92,13 +92,18 @@ final class HealthDrivenStatus implements SmartLifecycle, ApplicationListener<Av
 
     @Override
     public void onApplicationEvent(AvailabilityChangeEvent<ReadinessState> event) {
+        checkSoon();
+    }
+
+    /** Checks the health without waiting for the interval. */
+    void checkSoon() {
         if (!isRunning()) {
             return;
         }
         try {
             thread.execute(this::look);
         } catch (RejectedExecutionException e) {
-            LOG.debug("Closed: the readiness no longer matters");
+            LOG.debug("Closed: the health no longer matters");
         }
     }
 

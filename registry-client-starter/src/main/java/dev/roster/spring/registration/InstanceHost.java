@@ -32,9 +32,13 @@ record InstanceHost(String name, String origin, boolean askedFor) {
     private static final Pattern LOOPBACK = Pattern.compile("(?i)(.+\\.)?localhost|127(\\.\\d+){3}|\\[?[0:]+:0*1]?");
     private static final Pattern LINK_LOCAL = Pattern.compile("(?i)\\[?fe[89ab]\\p{XDigit}:.*");
 
-    /** Returns the host that is given, else that to which the server is bound, else the one that Spring Cloud finds. */
+    /**
+     * Returns the host that is given, else that to which the server is bound, else the one that Spring Cloud finds.
+     *
+     * @param ofContainer the host that a standalone servlet container requires; empty if there is none
+     */
     static InstanceHost find(RosterDiscoveryProperties properties, Environment environment, InetUtils network,
-            MainServer server) {
+            MainServer server, String ofContainer) {
         String given = properties.host();
         String interfaceName = properties.networkInterface();
         MutuallyExclusiveConfigurationPropertiesException.throwIfMultipleNonNullValuesIn(entries -> {
@@ -47,6 +51,9 @@ record InstanceHost(String name, String origin, boolean askedFor) {
         if (interfaceName != null) {
             return new InstanceHost(nameOf(network.convertAddress(addressOf(interfaceName)), properties),
                     PREFIX + "network-interface", true);
+        }
+        if (!ofContainer.isEmpty()) {
+            return new InstanceHost(ofContainer, "Tomcat's server.xml", false);
         }
         String property = server.addressProperty(environment);
         String bound = server.hostOf(environment.getProperty(property, "").strip());
@@ -95,7 +102,7 @@ record InstanceHost(String name, String origin, boolean askedFor) {
         return ANY.matcher(host).matches();
     }
 
-    private static boolean isLoopback(String host) {
+    static boolean isLoopback(String host) {
         return LOOPBACK.matcher(host).matches();
     }
 

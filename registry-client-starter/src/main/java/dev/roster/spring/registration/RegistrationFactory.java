@@ -2,6 +2,8 @@ package dev.roster.spring.registration;
 
 import dev.roster.routing.Lanes;
 import dev.roster.spring.client.ApplicationName;
+import dev.roster.spring.client.ReadOnlyMode;
+import dev.roster.spring.client.RosterSetupException;
 import dev.roster.spring.discovery.InstanceMetadata;
 import dev.roster.spring.discovery.RosterDiscoveryProperties;
 import dev.roster.spring.lane.RosterLaneProperties;
@@ -31,14 +33,16 @@ final class RegistrationFactory {
     private final InetUtils network;
     private final Map<String, String> facts;
     private final List<RosterRegistrationCustomizer> customizers;
+    private final @Nullable WarDeployment war;
 
     RegistrationFactory(RosterDiscoveryProperties properties, Environment environment, InetUtils network,
-            Map<String, String> facts, List<RosterRegistrationCustomizer> customizers) {
+            Map<String, String> facts, List<RosterRegistrationCustomizer> customizers, @Nullable WarDeployment war) {
         this.properties = properties;
         this.environment = environment;
         this.network = network;
         this.facts = facts;
         this.customizers = customizers;
+        this.war = war;
     }
 
     /**
@@ -49,9 +53,16 @@ final class RegistrationFactory {
     RosterRegistration create(List<URI> servers, MainServer server) {
         Integer port = properties.port();
         String service = Objects.requireNonNullElse(properties.serviceName(), ApplicationName.of(environment));
-        InstanceHost host = InstanceHost.find(properties, environment, network, server);
-        if (server != MainServer.NONE || port != null) {
+        WarDeployment.Connector connector = war == null ? null : war.connector();
+        // Another port than the connector's is that of a proxy or a port mapping, which has its own address.
+        String bound = connector != null && (port == null || port == connector.port()) ? connector.host() : "";
+        InstanceHost host = InstanceHost.find(properties, environment, network, server, bound);
+        if (war != null && port == null) {
+            port = portOfContainer(connector, host, servers);
+        } else if (server != MainServer.NONE || port != null) {
             host.requireReachable(servers);
+        }
+        if (port != null || (war == null && server != MainServer.NONE)) {
             if (properties.serviceName() == null && !ApplicationName.isGiven(environment)) {
                 LOG.warn("spring.application.name is not set: the application registers as service '{}', "
                         + "together with all others that have no name. Set it to the name that callers use", service);
@@ -63,9 +74,36 @@ final class RegistrationFactory {
             service = Lanes.companionOf(service);
             metadata.put(Lanes.METADATA, lane);
         }
-        return new RosterRegistration(service, properties.instanceId(), host.name(), port == null ? 0 : port,
-                Objects.requireNonNullElseGet(properties.secure(), () -> server.usesTls(environment)), properties.ttl(),
-                properties.zone(), metadata);
+        boolean secure = Objects.requireNonNullElseGet(properties.secure(),
+                () -> connector == null ? server.usesTls(environment) : connector.tls());
+        return new RosterRegistration(service, properties.instanceId(), war == null ? "" : war.name(), host.name(),
+                port == null ? 0 : port, secure, properties.ttl(), properties.zone(), metadata);
+    }
+
+    /**
+     * Returns the port of a WAR, or null with a warning if callers could not reach it. The deployment goes on, since a
+     * container that only a local proxy reaches is common, and its applications may only need configuration.
+     */
+    private @Nullable Integer portOfContainer(WarDeployment.@Nullable Connector connector, InstanceHost host,
+            List<URI> servers) {
+        if (ReadOnlyMode.isOn(environment)) {
+            return null;
+        }
+        String problem = "Its servlet container does not reveal an HTTP port.";
+        if (connector != null) {
+            try {
+                host.requireReachable(servers);
+                return connector.port();
+            } catch (RosterSetupException e) {
+                problem = e.getMessage();
+            }
+        }
+        LOG.warn(
+                "The application is not registered. {} Set roster.discovery.port to the port at which callers reach it,"
+                        + " and roster.discovery.host and roster.discovery.secure if needed, or set"
+                        + " roster.discovery.register=false",
+                problem);
+        return null;
     }
 
     private Map<String, String> metadata() {
@@ -97,6 +135,9 @@ final class RegistrationFactory {
 
     /** Returns the path below which the application serves, with a slash before it and none after; empty for the root. */
     private String contextPath() {
+        if (war != null) {
+            return war.contextPath();
+        }
         String property = environment instanceof ConfigurableReactiveWebEnvironment
                 ? "spring.webflux.base-path"
                 : "server.servlet.context-path";

@@ -5,7 +5,7 @@ import dev.roster.spring.client.SpringTests;
 import dev.roster.spring.discovery.RosterDiscoveryProperties;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.web.server.context.ConfigurableWebServerApplicationContext;
@@ -21,7 +21,8 @@ import org.springframework.core.env.Environment;
  * Registers the application while it runs. It starts last and stops first of all that has a lifecycle: the application is
  * found only when everything in it runs, and no longer found before the web server turns the first request away; between the two
  * it drains, and waits for a while, so that whoever has just found it is still served. The web server's event only tells the port; so an
- * application without web server is registered as well, if it has a port.
+ * application without web server is registered as well, if it has a port. In a standalone Tomcat, {@link TomcatLifecycle}
+ * starts and stops it.
  */
 final class RosterAutoServiceRegistration extends AbstractAutoServiceRegistration<RosterRegistration>
         implements
@@ -36,6 +37,8 @@ final class RosterAutoServiceRegistration extends AbstractAutoServiceRegistratio
     private final RosterDiscoveryProperties discoveryProperties;
     private final Environment environment;
     private final Pause pause;
+    private boolean autoStartup = true;
+    private volatile @Nullable ManagedInstance leaving;
 
     RosterAutoServiceRegistration(ApplicationContext context, RosterServiceRegistry registry,
             AutoServiceRegistrationProperties properties, RosterDiscoveryProperties discoveryProperties,
@@ -85,12 +88,21 @@ final class RosterAutoServiceRegistration extends AbstractAutoServiceRegistratio
         registry.register(registration, !discoveryProperties.health().enabled());
     }
 
+    /** Drains and deregisters, and leaves the delay after that to {@link #stop}. */
+    void leave() {
+        registry.find(registration).ifPresent(instance -> leaving = instance);
+        super.stop();
+    }
+
     @Override
     public void stop() {
-        Optional<ManagedInstance> instance = registry.find(registration);
-        super.stop();
-        instance.map(ended -> ended.left(discoveryProperties.drain())).filter(left -> left.compareTo(Duration.ZERO) > 0)
-                .ifPresent(pause::await);
+        leave();
+        ManagedInstance instance = leaving;
+        leaving = null;
+        Duration left = instance == null ? Duration.ZERO : instance.left(discoveryProperties.drain());
+        if (left.compareTo(Duration.ZERO) > 0) {
+            pause.await(left);
+        }
     }
 
     @Override
@@ -98,9 +110,13 @@ final class RosterAutoServiceRegistration extends AbstractAutoServiceRegistratio
         return PHASE;
     }
 
+    void setAutoStartup(boolean autoStartup) {
+        this.autoStartup = autoStartup;
+    }
+
     @Override
     public boolean isAutoStartup() {
-        return true;
+        return autoStartup;
     }
 
     @Override

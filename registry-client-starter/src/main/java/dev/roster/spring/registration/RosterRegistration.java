@@ -21,6 +21,7 @@ public final class RosterRegistration implements Registration {
 
     private final String service;
     private final @Nullable String id;
+    private final String deployment;
     private final String host;
     private volatile int port;
     private volatile int managementPort;
@@ -45,8 +46,15 @@ public final class RosterRegistration implements Registration {
      */
     public RosterRegistration(String service, @Nullable String id, String host, int port, boolean secure, Duration ttl,
             @Nullable String zone, Map<String, String> metadata) {
+        this(service, id, "", host, port, secure, ttl, zone, metadata);
+    }
+
+    /** The default id ends with {@code deployment}, unless that is empty: the WARs of a container share host and port. */
+    RosterRegistration(String service, @Nullable String id, String deployment, String host, int port, boolean secure,
+            Duration ttl, @Nullable String zone, Map<String, String> metadata) {
         this.service = service;
         this.id = id;
+        this.deployment = deployment;
         this.host = host;
         this.port = port;
         this.secure = secure;
@@ -96,7 +104,7 @@ public final class RosterRegistration implements Registration {
 
     @Override
     public String getInstanceId() {
-        return id == null ? defaultId(host, port) : id;
+        return id == null ? defaultId(host, port, deployment) : id;
     }
 
     @Override
@@ -159,8 +167,9 @@ public final class RosterRegistration implements Registration {
         return service + "/" + getInstanceId() + " at " + getUri();
     }
 
-    static String defaultId(String host, int port) {
-        String id = (host + ":" + port).replaceAll("[^A-Za-z0-9.:_-]", "-").replaceAll("^[^A-Za-z0-9]+", "");
+    static String defaultId(String host, int port, String deployment) {
+        String id = (host + ":" + port + ":" + deployment).replaceAll("[^A-Za-z0-9.:_-]", "-")
+                .replaceAll("^[^A-Za-z0-9]+|[^A-Za-z0-9]+$", "");
         return id.length() <= MAX_ID_CHARACTERS ? id : id.substring(id.length() - MAX_ID_CHARACTERS);
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -31,9 +32,11 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.server.context.ConfigurableWebServerApplicationContext;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistrationAutoConfiguration;
@@ -45,8 +48,10 @@ import org.springframework.cloud.commons.util.UtilAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
@@ -66,6 +71,7 @@ import org.springframework.util.ClassUtils;
 @EnableConfigurationProperties({RosterDiscoveryProperties.class, RosterInstanceReportProperties.class})
 public final class RosterRegistrationAutoConfiguration {
     private static final String ACTUATOR = "org.springframework.boot.actuate.endpoint.annotation.Endpoint";
+    private static final String WAR = "rosterWarDeployment";
     private static final String GRPC = "org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent";
 
     @Bean
@@ -80,8 +86,12 @@ public final class RosterRegistrationAutoConfiguration {
                 ReadOnlyMode.isOn(environment) || testWithoutDiscovery);
     }
 
+    private static @Nullable WarDeployment warOf(ApplicationContext context) {
+        return context.containsLocalBean(WAR) ? context.getBean(WAR, WarDeployment.class) : null;
+    }
+
     private static MainServer serverOf(ApplicationContext context) {
-        if (context instanceof ConfigurableWebServerApplicationContext) {
+        if (context instanceof ConfigurableWebServerApplicationContext || warOf(context) != null) {
             return MainServer.WEB;
         }
         return ClassUtils.isPresent(GRPC, context.getClassLoader()) && GrpcPort.isServed(context)
@@ -105,7 +115,7 @@ public final class RosterRegistrationAutoConfiguration {
                     ? List.of()
                     : client.addresses().stream().map(AddressStatus::address).toList();
             return new RegistrationFactory(properties, context.getEnvironment(), network, BuildFacts.of(context),
-                    customizers.orderedStream().toList())
+                    customizers.orderedStream().toList(), warOf(context))
                     .create(servers, serverOf(context));
         }
 
@@ -117,8 +127,12 @@ public final class RosterRegistrationAutoConfiguration {
                 RosterDiscoveryProperties properties, RosterRegistration registration,
                 ObjectProvider<RegistrationLifecycle<RosterRegistration>> lifecycles) {
             List<RegistrationLifecycle<RosterRegistration>> ordered = lifecycles.orderedStream().toList();
-            return new RosterAutoServiceRegistration(context, registry, automatic, properties, registration, ordered,
-                    Pause.sleeping());
+            RosterAutoServiceRegistration created = new RosterAutoServiceRegistration(context, registry, automatic,
+                    properties, registration, ordered, Pause.sleeping());
+            WarDeployment war = warOf(context);
+            created.setAutoStartup(
+                    war == null || registry.isReadOnly() || (war.tomcat() == null && registration.getPort() > 0));
+            return created;
         }
 
         @Bean
@@ -134,7 +148,35 @@ public final class RosterRegistrationAutoConfiguration {
             @Bean
             GrpcPort rosterGrpcPort(ConfigurableApplicationContext context, RosterRegistration registration,
                     RosterDiscoveryProperties properties) {
-                return new GrpcPort(context, registration, properties);
+                return new GrpcPort(context, registration, properties, serverOf(context));
+            }
+        }
+
+        @Configuration(proxyBeanMethods = false)
+        @Conditional(WarDeployment.OnWar.class)
+        static class War {
+            @Bean(WAR)
+            WarDeployment rosterWarDeployment(ApplicationContext context, RosterDiscoveryProperties properties) {
+                return WarDeployment.of(context, properties.port(), properties.secure());
+            }
+
+            /** Null in another container, and for an application that is not to be registered. */
+            @Bean(defaultCandidate = false)
+            @Lazy(false)
+            @Nullable
+            AutoCloseable rosterTomcatLifecycle(WarDeployment war, RosterRegistration registration,
+                    ObjectProvider<RosterAutoServiceRegistration> automatic, ObjectProvider<HealthDrivenStatus> health,
+                    Environment environment) {
+                TomcatContainer tomcat = war.tomcat();
+                RosterAutoServiceRegistration own = automatic.getIfAvailable();
+                if (tomcat == null || own == null || own.isAutoStartup() || registration.getPort() <= 0) {
+                    return null;
+                }
+                Duration requestTimeout = "immediate".equalsIgnoreCase(environment.getProperty("server.shutdown"))
+                        ? Duration.ZERO
+                        : Binder.get(environment).bindOrCreate("spring.lifecycle", LifecycleProperties.class)
+                                .getTimeoutPerShutdownPhase();
+                return new TomcatLifecycle(tomcat, own, health.getIfAvailable(), requestTimeout);
             }
         }
     }

@@ -28,19 +28,22 @@ public final class SubscriberName {
 
     /**
      * Predicts the name before configuration is imported, so that an instance that a gray release names starts with
-     * that version. Empty where it takes a running web server or a name lookup. The registration sets the final name.
+     * that version. Empty where it takes a running web server, a servlet container or a name lookup. The registration
+     * sets the final name.
      */
     public static Optional<String> predict(Binder binder, String application) {
         try {
             RosterDiscoveryProperties properties = binder.bindOrCreate("roster.discovery",
                     RosterDiscoveryProperties.class);
             int port = Objects.requireNonNullElseGet(properties.port(), () -> webPort(binder));
-            if (port <= 0 || !properties.register()) {
+            if (port <= 0 || !properties.register()
+                    || (properties.instanceId() == null && WarDeployment.isStarting())) {
                 return Optional.empty();
             }
             String service = Objects.requireNonNullElse(properties.serviceName(), application);
             return host(binder, properties).map(host -> of(service,
-                    Objects.requireNonNullElse(properties.instanceId(), RosterRegistration.defaultId(host, port)), host,
+                    Objects.requireNonNullElse(properties.instanceId(), RosterRegistration.defaultId(host, port, "")),
+                    host,
                     port));
         } catch (BindException e) {
             // A placeholder may refer to the imported configuration; a real mistake stops the start later.

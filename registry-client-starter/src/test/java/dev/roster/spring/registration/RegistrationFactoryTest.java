@@ -10,7 +10,9 @@ import java.net.NetworkInterface;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +21,8 @@ import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.commons.util.InetUtils;
 import org.springframework.cloud.commons.util.InetUtilsProperties;
 import org.springframework.mock.env.MockEnvironment;
@@ -31,13 +35,14 @@ class RegistrationFactoryTest {
 
     private String roster = "http://roster.example.org:7400";
     private MainServer server = MainServer.WEB;
+    private @Nullable WarDeployment war;
     private Map<String, String> facts = Map.of();
 
     private RosterRegistration create(RosterRegistrationCustomizer... customizers) {
         try (InetUtils network = new FoundNetwork()) {
             return new RegistrationFactory(
                     Binder.get(environment).bindOrCreate("roster.discovery", RosterDiscoveryProperties.class),
-                    environment, network, facts, List.of(customizers)).create(List.of(URI.create(roster)), server);
+                    environment, network, facts, List.of(customizers), war).create(List.of(URI.create(roster)), server);
         }
     }
 
@@ -189,6 +194,30 @@ class RegistrationFactoryTest {
         assertThat(create().getMetadata())
                 .isEqualTo(Map.of("context-path", "/shop", "management.context-path", "/shop/actuator",
                         "spring-boot.version", BOOT));
+    }
+
+    @Test
+    void registersAWarAtTheConnectorAndPathOfItsContainer() {
+        environment.withProperty("server.port", "1").withProperty("server.servlet.context-path", "/ignored");
+        war = new WarDeployment("/shop", "shop##2", new WarDeployment.Connector("192.0.2.9", 8443, true), null);
+
+        assertThat(create()).hasToString("orders/192.0.2.9:8443:shop--2 at https://192.0.2.9:8443");
+        assertThat(create().getMetadata()).containsEntry("context-path", "/shop")
+                .containsEntry("management.context-path", "/shop/actuator");
+        assertThat(with("port", "443").create().getUri()).as("behind a proxy").hasToString("https://192.0.2.7:443");
+    }
+
+    @Test
+    @ExtendWith(OutputCaptureExtension.class)
+    void warnsAboutAWarThatCallersCouldNotReach(CapturedOutput log) {
+        war = new WarDeployment("/shop", "shop", new WarDeployment.Connector("127.0.0.1", 8080, false), null);
+        assertThat(create().getPort()).isZero();
+        assertThat(log).contains("is not registered. The host '127.0.0.1' from Tomcat's server.xml");
+
+        war = new WarDeployment("/shop", "shop", null, null);
+        assertThat(create().getPort()).isZero();
+        assertThat(log).contains("does not reveal an HTTP port. Set roster.discovery.port");
+        assertThat(with("port", "8080").create()).hasToString("orders/192.0.2.7:8080:shop at http://192.0.2.7:8080");
     }
 
     @Test
