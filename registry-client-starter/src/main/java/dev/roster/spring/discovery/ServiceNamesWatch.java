@@ -1,7 +1,7 @@
 package dev.roster.spring.discovery;
 
 import java.time.Duration;
-import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Tells when there are other services than before: what routes to all services, such as a gateway, wants to know, and no stream of
- * changes names services that nobody has looked up. Asks at an interval, from when somebody has asked for the names.
+ * Reports changes of the service names, which a gateway needs and the stream does not carry. It polls once the application
+ * has asked for the names. A change is also reported if another caller, such as a health check, has seen it first.
  */
 final class ServiceNamesWatch implements SmartLifecycle {
     private static final Logger LOG = LoggerFactory.getLogger(ServiceNamesWatch.class);
@@ -21,7 +21,8 @@ final class ServiceNamesWatch implements SmartLifecycle {
     private final ServiceView view;
     private final Duration interval;
     private final ScheduledExecutorService thread;
-    private final Consumer<List<String>> onChange;
+    private final Consumer<ServiceNames> onChange;
+    private long reportedChanges;
     private volatile @Nullable Future<?> task;
 
     /**
@@ -31,7 +32,7 @@ final class ServiceNamesWatch implements SmartLifecycle {
      * @param onChange told the names of all services, by that thread
      */
     ServiceNamesWatch(ServiceView view, Duration interval, ScheduledExecutorService thread,
-            Consumer<List<String>> onChange) {
+            Consumer<ServiceNames> onChange) {
         this.view = view;
         this.interval = interval;
         this.thread = thread;
@@ -63,12 +64,14 @@ final class ServiceNamesWatch implements SmartLifecycle {
     // A listener of the application may throw anything; the schedule must go on.
     private void look() {
         try {
-            List<String> before = view.lastNames();
-            if (before != null) {
-                List<String> now = view.names();
-                if (!now.equals(before)) {
-                    onChange.accept(now);
-                }
+            if (view.lastNames() == null) {
+                return;
+            }
+            view.names();
+            ServiceNames now = Objects.requireNonNull(view.lastNames());
+            if (now.changes() != reportedChanges) {
+                reportedChanges = now.changes();
+                onChange.accept(now);
             }
         } catch (RuntimeException e) {
             LOG.warn("A listener failed on a change of the service list", e);

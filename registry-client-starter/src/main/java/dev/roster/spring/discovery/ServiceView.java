@@ -25,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -50,7 +51,8 @@ public final class ServiceView implements AutoCloseable {
 
     /** Has every service of {@link #watched}. Complete once the first lookup has returned, which takes a limited time. */
     private final Map<String, CompletableFuture<Boolean>> firstLookups = new ConcurrentHashMap<>();
-    private volatile @Nullable List<String> lastNames;
+    private final AtomicReference<@Nullable ServiceNames> lastNames = new AtomicReference<>();
+    private volatile boolean namesWereReceived;
     private volatile boolean namesAreOld;
 
     /**
@@ -110,24 +112,24 @@ public final class ServiceView implements AutoCloseable {
             }
             // A gateway would make a route for each name.
             names.removeIf(Lanes::isCompanion);
-            List<String> all = List.copyOf(names);
-            lastNames = all;
+            namesWereReceived = true;
             namesAreOld = false;
-            return all;
+            lastNames.updateAndGet(last -> last == null ? new ServiceNames(names, 0) : last.with(names));
+            return List.copyOf(names);
         } catch (RosterException e) {
-            if (!namesAreOld && !(inTest && lastNames == null)) {
+            if (!namesAreOld && (namesWereReceived || !inTest)) {
                 LOG.warn("Using the last known service names: {}", e.getMessage());
             }
             namesAreOld = true;
-            List<String> known = lastNames;
-            return known == null ? List.of() : known;
+            lastNames.compareAndSet(null, new ServiceNames(List.of(), 0));
+            return Objects.requireNonNull(lastNames.get()).names();
         }
     }
 
-    /** Returns the names that were found last, null if nobody has asked for them successfully. Never blocks. */
+    /** Returns what {@link #names} returned last, or null before its first call. Never blocks. */
     @Nullable
-    List<String> lastNames() {
-        return lastNames;
+    ServiceNames lastNames() {
+        return lastNames.get();
     }
 
     /** Returns what is known of the services that have been looked up, by name. Never blocks. */

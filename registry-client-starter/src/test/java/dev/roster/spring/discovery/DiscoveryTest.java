@@ -192,9 +192,9 @@ class DiscoveryTest {
     void tellsOfOtherServicesOnceSomebodyHasAskedForTheNames() {
         List<List<String>> told = new CopyOnWriteArrayList<>();
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-        ServiceNamesWatch watch = new ServiceNamesWatch(view, Duration.ofMillis(10), thread, names -> {
-            told.add(names);
-            if (names.size() == 2) {
+        ServiceNamesWatch watch = new ServiceNamesWatch(view, Duration.ofMillis(10), thread, change -> {
+            told.add(change.names());
+            if (change.names().size() == 2) {
                 throw new IllegalStateException("a listener that fails");
             }
         });

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -34,6 +35,7 @@ import org.springframework.web.reactive.function.client.WebClientResponseExcepti
 import org.springframework.web.service.annotation.GetExchange;
 import org.springframework.web.service.invoker.HttpServiceProxyFactory;
 import org.springframework.web.service.registry.ImportHttpServices;
+import reactor.core.publisher.Mono;
 
 /** Services called by their names, with each of Spring's clients, in a blocking and in a reactive application. */
 class CallingServicesTest {
@@ -148,9 +150,7 @@ class CallingServicesTest {
 
     @Test
     void makesGatewaysRouteToServicesThatComeLater() throws IOException {
-        String gateway = "spring.cloud.gateway.server.webflux.";
-        ConfigurableApplicationContext context = run(WebApplicationType.REACTIVE, "--" + gateway + "enabled=true",
-                "--" + gateway + "discovery.locator.enabled=true", "--roster.discovery.names-interval=100ms");
+        ConfigurableApplicationContext context = runWithLocator("100ms");
         String port = context.getEnvironment().getProperty("local.server.port");
         WebClient caller = WebClient.create("http://127.0.0.1:" + port);
 
@@ -158,6 +158,50 @@ class CallingServicesTest {
 
         await().atMost(SOON).ignoreExceptionsInstanceOf(WebClientResponseException.class)
                 .until(() -> ask(caller, "/stock/").equals("a"));
+    }
+
+    /** The health check asks for the names of the services too, and far more often than the gateway's poll. */
+    @Test
+    void makesGatewaysFollowServicesThatAppearVanishAndReturn() throws IOException {
+        ConfigurableApplicationContext context = runWithLocator("2s");
+        DiscoveryClient healthCheck = context.getBean(DiscoveryClient.class);
+        await().atMost(SOON)
+                .until(() -> roster.calls().stream().filter(call -> call.contains("/services")).count() > 1);
+
+        serve("a", "z1", "");
+        assertThat(healthCheck.getServices()).containsExactly("stock");
+        awaitStatus(context, "/stock/", 200);
+
+        roster.deregister("stock", "a");
+        awaitStatus(context, "/stock/", 404);
+
+        serve("b", "z1", "");
+        awaitStatus(context, "/stock/", 200);
+    }
+
+    @Test
+    void makesGatewaysRouteOnceRosterIsReachable() throws IOException {
+        serve("a", "z1", "");
+        roster.leave();
+        ConfigurableApplicationContext context = runWithLocator("100ms");
+        awaitStatus(context, "/stock/", 404);
+
+        roster.comeBack();
+
+        awaitStatus(context, "/stock/", 200);
+    }
+
+    private ConfigurableApplicationContext runWithLocator(String interval) {
+        String gateway = "--spring.cloud.gateway.server.webflux.";
+        return run(WebApplicationType.REACTIVE, gateway + "enabled=true", gateway + "discovery.locator.enabled=true",
+                "--roster.discovery.names-interval=" + interval);
+    }
+
+    private static void awaitStatus(ConfigurableApplicationContext gateway, String path, int status) {
+        WebClient caller = WebClient
+                .create("http://127.0.0.1:" + gateway.getEnvironment().getProperty("local.server.port"));
+        await().atMost(SOON).untilAsserted(() -> assertThat(caller.get().uri(path)
+                .exchangeToMono(response -> Mono.just(response.statusCode().value())).block(SOON)).isEqualTo(status));
     }
 
     private static String ask(WebClient caller, String path) {
