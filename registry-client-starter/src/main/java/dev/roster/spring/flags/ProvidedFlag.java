@@ -101,7 +101,7 @@ final class ProvidedFlag {
         return type == Value.class ? fromJson(value) : null;
     }
 
-    private static Value fromJson(@Nullable Object json) {
+    static Value fromJson(@Nullable Object json) {
         if (json instanceof Map<?, ?> map) {
             Map<String, Value> fields = new HashMap<>();
             map.forEach((name, field) -> fields.put(String.valueOf(name), fromJson(field)));

@@ -11,7 +11,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Registers a provider for the life of an application context. OpenFeature's API is a singleton of the JVM, so each
- * context gets a domain of its own, and becomes the default only if no other provider is.
+ * context gets a domain of its own, and becomes the default only if no other provider is. The provider of a context
+ * with Roster disabled gives way, since tests keep such contexts open.
  */
 final class ProviderRegistration implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ProviderRegistration.class);
@@ -29,16 +30,17 @@ final class ProviderRegistration implements AutoCloseable {
         } catch (OpenFeatureError e) {
             LOG.warn("Feature flags use the defaults in the code until Roster responds: {}", e.getMessage());
         }
-        if (api.getProvider() instanceof NoOpProvider) {
+        if (api.getProvider() instanceof NoOpProvider || api.getProvider() instanceof PropertyFlagProvider) {
             api.setProvider(provider);
         }
     }
 
-    /** Follows the default provider, which the application may set itself, unless that is another context's. */
+    /** Follows the default provider, which the application may set itself, unless that is or may become another context's. */
     Client client() {
-        return api.getProvider() instanceof RosterFeatureProvider other && !other.equals(provider)
-                ? api.getClient(domain)
-                : api.getClient();
+        return provider instanceof PropertyFlagProvider
+                || (api.getProvider() instanceof RosterFeatureProvider other && !other.equals(provider))
+                        ? api.getClient(domain)
+                        : api.getClient();
     }
 
     @Override

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -21,18 +22,23 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 
-/** Roster's OpenFeature provider and a {@link Client} for it, unless the application has a provider bean of its own. */
+/**
+ * Roster's OpenFeature provider and a {@link Client} for it, unless the application has a provider bean of its own. With
+ * Roster disabled, the provider reads properties instead.
+ */
 @AutoConfiguration(after = RosterClientAutoConfiguration.class)
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE) // After libraries, so that their provider and client stay.
 @ConditionalOnClass(OpenFeatureAPI.class)
-@ConditionalOnBean(RosterClient.class)
 @ConditionalOnMissingBean(FeatureProvider.class)
 @ConditionalOnBooleanProperty(name = "roster.flags.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(RosterFlagsProperties.class)
 public final class RosterFlagsAutoConfiguration {
 
     @Bean
+    @ConditionalOnBean(RosterClient.class)
     RosterFeatureProvider rosterFeatureProvider(RosterClient client, RosterFlagsProperties properties,
             Environment environment) {
         List<String> sets = properties.sets().isEmpty()
@@ -43,8 +49,14 @@ public final class RosterFlagsAutoConfiguration {
     }
 
     @Bean
+    @ConditionalOnMissingBean(RosterClient.class)
+    PropertyFlagProvider rosterPropertyFlagProvider(Environment environment) {
+        return new PropertyFlagProvider(environment);
+    }
+
+    @Bean
     @Lazy(false)
-    ProviderRegistration rosterFeatureProviderRegistration(RosterFeatureProvider provider,
+    ProviderRegistration rosterFeatureProviderRegistration(FeatureProvider provider,
             ObjectProvider<OpenFeatureAPI> api) {
         return new ProviderRegistration(api.getIfUnique(OpenFeatureAPI::getInstance), provider);
     }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.openfeature.sdk.Client;
 import dev.openfeature.sdk.ErrorCode;
+import dev.openfeature.sdk.FlagEvaluationDetails;
 import dev.openfeature.sdk.MutableContext;
 import dev.openfeature.sdk.MutableStructure;
 import dev.openfeature.sdk.NoOpProvider;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -111,6 +113,59 @@ class FeatureFlagsTest {
                     .as("the own provider's result").hasToString("FLAG_NOT_FOUND");
         }
         api.shutdown();
+    }
+
+    @Test
+    void withRosterDisabledReturnsTheDefaultsInTheCodeOrTheValuesOfProperties() {
+        Client flags = startDisabled(Orders.class, "new-checkout=true", "shop.maxItems=7", "[shop/cart:v2]=0.5",
+                "theme_name=007", "banner={\"color\": \"red\", \"sizes\": [1, 2]}").getBean(Client.class);
+
+        assertThat(flags.getBooleanDetails("other", true)).returns(true, FlagEvaluationDetails::getValue)
+                .returns(null, FlagEvaluationDetails::getErrorCode);
+        assertThat(flags.getBooleanValue("new-checkout", false)).isTrue();
+        assertThat(flags.getIntegerValue("shop.maxItems", 0)).isEqualTo(7);
+        assertThat(flags.getDoubleValue("shop/cart:v2", 0.0)).isEqualTo(0.5);
+        assertThat(flags.getStringValue("theme_name", "")).isEqualTo("007");
+        assertThat(flags.getObjectValue("banner", new Value()).asStructure().asObjectMap())
+                .isEqualTo(Map.of("color", "red", "sizes", List.of(1, 2)));
+        assertThat(flags.getIntegerDetails("new-checkout", 3)).returns(3, FlagEvaluationDetails::getValue)
+                .returns(ErrorCode.TYPE_MISMATCH, FlagEvaluationDetails::getErrorCode);
+        assertThat(roster.calls()).isEmpty();
+    }
+
+    /** Spring's test framework keeps the contexts of earlier tests open, and they share OpenFeature's API. */
+    @Test
+    void contextsThatShareTheApiKeepTheirOwnFlags() {
+        roster.publish(OWN, "json", SET);
+        Client first = startDisabled(SharingTheApi.class, "limit=5").getBean(Client.class);
+        Client second = startDisabled(SharingTheApi.class, "limit=6").getBean(Client.class);
+        assertThat(SharingTheApi.API.getClient().getIntegerValue("limit", 0)).isEqualTo(6);
+
+        Client connected = applications.run(WebApplicationType.NONE, SharingTheApi.class,
+                "--roster.flags.enabled=true", "--roster.flags.timeout=60s", "--roster.flags.test-values.limit=7")
+                .getBean(Client.class);
+        Client last = startDisabled(SharingTheApi.class, "limit=8").getBean(Client.class);
+
+        assertThat(List.of(first, second, connected, last, SharingTheApi.API.getClient()))
+                .map(client -> client.getIntegerValue("limit", 0)).containsExactly(5, 6, 1, 8, 1);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @EnableAutoConfiguration
+    static class SharingTheApi {
+        static final OpenFeatureAPI API = OpenFeatureAPI.createIsolated();
+
+        @Bean
+        OpenFeatureAPI api() {
+            return API;
+        }
+    }
+
+    private ConfigurableApplicationContext startDisabled(Class<?> application, String... values) {
+        return applications.run(WebApplicationType.NONE, application, Stream.concat(
+                Stream.of("--roster.client.enabled=false", "--roster.flags.enabled=true",
+                        "--spring.config.import=optional:roster:"),
+                Stream.of(values).map("--roster.flags.test-values."::concat)).toArray(String[]::new));
     }
 
     private ConfigurableApplicationContext start(String timeout, String imports) {
