@@ -1233,6 +1233,8 @@
                 <module>system-tests/applications/jpa-4.2</module>
                 <module>system-tests/applications/mybatis-3.5</module>
                 <module>system-tests/applications/mybatis-4.2</module>
+                <module>system-tests/applications/neutral-3.5</module>
+                <module>system-tests/applications/neutral-4.2</module>
                 <module>system-tests/dubbo</module>
                 <module>system-tests/openfeature</module>
             </modules>

@@ -6,6 +6,7 @@ import dev.roster.client.RosterClient;
 import dev.roster.routing.CanaryShare;
 import dev.roster.spring.client.ApplicationName;
 import dev.roster.spring.client.ApplicationThreads;
+import dev.roster.spring.client.PrivateExecutor;
 import dev.roster.spring.client.ReadOnlyMode;
 import dev.roster.spring.discovery.RosterDiscoveryProperties;
 import dev.roster.spring.discovery.ServiceView;
@@ -32,9 +33,10 @@ import org.springframework.core.env.Environment;
 @Lazy
 public final class CallStatisticsConfiguration {
 
-    @Bean(defaultCandidate = false, destroyMethod = "shutdownNow")
-    ScheduledExecutorService rosterCallsExecutor(Environment environment) {
-        return Executors.newSingleThreadScheduledExecutor(ApplicationThreads.named("roster-calls", environment));
+    @Bean
+    PrivateExecutor<ScheduledExecutorService> rosterCallsExecutor(Environment environment) {
+        return new PrivateExecutor<>(
+                Executors.newSingleThreadScheduledExecutor(ApplicationThreads.named("roster-calls", environment)));
     }
 
     @Bean
@@ -45,7 +47,7 @@ public final class CallStatisticsConfiguration {
     @Bean
     CallRecorder rosterCallRecorder(RosterCallsProperties properties, RosterDiscoveryProperties discovery,
             Environment environment, RosterClient client, ServiceView view, OutlierDetector outliers,
-            @Qualifier("rosterCallsExecutor") ScheduledExecutorService thread) {
+            @Qualifier("rosterCallsExecutor") PrivateExecutor<ScheduledExecutorService> thread) {
         String self = Objects.requireNonNullElse(discovery.serviceName(), ApplicationName.of(environment));
         ApiOperations api = client.retryingFor(Duration.ZERO).api();
         CallReporter reporter = new CallReporter(
@@ -58,7 +60,7 @@ public final class CallStatisticsConfiguration {
                 });
         CallRecorder recorder = new CallRecorder(chosen -> view.resolve(chosen).map(CallTarget::of).orElse(null),
                 reporter, outliers, System::nanoTime);
-        Future<?> unused = thread.scheduleWithFixedDelay(recorder::tick, 1, 1, TimeUnit.SECONDS);
+        Future<?> unused = thread.executor().scheduleWithFixedDelay(recorder::tick, 1, 1, TimeUnit.SECONDS);
         return recorder;
     }
 

@@ -1,10 +1,13 @@
 package dev.roster.spring.calls;
 
 import dev.roster.client.RosterClient;
+import dev.roster.spring.client.HttpHandlerPostProcessor;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
 import io.grpc.ServerBuilder;
 import java.util.List;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -17,7 +20,6 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.ServerBuilderCustomizer;
-import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
 import org.springframework.util.StringUtils;
 
 /** Counts and reports the requests that a web or gRPC application serves. Rollouts and publications are judged by them. */
@@ -93,8 +95,9 @@ public final class RosterServedRequestsAutoConfiguration {
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
     static class Reactive {
         @Bean
-        HttpHandlerDecoratorFactory rosterServedHandlerDecorator(ServedCounter counter) {
-            return handler -> new ServedHttpHandler(counter, handler);
+        static HttpHandlerPostProcessor rosterServedHandlerDecorator(ConfigurableListableBeanFactory beans,
+                ObjectProvider<ServedCounter> counter) {
+            return new HttpHandlerPostProcessor(beans, handler -> new ServedHttpHandler(counter.getObject(), handler));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.roster.spring.discovery;
 
 import dev.roster.client.RosterClient;
 import dev.roster.spring.client.ApplicationThreads;
+import dev.roster.spring.client.PrivateExecutor;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -49,16 +50,17 @@ public final class RosterDiscoveryAutoConfiguration {
         });
     }
 
-    @Bean(defaultCandidate = false, destroyMethod = "shutdownNow")
-    ScheduledExecutorService rosterNamesExecutor(Environment environment) {
-        return Executors.newSingleThreadScheduledExecutor(ApplicationThreads.named("roster-names", environment));
+    @Bean
+    PrivateExecutor<ScheduledExecutorService> rosterNamesExecutor(Environment environment) {
+        return new PrivateExecutor<>(
+                Executors.newSingleThreadScheduledExecutor(ApplicationThreads.named("roster-names", environment)));
     }
 
     @Bean
     ServiceNamesWatch rosterServiceNamesWatch(RosterClient client, ServiceView view,
             RosterDiscoveryProperties properties, ConfigurableApplicationContext context,
-            @Qualifier("rosterNamesExecutor") ScheduledExecutorService thread) {
-        return new ServiceNamesWatch(view, properties.namesInterval(), thread,
+            @Qualifier("rosterNamesExecutor") PrivateExecutor<ScheduledExecutorService> thread) {
+        return new ServiceNamesWatch(view, properties.namesInterval(), thread.executor(),
                 names -> context.publishEvent(new HeartbeatEvent(client, names)));
     }
 

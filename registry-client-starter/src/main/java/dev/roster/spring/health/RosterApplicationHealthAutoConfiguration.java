@@ -2,6 +2,7 @@ package dev.roster.spring.health;
 
 import dev.roster.client.RosterClient;
 import dev.roster.spring.client.ApplicationThreads;
+import dev.roster.spring.client.PrivateExecutor;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
 import dev.roster.spring.discovery.RosterDiscoveryProperties;
 import java.util.List;
@@ -38,9 +39,10 @@ public final class RosterApplicationHealthAutoConfiguration {
     @ConditionalOnBean({HealthEndpoint.class, HealthEndpointGroups.class})
     static class WithActuator {
 
-        @Bean(defaultCandidate = false, destroyMethod = "shutdownNow")
-        ExecutorService rosterHealthIndicatorExecutor(Environment environment) {
-            return Executors.newCachedThreadPool(ApplicationThreads.named("roster-health-indicator", environment));
+        @Bean
+        PrivateExecutor<ExecutorService> rosterHealthIndicatorExecutor(Environment environment) {
+            return new PrivateExecutor<>(
+                    Executors.newCachedThreadPool(ApplicationThreads.named("roster-health-indicator", environment)));
         }
 
         @Bean
@@ -48,7 +50,7 @@ public final class RosterApplicationHealthAutoConfiguration {
         ApplicationHealth rosterApplicationHealth(HealthEndpoint endpoint, HealthEndpointGroups groups,
                 HealthContributorRegistry blocking, ObjectProvider<ReactiveHealthContributorRegistry> reactive,
                 RosterDiscoveryProperties properties,
-                @Qualifier("rosterHealthIndicatorExecutor") ExecutorService threads) {
+                @Qualifier("rosterHealthIndicatorExecutor") PrivateExecutor<ExecutorService> threads) {
             String group = properties.health().group();
             HealthEndpointGroup counted = group == null ? groups.getPrimary() : groups.get(group);
             if (counted == null) {
@@ -60,7 +62,7 @@ public final class RosterApplicationHealthAutoConfiguration {
                     blocking.stream().map(healthContributor -> healthContributor.name()),
                     others.stream().flatMap(all -> all.stream().map(healthContributor -> healthContributor.name())));
             return new ActuatorHealth(endpoint, indicators, counted.getStatusAggregator(), properties.health(),
-                    new TimedCalls(threads, System::nanoTime));
+                    new TimedCalls(threads.executor(), System::nanoTime));
         }
     }
 }

@@ -1,13 +1,17 @@
 package dev.roster.spring.lane;
 
 import dev.roster.client.RosterClient;
+import dev.roster.spring.client.HttpHandlerPostProcessor;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
 import dev.roster.spring.client.RosterSetupException;
 import io.grpc.ServerBuilder;
 import io.micrometer.context.ContextRegistry;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -20,18 +24,18 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.TaskDecorator;
 import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.grpc.server.ServerBuilderCustomizer;
-import org.springframework.http.server.reactive.HttpHandlerDecoratorFactory;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Hooks;
 
 /** Lanes. A gateway drops the marks of incoming requests even if it does not use lanes itself. */
-@AutoConfiguration(afterName = {"org.springframework.cloud.gateway.config.GatewayMetricsAutoConfiguration",
-        "org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration"}, after = RosterClientAutoConfiguration.class)
+@AutoConfiguration(after = RosterClientAutoConfiguration.class)
+@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE) // After libraries, so that their task decorator and header filters come first.
 @ConditionalOnBean(RosterClient.class)
 @Conditional(RosterLaneAutoConfiguration.EnabledOrEdge.class)
 @Import(OutgoingMarks.class)
@@ -77,8 +81,9 @@ public final class RosterLaneAutoConfiguration {
     @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
     static class Reactive {
         @Bean
-        HttpHandlerDecoratorFactory rosterLaneHandlerDecorator(IncomingMarks marks) {
-            return handler -> new LaneHttpHandler(marks, handler);
+        static HttpHandlerPostProcessor rosterLaneHandlerDecorator(ConfigurableListableBeanFactory beans,
+                ObjectProvider<IncomingMarks> marks) {
+            return new HttpHandlerPostProcessor(beans, handler -> new LaneHttpHandler(marks.getObject(), handler));
         }
     }
 

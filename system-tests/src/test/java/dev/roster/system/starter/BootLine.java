@@ -70,6 +70,9 @@ public enum BootLine {
 
     /** Returns a source that is written for Boot 4 with the package names of this line. */
     String adapt(String source) {
-        return this == BOOT_4_2 ? source : source.replace("boot.health.contributor.", "boot.actuate.health.");
+        return this == BOOT_4_2
+                ? source
+                : source.replace("boot.health.contributor.", "boot.actuate.health.")
+                        .replace("batch.core.job.Job;", "batch.core.Job;").replace("batch.infrastructure.", "batch.");
     }
 }
