@@ -93,6 +93,9 @@ public record PlaceholderUse(DefinedBean bean, AnnotatedElement element, MergedA
     }
 
     private static void find(DefinedBean bean, AnnotatedElement element, List<PlaceholderUse> uses) {
+        if (element.getDeclaredAnnotations().length == 0) {
+            return;
+        }
         MergedAnnotations.from(element).stream().filter(found -> !found.getType().getName().startsWith("kotlin."))
                 .forEach(found -> found.asMap(Adapt.CLASS_TO_STRING, Adapt.ANNOTATION_TO_MAP)
                         .forEach((attribute, value) -> texts(value)

@@ -82,8 +82,13 @@ final class CallGraph {
             byName.computeIfAbsent(new QualifiedName(type.getName(), method.name), key -> new ArrayList<>())
                     .add(method);
             signatures.add(method.name + method.descriptor);
-            Stream.of(method.calls, method.handles, method.reads).flatMap(Set::stream).map(Member::owner).filter(isOwn)
-                    .forEach(name -> type(name).ifPresent(open::add));
+            for (Set<Member> members : List.of(method.calls, method.handles, method.reads)) {
+                for (Member member : members) {
+                    if (!member.owner().equals(type.getName()) && isOwn.test(member.owner())) {
+                        type(member.owner()).ifPresent(open::add);
+                    }
+                }
+            }
         }
     }
 
@@ -142,15 +147,15 @@ final class CallGraph {
     }
 
     /** Returns the field that an instruction names, if the application's classes have it. */
-    Stream<Field> field(Member member) {
+    Optional<Field> field(Member member) {
         try {
             return isOwn.test(member.owner())
-                    ? type(member.owner()).map(owner -> ReflectionUtils.findField(owner, member.name())).stream()
-                    : Stream.empty();
+                    ? type(member.owner()).map(owner -> ReflectionUtils.findField(owner, member.name()))
+                    : Optional.empty();
         } catch (IllegalStateException e) {
             // The type of one of its class's fields is absent.
             complete = false;
-            return Stream.empty();
+            return Optional.empty();
         }
     }
 

@@ -115,7 +115,7 @@ final class MethodCode extends MethodVisitor {
 
     /** Returns the constants that it may pass to the environment or a binder as names of properties. */
     Set<String> propertyNames() {
-        return calls.stream()
+        return !constants.isEmpty() && calls.stream()
                 .anyMatch(call -> call.owner.startsWith("org.springframework.") && LOOKUPS.contains(call.name))
                         ? constants
                         : Set.of();

@@ -7,15 +7,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** The application's methods by something in their code, such as the fields that they read. */
 final class MethodIndex<K> {
     private final Map<K, List<MethodCode>> methods = new HashMap<>();
 
-    MethodIndex(CallGraph graph, Function<MethodCode, Stream<K>> keys) {
-        graph.methods().forEach(method -> keys.apply(method).forEach(key -> add(key, method)));
+    /**
+     * @param parts returns the parts of a method's code
+     * @param keys passes on the keys of a part
+     */
+    <P> MethodIndex(CallGraph graph, Function<MethodCode, Set<P>> parts, BiConsumer<P, Consumer<K>> keys) {
+        graph.methods().forEach(method -> {
+            for (P part : parts.apply(method)) {
+                keys.accept(part, key -> add(key, method));
+            }
+        });
     }
 
     private void add(K key, MethodCode method) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,6 +51,10 @@ public final class PropertyLayers {
     private final Map<ItemName, Map<ConfigurationPropertyName, Setting>> items = new LinkedHashMap<>();
     private final NameIndex<Reference> references = new NameIndex<>();
     private final ConfigurationPropertyCaching caching;
+
+    // Callers ask several questions about one property in a row.
+    private @Nullable ConfigurationPropertyName lastAsked;
+    private @Nullable Layer lastWinner;
 
     /**
      * A property as one source sets it.
@@ -136,15 +141,30 @@ public final class PropertyLayers {
         if (property.isEmpty()) {
             return null;
         }
-        ConfigurationPropertyName first = property.append(FIRST_ELEMENT);
+        if (!Objects.equals(property, lastAsked)) {
+            lastWinner = findWinner(property);
+            lastAsked = property;
+        }
+        return lastWinner;
+    }
+
+    private @Nullable Layer findWinner(ConfigurationPropertyName property) {
         for (Layer layer : layers) {
             if (layer.properties().getConfigurationProperty(property) != null
-                    || layer.properties().getConfigurationProperty(first) != null
-                    || layer.properties().containsDescendantOf(first) == ConfigurationPropertyState.PRESENT) {
+                    || hasList(layer.properties(), property)) {
                 return layer;
             }
         }
         return null;
+    }
+
+    private static boolean hasList(ConfigurationPropertySource source, ConfigurationPropertyName property) {
+        if (source.containsDescendantOf(property) == ConfigurationPropertyState.ABSENT) {
+            return false;
+        }
+        ConfigurationPropertyName first = property.append(FIRST_ELEMENT);
+        return source.getConfigurationProperty(first) != null
+                || source.containsDescendantOf(first) == ConfigurationPropertyState.PRESENT;
     }
 
     /**
@@ -196,6 +216,7 @@ public final class PropertyLayers {
     public Map<ConfigurationPropertyName, String> valueOf(ConfigurationPropertyName property) {
         // This is also asked of earlier layers, whose mutable sources may have other names by now.
         caching.clear();
+        lastAsked = null;
         Layer winner = winner(property);
         Map<ConfigurationPropertyName, String> values = new HashMap<>();
         if (winner == null) {

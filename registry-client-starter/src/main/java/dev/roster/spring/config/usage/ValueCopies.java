@@ -16,6 +16,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -82,18 +83,24 @@ final class ValueCopies {
                 addEntries(bean, childConfigurations(bean, children));
             }
         }
-        byFieldRead = new MethodIndex<>(graph, method -> method.reads.stream().flatMap(graph::field));
-        byDescriptorWritten = new MethodIndex<>(graph, method -> method.writes.stream().map(Member::descriptor));
-        byDescriptorPassedToLibrary = new MethodIndex<>(graph,
-                method -> method.calls.stream().filter(call -> !isOwn(call.owner()))
-                        .flatMap(call -> CLASS_IN_DESCRIPTOR.matcher(call.descriptor()).results())
-                        .map(MatchResult::group));
-        byClassCalled = new MethodIndex<>(graph,
-                method -> method.calls.stream().filter(call -> !call.name().equals("<init>")).map(Member::owner));
-        byPropertyAskedFor = new MethodIndex<>(graph, method -> method.propertyNames().stream().map(PropertyNames::of));
-        List<MethodCode> copying = graph.methods()
-                .filter(method -> method.calls.stream().map(Member::name).anyMatch(REFLECTIVE_COPIES::contains))
-                .toList();
+        byFieldRead = new MethodIndex<>(graph, method -> method.reads,
+                (read, keys) -> graph.field(read).ifPresent(keys));
+        byDescriptorWritten = new MethodIndex<>(graph, method -> method.writes,
+                (write, keys) -> keys.accept(write.descriptor()));
+        byDescriptorPassedToLibrary = new MethodIndex<>(graph, method -> method.calls, (call, keys) -> {
+            if (call.descriptor().contains(";") && !isOwn(call.owner())) {
+                CLASS_IN_DESCRIPTOR.matcher(call.descriptor()).results().map(MatchResult::group).forEach(keys);
+            }
+        });
+        byClassCalled = new MethodIndex<>(graph, method -> method.calls, (call, keys) -> {
+            if (!call.name().equals("<init>")) {
+                keys.accept(call.owner());
+            }
+        });
+        byPropertyAskedFor = new MethodIndex<>(graph, MethodCode::propertyNames,
+                (name, keys) -> keys.accept(PropertyNames.of(name)));
+        List<MethodCode> copying = new MethodIndex<String>(graph, method -> method.calls,
+                (Member call, Consumer<String> keys) -> keys.accept(call.name())).withAny(REFLECTIVE_COPIES);
         entriesOf(graph.withCallers(copying, false)).stream()
                 .filter(entry -> entry.bean().definition().isSingleton() && entry.time() != CallTime.UNKNOWN)
                 .forEach(entry -> reflectiveCopiers.putIfAbsent(entry.bean().name(), entry.position()));
@@ -207,7 +214,9 @@ final class ValueCopies {
     }
 
     private List<Field> resolve(Collection<Member> fields) {
-        return fields.stream().flatMap(graph::field).toList();
+        List<Field> found = new ArrayList<>();
+        fields.forEach(field -> graph.field(field).ifPresent(found::add));
+        return found;
     }
 
     private List<MethodCode> reading(Set<Field> fields) {
