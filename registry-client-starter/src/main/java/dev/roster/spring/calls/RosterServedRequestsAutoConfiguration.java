@@ -31,8 +31,7 @@ public final class RosterServedRequestsAutoConfiguration {
 
     @Bean
     ServedCounter rosterServedCounter(Environment environment) {
-        String root = path(environment, "server.servlet.context-path", "")
-                + path(environment, "spring.mvc.servlet.path", "")
+        String root = path(environment, "spring.mvc.servlet.path", "")
                 + path(environment, "spring.webflux.base-path", "");
         String base = path(environment, "management.endpoints.web.base-path", "/actuator");
         List<String> paths = Stream.concat(Stream.of("/livez", "/readyz"),

@@ -27,7 +27,7 @@ final class ServedServletFilter implements Filter, Ordered {
             throws IOException, ServletException {
         ServedCounter.Open open = request.getDispatcherType() == DispatcherType.REQUEST
                 && request instanceof HttpServletRequest http && !GrpcServlet.serves(http)
-                        ? counter.begin(http.getRequestURI(), http.getHeader("User-Agent"))
+                        ? counter.begin(pathOf(http), http.getHeader("User-Agent"))
                         : null;
         if (open == null) {
             chain.doFilter(request, response);
@@ -44,6 +44,11 @@ final class ServedServletFilter implements Filter, Ordered {
                 counter.end(open, returned ? ((HttpServletResponse) response).getStatus() : 500);
             }
         }
+    }
+
+    /** A WAR has its context path from the container, not from a property. */
+    private static String pathOf(HttpServletRequest request) {
+        return request.getRequestURI().substring(request.getContextPath().length());
     }
 
     /** Before Spring Security, whose 401 and 403 count too. */

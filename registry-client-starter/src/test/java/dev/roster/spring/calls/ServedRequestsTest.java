@@ -62,6 +62,16 @@ class ServedRequestsTest {
     }
 
     @Test
+    void actuatorIsNotCountedBelowTheContextPathOfAWar() throws Exception {
+        MockHttpServletRequest request = new MockHttpServletRequest("GET", "/shop/actuator/health");
+        request.setContextPath("/shop");
+
+        new ServedServletFilter(counter).doFilter(request, new MockHttpServletResponse(), (passed, response) -> {});
+
+        assertThat(counter.drain().isEmpty()).isTrue();
+    }
+
+    @Test
     void aCancelledOrOverdueRequestTimesOutOnceAfterTheWarmUp() {
         ServedHttpHandler handler = new ServedHttpHandler(counter, (request, response) -> Mono.never());
         Supplier<Disposable> start = () -> handler
