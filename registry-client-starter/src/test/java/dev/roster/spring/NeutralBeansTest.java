@@ -69,10 +69,6 @@ class NeutralBeansTest {
             "LockRegistry",
             "LoggingRebinder");
 
-    /** Injection skips these, as they are no default candidates, but a lookup by type finds them. Add none: use {@code PrivateExecutor}. */
-    private static final Set<String> EXECUTORS = Set.of("rosterHealthExecutor", "rosterReportExecutor",
-            "rosterRefreshExecutor");
-
     @RegisterExtension
     final Applications applications = new Applications();
 
@@ -95,7 +91,7 @@ class NeutralBeansTest {
         Set<String> unexpected = new TreeSet<>();
 
         for (String name : context.getBeanNamesForType(Object.class)) {
-            if (name.startsWith("roster") && !EXECUTORS.contains(name)) {
+            if (name.startsWith("roster")) {
                 foreignTypes(context.getBean(name).getClass()).filter(one -> !isExpected(one))
                         .forEach(one -> unexpected.add(name + " is a " + one.getName()));
             }

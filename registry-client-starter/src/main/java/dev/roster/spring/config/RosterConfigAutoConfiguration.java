@@ -1,6 +1,7 @@
 package dev.roster.spring.config;
 
 import dev.roster.spring.client.ApplicationThreads;
+import dev.roster.spring.client.PrivateExecutor;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
 import dev.roster.spring.config.live.GatewayRoutes;
 import dev.roster.spring.config.live.LoggingLevelRefresher;
@@ -88,17 +89,19 @@ public final class RosterConfigAutoConfiguration {
         return new LoggingLevelRefresher(context);
     }
 
-    @Bean(defaultCandidate = false, destroyMethod = "shutdownNow")
-    ExecutorService rosterRefreshExecutor(Environment environment) {
-        return Executors.newSingleThreadExecutor(ApplicationThreads.named("roster-refresh", environment));
+    @Bean(defaultCandidate = false)
+    PrivateExecutor<ExecutorService> rosterRefreshExecutor(Environment environment) {
+        return new PrivateExecutor<>(
+                Executors.newSingleThreadExecutor(ApplicationThreads.named("roster-refresh", environment)));
     }
 
     @Bean
     @ConditionalOnMissingBean
     RosterConfigRefresher rosterConfigRefresher(ImportedItems source, ContextRefresher refresher,
-            ConfigurableApplicationContext context, @Qualifier("rosterRefreshExecutor") ExecutorService thread) {
-        return new RosterConfigRefresher(source, refresher, context, thread,
-                pause -> CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS, thread));
+            ConfigurableApplicationContext context,
+            @Qualifier("rosterRefreshExecutor") PrivateExecutor<ExecutorService> thread) {
+        return new RosterConfigRefresher(source, refresher, context, thread.executor(),
+                pause -> CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS, thread.executor()));
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -4,6 +4,7 @@ import dev.roster.client.AddressStatus;
 import dev.roster.client.RegistryOperations;
 import dev.roster.client.RosterClient;
 import dev.roster.spring.client.ApplicationThreads;
+import dev.roster.spring.client.PrivateExecutor;
 import dev.roster.spring.client.ReadOnlyMode;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
 import dev.roster.spring.client.SpringTests;
@@ -188,9 +189,10 @@ public final class RosterRegistrationAutoConfiguration {
     @ConditionalOnBooleanProperty(name = ReadOnlyMode.PROPERTY, havingValue = false, matchIfMissing = true)
     static class FollowingHealth {
 
-        @Bean(defaultCandidate = false, destroyMethod = "shutdownNow")
-        ScheduledExecutorService rosterHealthExecutor(Environment environment) {
-            return Executors.newSingleThreadScheduledExecutor(ApplicationThreads.named("roster-health", environment));
+        @Bean(defaultCandidate = false)
+        PrivateExecutor<ScheduledExecutorService> rosterHealthExecutor(Environment environment) {
+            return new PrivateExecutor<>(
+                    Executors.newSingleThreadScheduledExecutor(ApplicationThreads.named("roster-health", environment)));
         }
 
         @Bean
@@ -198,7 +200,8 @@ public final class RosterRegistrationAutoConfiguration {
                 ObjectProvider<ApplicationHealth> health, RosterServiceRegistry registry,
                 RosterRegistration registration, RosterDiscoveryProperties properties,
                 RosterInstanceReportProperties report, ConfigurableEnvironment environment,
-                @Qualifier("rosterHealthExecutor") ScheduledExecutorService thread, ApplicationContext context) {
+                @Qualifier("rosterHealthExecutor") PrivateExecutor<ScheduledExecutorService> thread,
+                ApplicationContext context) {
             ApplicationAvailability readiness = availability.getIfAvailable();
             boolean registers = properties.port() != null || serverOf(context) != MainServer.NONE;
             if (registers && health.getIfAvailable() == null
@@ -213,7 +216,7 @@ public final class RosterRegistrationAutoConfiguration {
                             ? further.check()
                             : new Result(Answer.NOT_READY, null);
             return new HealthDrivenStatus(whole, new HealthReasons(environment, report.healthReasons()), registry,
-                    registration, properties.health(), thread, context);
+                    registration, properties.health(), thread.executor(), context);
         }
     }
 
@@ -224,22 +227,23 @@ public final class RosterRegistrationAutoConfiguration {
     @ConditionalOnBooleanProperty(name = ReadOnlyMode.PROPERTY, havingValue = false, matchIfMissing = true)
     static class Reporting {
 
-        @Bean(defaultCandidate = false, destroyMethod = "shutdownNow")
-        ScheduledExecutorService rosterReportExecutor(Environment environment) {
-            return Executors.newSingleThreadScheduledExecutor(ApplicationThreads.named("roster-report", environment));
+        @Bean(defaultCandidate = false)
+        PrivateExecutor<ScheduledExecutorService> rosterReportExecutor(Environment environment) {
+            return new PrivateExecutor<>(
+                    Executors.newSingleThreadScheduledExecutor(ApplicationThreads.named("roster-report", environment)));
         }
 
         @Bean
         InstanceReporter rosterInstanceReporter(RosterClient client, RosterServiceRegistry registry,
                 RosterRegistration registration, ObjectProvider<HealthDrivenStatus> health,
                 ObjectProvider<ServiceView> services, ObjectProvider<InstanceImportsSource> imports,
-                @Qualifier("rosterReportExecutor") ScheduledExecutorService thread) {
+                @Qualifier("rosterReportExecutor") PrivateExecutor<ScheduledExecutorService> thread) {
             RegistryOperations operations = client.retryingFor(Duration.ZERO).registry();
             return new InstanceReporter(
                     new ReportSources(health.getIfUnique(), services.getIfUnique(), imports.getIfUnique())::collect,
                     () -> registry.find(registration).map(ManagedInstance::listing).orElse(null),
                     report -> operations.report(registration.getServiceId(), registration.getInstanceId(), report),
-                    thread, System::nanoTime);
+                    thread.executor(), System::nanoTime);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.roster.spring.testing;
 
+import dev.roster.spring.client.PrivateExecutor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -70,8 +71,9 @@ public final class Applications implements AfterEachCallback {
     public ConfigurableApplicationContext closeLater(ConfigurableApplicationContext context) {
         contexts.add(context);
         if (context.isActive()
-                && context.getBeanFactory().getSingleton("rosterRefreshExecutor") instanceof ExecutorService thread) {
-            refreshThreads.add(thread);
+                && context.getBeanFactory()
+                        .getSingleton("rosterRefreshExecutor") instanceof PrivateExecutor<?> thread) {
+            refreshThreads.add(thread.executor());
         }
         return context;
     }
