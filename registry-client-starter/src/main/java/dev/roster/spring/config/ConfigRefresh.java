@@ -1,15 +1,12 @@
 package dev.roster.spring.config;
 
-import dev.roster.api.config.PropertyState;
 import dev.roster.spring.config.RosterConfigEvent.Problem;
 import dev.roster.spring.config.binding.BindingProblems;
 import dev.roster.spring.config.binding.MaskedFailure;
-import dev.roster.spring.config.binding.PropertyNames;
 import dev.roster.spring.config.binding.RosterConfigRejectedException;
-import dev.roster.spring.config.binding.TrialBinding;
 import dev.roster.spring.config.live.EffectiveChangeEvent;
-import dev.roster.spring.config.live.LiveProperties;
-import dev.roster.spring.config.live.LiveProperties.Effect;
+import dev.roster.spring.config.live.RefreshObserver;
+import dev.roster.spring.config.live.StagedEnvironment;
 import dev.roster.spring.config.load.ImportedItems;
 import dev.roster.spring.config.load.ItemDecoders;
 import java.util.List;
@@ -19,22 +16,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanCreationException;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.context.properties.bind.BindException;
-import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
 import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 
 /**
- * A refresh, whole or not at all. It updates the environment, binds what has changed on trial, rebinds beans with changed
- * properties, recreates beans in {@code @RefreshScope} and calls the {@link LiveProperties}. If any of that fails,
- * everything is put back: the application keeps what it had, and the versions at fault are left out until there are
- * others. A failure of the starter's own inspections is no fault of a version. Its monitor is the lock of refreshes.
+ * A refresh, whole or not at all. Its trial is invisible to the application: the new property sources are staged for this
+ * thread, and bound to objects that are not in use. Only then does it publish them, change the properties beans and
+ * replace the beans in {@code @RefreshScope}. If any step fails, the application keeps or gets back what it had, and the
+ * versions at fault are left out until there are others. Its monitor is the lock of refreshes.
  */
 final class ConfigRefresh {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigRefresh.class);
@@ -43,17 +36,17 @@ final class ConfigRefresh {
     private final RefreshScope scope;
     private final ImportedItems source;
     private final ConfigurationPropertiesRebinder rebinder;
-    private final TrialBinding trial;
-    private final PropertyStates states;
+    private final RefreshObserver observer;
+    private final StagedEnvironment environment;
 
     ConfigRefresh(ConfigurableApplicationContext context, RefreshScope scope, ImportedItems source,
-            ConfigurationPropertiesRebinder rebinder, PropertyStates states) {
+            ConfigurationPropertiesRebinder rebinder, RefreshObserver observer) {
         this.context = context;
         this.scope = scope;
         this.source = source;
         this.rebinder = rebinder;
-        this.trial = new TrialBinding(context);
-        this.states = states;
+        this.observer = observer;
+        this.environment = new StagedEnvironment(context.getEnvironment());
     }
 
     /**
@@ -76,43 +69,30 @@ final class ConfigRefresh {
     }
 
     private Set<String> refresh(@Nullable Runnable springCloudsUpdate, boolean scoped) {
-        ConfigurableEnvironment environment = context.getEnvironment();
-        EnvironmentState before = new EnvironmentState(environment);
-        Set<String> changed = Set.of();
-        boolean beansTouched = false;
-        List<Effect> effects;
-        states.beforeRefresh();
-        try {
-            update(before, springCloudsUpdate);
-            changed = before.changes(environment);
-            check(changed, before);
-            beansTouched = true;
-            effects = apply(event(changed, springCloudsUpdate), scoped);
-        } catch (RuntimeException | Error thrown) {
-            // An error too, such as that of a missing class, must not leave half of a refresh behind.
-            RuntimeException e = thrown instanceof RuntimeException plain ? plain : new IllegalStateException(thrown);
-            // While the environment still has the values that must be masked.
-            List<Problem> problems = BindingProblems.of(e, environment);
-            RuntimeException masked = masked(e);
-            before.restore(environment.getPropertySources());
-            Map<String, Long> versions = source.pending();
-            // For its side effects: Actuator shows the values that were bound last, and a setter may write a static field.
-            trial.problems(changed);
-            // What fails with the old values too says nothing about the version, which the next start should try.
-            boolean lasting = (!beansTouched || takeBack(event(changed, springCloudsUpdate), scoped, e))
-                    && !(e instanceof RosterConfigRejectedException rejected && rejected.isExternal());
-            if (springCloudsUpdate == null) {
-                source.reject(reason(problems, thrown), problems, !lasting);
-            } else {
-                source.postpone();
+        synchronized (rebinder) {
+            observer.beforeRefresh();
+            EnvironmentState before = new EnvironmentState(context.getEnvironment());
+            StagedEnvironment.Change sources = environment.begin();
+            RefreshSteps steps = null;
+            try {
+                update(before, springCloudsUpdate);
+                steps = new RefreshSteps(context, sources, rebinder, scoped ? scope : null, new EffectiveChangeEvent(
+                        context, before.changes(context.getEnvironment()), springCloudsUpdate != null));
+                steps.run();
+            } catch (RuntimeException | Error thrown) {
+                // An error too, such as that of a missing class, must not leave half of a refresh behind.
+                throw reject(thrown, sources, steps, springCloudsUpdate != null);
             }
-            tell(new RosterConfigEvent.Rejected(springCloudsUpdate == null ? versions : Map.of(), problems, e));
-            throw new RosterConfigRejectedException(problems, masked);
+            return accept(steps, scoped);
         }
+    }
+
+    private Set<String> accept(RefreshSteps steps, boolean scoped) {
         Map<String, Long> versions = source.pending();
+        Set<String> changed = steps.changed();
         // First, so that no report has the new version without its states.
         try {
-            states.refreshed(versions, source.namespace(), changed, effects, scoped);
+            observer.refreshed(versions, source.namespace(), changed, steps.effects(), scoped);
         } catch (RuntimeException | LinkageError e) {
             LOG.warn("The states of the changed properties could not be found", masked(e));
         }
@@ -122,6 +102,31 @@ final class ConfigRefresh {
         }
         source.retryAfter(changed);
         return changed;
+    }
+
+    private RuntimeException reject(Throwable thrown, StagedEnvironment.Change sources, @Nullable RefreshSteps steps,
+            boolean requested) {
+        RuntimeException e = thrown instanceof RuntimeException plain ? plain : new IllegalStateException(thrown);
+        List<Problem> problems;
+        RuntimeException masked;
+        try {
+            // While the environment still has the values that must be masked.
+            problems = BindingProblems.of(e, context.getEnvironment());
+            masked = masked(e);
+        } finally {
+            sources.undo();
+        }
+        Map<String, Long> versions = source.pending();
+        // What fails with the old values too says nothing about the version, which the next start should try.
+        boolean lasting = (steps == null || undo(steps, e))
+                && !(e instanceof RosterConfigRejectedException rejected && rejected.isExternal());
+        if (requested) {
+            source.postpone();
+        } else {
+            source.reject(reason(problems, thrown), problems, !lasting);
+        }
+        tell(new RosterConfigEvent.Rejected(requested ? Map.of() : versions, problems, e));
+        return new RosterConfigRejectedException(problems, masked);
     }
 
     private void update(EnvironmentState before, @Nullable Runnable springCloudsUpdate) {
@@ -139,27 +144,6 @@ final class ConfigRefresh {
         ItemDecoders.wrap(context);
     }
 
-    /** A problem of an unchanged property that the trial finds with the old values too is not the version's. */
-    private void check(Set<String> changed, EnvironmentState before) {
-        try {
-            trial.check(changed);
-        } catch (RosterConfigRejectedException e) {
-            if (e.problems().isEmpty() || e.problems().stream().map(problem -> PropertyNames.of(problem.property()))
-                    .anyMatch(name -> changed.stream()
-                            .anyMatch(key -> PropertyNames.contains(name, PropertyNames.of(key))))) {
-                throw e;
-            }
-            MutablePropertySources sources = context.getEnvironment().getPropertySources();
-            EnvironmentState after = new EnvironmentState(context.getEnvironment());
-            before.restore(sources);
-            List<String> anyway = trial.problems(changed).stream().map(Problem::property).toList();
-            after.restore(sources);
-            if (!e.problems().stream().map(Problem::property).allMatch(anyway::contains)) {
-                throw e;
-            }
-        }
-    }
-
     // The message of an exception of the application may have a secret in it.
     private static String reason(List<Problem> problems, Throwable failure) {
         if (!problems.isEmpty()) {
@@ -175,54 +159,10 @@ final class ConfigRefresh {
         return MaskedFailure.of(failure, context.getEnvironment());
     }
 
-    private EffectiveChangeEvent event(Set<String> changed, @Nullable Runnable springCloudsUpdate) {
-        return new EffectiveChangeEvent(context, changed, springCloudsUpdate != null);
-    }
-
-    private List<Effect> apply(EffectiveChangeEvent event, boolean scoped) {
-        Set<String> changed = event.getKeys();
-        if (changed.isEmpty() && !event.isRequested()) {
-            return List.of();
-        }
-        context.publishEvent(event);
-        if (scoped) {
-            scope.refreshAll();
-            makeScopedBeans();
-        }
-        return context.getBeanProvider(LiveProperties.class).orderedStream()
-                .flatMap(live -> apply(live, changed).stream()).toList();
-    }
-
-    private List<Effect> apply(LiveProperties live, Set<String> changed) {
-        try {
-            return live.apply(changed);
-        } catch (RuntimeException | LinkageError e) {
-            if (BindingProblems.find(e, RosterConfigRejectedException.class) != null
-                    || BindingProblems.find(e, BindException.class) != null) {
-                throw e;
-            }
-            String name = live.getClass().getSimpleName();
-            LOG.warn("{} failed, so the changed properties may not have reached all beans", name, masked(e));
-            return changed.stream().map(property -> new Effect(property, name, PropertyState.UNKNOWN,
-                    "the starter could not update it, see the log")).toList();
-        }
-    }
-
-    /** Makes them now rather than when they are needed, so that one which cannot be made is not a caller's trouble. */
-    private void makeScopedBeans() {
-        ConfigurableListableBeanFactory beans = context.getBeanFactory();
-        for (String name : beans.getBeanDefinitionNames()) {
-            if (RefreshAutoConfiguration.REFRESH_SCOPE_NAME.equals(beans.getBeanDefinition(name).getScope())
-                    && !beans.getBeanDefinition(name).isLazyInit()) {
-                beans.getBean(name);
-            }
-        }
-    }
-
     // A bean or listener that failed with the new values may fail with the old ones too.
-    private boolean takeBack(EffectiveChangeEvent event, boolean scoped, RuntimeException cause) {
+    private boolean undo(RefreshSteps steps, RuntimeException cause) {
         try {
-            apply(event, scoped);
+            steps.undo();
             rebinder.getErrors().clear();
             return true;
         } catch (RuntimeException | Error e) {

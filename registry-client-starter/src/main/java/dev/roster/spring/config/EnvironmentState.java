@@ -3,7 +3,6 @@ package dev.roster.spring.config;
 import dev.roster.spring.config.binding.PropertyValues;
 import dev.roster.spring.config.load.ItemSources;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,7 +17,7 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 
-/** An environment as it was before a refresh, so that it can be told what has changed, and a refresh which fails can be taken back. */
+/** An environment as it was before a refresh, which shows what the refresh has changed. */
 final class EnvironmentState {
     private final List<PropertySource<?>> sources;
 
@@ -50,10 +49,6 @@ final class EnvironmentState {
         return values;
     }
 
-    List<PropertySource<?>> sources() {
-        return sources;
-    }
-
     /** Returns the names of the properties that have another value now, in order. */
     Set<String> changes(ConfigurableEnvironment environment) {
         Map<String, String> now = values(environment);
@@ -65,26 +60,6 @@ final class EnvironmentState {
         });
         now.keySet().stream().filter(name -> !values.containsKey(name)).forEach(changed::add);
         return changed;
-    }
-
-    /** Puts every source back into its place, one after another, so that a reader never finds all of them missing. */
-    void restore(MutablePropertySources target) {
-        Set<String> names = new HashSet<>();
-        String previous = null;
-        for (PropertySource<?> source : sources) {
-            String name = source.getName();
-            names.add(name);
-            if (target.contains(name)) {
-                target.replace(name, source);
-            } else if (previous == null) {
-                target.addFirst(source);
-            } else {
-                target.addAfter(previous, source);
-            }
-            previous = name;
-        }
-        target.stream().map(PropertySource::getName).filter(name -> !names.contains(name)).toList()
-                .forEach(target::remove);
     }
 
     /** Removes the documents that an item no longer has, since Spring Cloud's refresh only adds and replaces sources. */

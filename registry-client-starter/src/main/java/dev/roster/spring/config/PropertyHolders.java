@@ -3,7 +3,6 @@ package dev.roster.spring.config;
 import dev.roster.api.config.PropertyState;
 import dev.roster.spring.config.binding.DefinedBean;
 import dev.roster.spring.config.binding.PropertyNames;
-import dev.roster.spring.config.live.EffectiveChangeEvent;
 import dev.roster.spring.config.live.LiveProperties;
 import dev.roster.spring.config.live.PendingChanges;
 import dev.roster.spring.config.usage.PropertyPath;
@@ -27,7 +26,6 @@ import org.springframework.boot.context.properties.ConstructorBound;
 import org.springframework.boot.context.properties.bind.BindMethod;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
@@ -35,11 +33,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * singleton that reads a holder then may keep what it read, and a bean in {@code @RefreshScope} is created while the
  * version is still on trial, and must get that version's values.
  */
-public final class PropertyHolders
-        implements
-            LiveProperties,
-            InstantiationAwareBeanPostProcessor,
-            ApplicationListener<EffectiveChangeEvent> {
+public final class PropertyHolders implements LiveProperties, InstantiationAwareBeanPostProcessor {
     public static final String HOLDER_BEAN = "rosterRefreshableProperties";
 
     private final ConfigurableApplicationContext context;
@@ -56,7 +50,6 @@ public final class PropertyHolders
     private volatile Map<String, Object> onTrial = Map.of();
     private volatile List<String> refreshScoped = List.of();
     private volatile boolean refreshed;
-    private volatile List<Effect> latest = List.of();
 
     /**
      * A properties bean that has holders.
@@ -80,7 +73,7 @@ public final class PropertyHolders
                     + ">: expected a @ConfigurationProperties type. Annotate it, or inject the bean itself");
         }
         if (properties.asBindTarget().getBindMethod() != BindMethod.VALUE_OBJECT) {
-            // A refresh binds this very object again.
+            // A refresh changes this very object.
             return RefreshableProperties.of(bean.getBeanInstance());
         }
         Held entry = new Held(bean.getBeanName(), bean.getBeanInstance().getClass(),
@@ -119,17 +112,9 @@ public final class PropertyHolders
         return value;
     }
 
-    /** Binds earlier than {@link #apply} is called, which is after beans in {@code @RefreshScope} were created. */
     @Override
-    public void onApplicationEvent(EffectiveChangeEvent event) {
-        if (context.equals(event.getSource())) {
-            latest = stage(event.getKeys());
-        }
-    }
-
-    @Override
-    public List<Effect> apply(Set<String> changed) {
-        return latest;
+    public boolean isPartOfTrial() {
+        return true;
     }
 
     @Override
@@ -156,7 +141,8 @@ public final class PropertyHolders
         });
     }
 
-    private List<Effect> stage(Set<String> changed) {
+    @Override
+    public List<Effect> apply(Set<String> changed) {
         refreshed = true;
         Map<String, Object> values = new HashMap<>();
         List<Effect> effects = new ArrayList<>();

@@ -4,6 +4,7 @@ import dev.roster.api.config.PropertyReport;
 import dev.roster.api.config.PropertyState;
 import dev.roster.spring.config.binding.PropertyNames;
 import dev.roster.spring.config.live.LiveProperties.Effect;
+import dev.roster.spring.config.live.RefreshObserver;
 import dev.roster.spring.config.usage.PropertyConsumers;
 import dev.roster.spring.config.usage.PropertyLayers;
 import dev.roster.spring.config.usage.PropertyLayers.Setting;
@@ -38,7 +39,7 @@ import org.springframework.util.function.SingletonSupplier;
  * are overridden. The consumer in the worst state determines a property's state, so it is in effect only if that is
  * known for every consumer. Thread-safe.
  */
-public final class PropertyStates {
+public final class PropertyStates implements RefreshObserver {
     private static final Logger LOG = LoggerFactory.getLogger(PropertyStates.class);
     private static final Comparator<PropertyReport> MOST_URGENT_FIRST = Comparator.comparing(PropertyReport::state)
             .thenComparing(Comparator.comparingLong(PropertyReport::version).reversed())
@@ -126,21 +127,18 @@ public final class PropertyStates {
     }
 
     /** Notes which beans were created with the values of the start, before the first refresh. */
-    synchronized void beforeRefresh() {
+    @Override
+    public synchronized void beforeRefresh() {
         reads.beforeRefresh();
         if (everChanged.isEmpty()) {
             singletonsOfStart = Set.of(context.getBeanFactory().getSingletonNames());
         }
     }
 
-    /**
-     * Works out the states after a refresh that has succeeded, and logs those that it has changed.
-     *
-     * @param versions the new versions, by the names of their items in this namespace
-     * @param changed the properties with another value in the environment
-     * @param scoped whether beans in {@code @RefreshScope} were created again
-     */
-    synchronized void refreshed(Map<String, Long> versions, String namespace, Set<String> changed, List<Effect> live,
+    /** Works out the states, and logs those that have changed. */
+    @Override
+    public synchronized void refreshed(Map<String, Long> versions, String namespace, Set<String> changed,
+            List<Effect> live,
             boolean scoped) {
         Instant time = clock.instant();
         States last = statesOfStart();

@@ -5,8 +5,11 @@ import dev.roster.spring.client.PrivateExecutor;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
 import dev.roster.spring.config.live.GatewayRoutes;
 import dev.roster.spring.config.live.LoggingLevelRefresher;
-import dev.roster.spring.config.live.SelectiveRebinder;
+import dev.roster.spring.config.live.NonBlockingRefreshScope;
 import dev.roster.spring.config.load.ImportedItems;
+import dev.roster.spring.config.rebind.InitialStates;
+import dev.roster.spring.config.rebind.PartialBinding;
+import dev.roster.spring.config.rebind.PropertiesRebinder;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -14,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -35,6 +39,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 
 /** Live refresh of an application that imports configuration from Roster. */
@@ -47,10 +52,32 @@ import org.springframework.core.env.Environment;
 public final class RosterConfigAutoConfiguration {
 
     @Bean
+    static InitialStates rosterInitialStates(ConfigurableApplicationContext context) {
+        return new InitialStates(context);
+    }
+
+    @Bean
+    static InitialStates.AfterBinding rosterBoundStates(InitialStates states) {
+        return new InitialStates.AfterBinding(states);
+    }
+
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static PartialBinding rosterPartialBinding() {
+        return new PartialBinding();
+    }
+
+    @Bean
     @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
     ConfigurationPropertiesRebinder configurationPropertiesRebinder(ConfigurationPropertiesBeans beans,
-            RefreshProperties properties, ConfigurableApplicationContext context) {
-        return new SelectiveRebinder(beans, properties, context);
+            InitialStates states, ConfigurableApplicationContext context) {
+        return new PropertiesRebinder(beans, states, context);
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(RefreshScope.class)
+    static RefreshScope refreshScope(ConfigurableApplicationContext context) {
+        return new NonBlockingRefreshScope(context);
     }
 
     /** Only with Roster's refresher, which keeps them up to date. The application's own clock may stand still. */

@@ -37,8 +37,8 @@ import org.springframework.core.env.Environment;
 public final class RosterLivePropertiesAutoConfiguration {
 
     @Bean
-    PendingChanges rosterPendingChanges(ObjectProvider<ImportedItems> source) {
-        return new PendingChanges(() -> source.stream().anyMatch(items -> !items.pending().isEmpty()));
+    PendingChanges rosterPendingChanges() {
+        return new PendingChanges();
     }
 
     @Bean

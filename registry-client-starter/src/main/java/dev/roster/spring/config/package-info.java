@@ -11,9 +11,9 @@
  * fails its trial, or was rejected by the previous run.
  *
  * <p>This package has the public types, the auto-configurations and the refresh. Its subpackages are internal:
- * {@code startup} and {@code load} bring items into the environment, {@code binding} tries them, {@code live} and
- * {@code pool} bring them into beans, {@code usage} finds the states, {@code report} sends them, and {@code listener}
- * calls annotated methods.
+ * {@code startup} and {@code load} bring items into the environment; {@code binding} tries them, and {@code rebind},
+ * {@code live} and {@code pool} apply them to beans; {@code usage} finds the states, and {@code report} sends them;
+ * {@code listener} calls annotated methods. Loading and applying never depend on the states, which only observe a refresh.
  *
  * <p>A rotation of a referenced secret arrives as the same version with another hash. While the current version is
  * rejected, the one in use is read again after each change of the item, and at a start with the last good copy, so that

@@ -3,7 +3,6 @@ package dev.roster.spring.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.roster.api.config.PropertyReport;
 import dev.roster.api.config.PropertyState;
 import dev.roster.spring.config.live.LiveProperties;
 import dev.roster.spring.config.load.ImportedItems;
@@ -11,6 +10,7 @@ import dev.roster.spring.testing.Applications;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.h2.jdbcx.JdbcDataSource;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -43,12 +43,6 @@ class ForeignPartsTest {
         return new LiveApplication(applications, Application.class, content, arguments);
     }
 
-    private static PropertyState state(LiveApplication application, String property) {
-        return application.bean(RosterConfigSource.class).reports().stream()
-                .flatMap(item -> application.bean(PropertyStates.class).of(item).stream())
-                .filter(report -> report.name().equals(property)).map(PropertyReport::state).findFirst().orElseThrow();
-    }
-
     @Test
     void reloadsOtherImportsOnlyWhenAskedTo() {
         LiveApplication application = run("shop.size=1", "--spring.config.import=probe:x");
@@ -70,7 +64,7 @@ class ForeignPartsTest {
 
         application.accept("shop.size=rev!21\nreverser.enabled=true");
         assertThat(shop.size).isEqualTo(12);
-        assertThat(state(application, "shop.size")).isNotEqualTo(PropertyState.OVERRIDDEN);
+        assertThat(application.report("shop.size").state()).isNotEqualTo(PropertyState.OVERRIDDEN);
 
         application.accept("shop.size=rev!31\nreverser.enabled=true");
         assertThat(application.reject("shop.size=rev!ynam\nreverser.enabled=true"))
@@ -144,7 +138,7 @@ class ForeignPartsTest {
 
         application.accept("roster.client.namespace=other");
 
-        assertThat(state(application, "roster.client.namespace")).isEqualTo(PropertyState.NOT_USED);
+        assertThat(application.report("roster.client.namespace").state()).isEqualTo(PropertyState.NOT_USED);
     }
 
     @Test
@@ -170,7 +164,7 @@ class ForeignPartsTest {
         application.accept("shop.size=2\nwrapped.size=2");
 
         assertThat(application.bean(Shop.class).size).isEqualTo(2);
-        assertThat(state(application, "wrapped.size")).isEqualTo(PropertyState.UNKNOWN);
+        assertThat(application.report("wrapped.size").state()).isEqualTo(PropertyState.UNKNOWN);
     }
 
     @Test
@@ -201,14 +195,14 @@ class ForeignPartsTest {
         application.accept("shop.size=2");
 
         assertThat(application.bean(Shop.class).size).isEqualTo(2);
-        assertThat(state(application, "shop.size")).isEqualTo(PropertyState.UNKNOWN);
+        assertThat(application.report("shop.size").state()).isEqualTo(PropertyState.UNKNOWN);
         assertThat(application.bean(ContextRefresher.class).refresh()).isEmpty();
     }
 
     @Test
     void triesAVersionAtTheNextStartIfTheOldValuesFailedToo() {
         LiveApplication application = run("shop.size=1");
-        application.bean(Shelves.class).broken = true;
+        application.bean(Shelves.class).broken.set(true);
 
         application.reject("shop.size=2");
 
@@ -228,7 +222,7 @@ class ForeignPartsTest {
     static class Shelves implements InitializingBean {
         private final Shop shop;
         volatile int count;
-        volatile boolean broken;
+        final AtomicBoolean broken = new AtomicBoolean();
 
         Shelves(Shop shop) {
             this.shop = shop;
@@ -236,7 +230,7 @@ class ForeignPartsTest {
 
         @Override
         public void afterPropertiesSet() {
-            if (broken) {
+            if (broken.get()) {
                 throw new IllegalStateException("broken");
             }
             count = shop.size * 10;

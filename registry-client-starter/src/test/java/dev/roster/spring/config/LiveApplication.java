@@ -3,6 +3,7 @@ package dev.roster.spring.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.roster.api.config.PropertyReport;
 import dev.roster.spring.client.RosterClientAutoConfiguration;
 import dev.roster.spring.config.binding.RosterConfigRejectedException;
 import dev.roster.spring.config.live.LiveProperties;
@@ -66,6 +67,12 @@ final class LiveApplication {
 
     <T> T bean(String name, Class<T> type) {
         return context.getBean(name, type);
+    }
+
+    PropertyReport report(String property) {
+        return bean(RosterConfigSource.class).reports().stream()
+                .flatMap(item -> bean(PropertyStates.class).of(item).stream())
+                .filter(report -> report.name().equals(property)).findFirst().orElseThrow();
     }
 
     /** Publishes a version that must be accepted, and returns its effects as "property bean STATE". */

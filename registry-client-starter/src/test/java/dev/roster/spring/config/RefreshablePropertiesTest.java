@@ -7,6 +7,7 @@ import dev.roster.spring.testing.Applications;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.InitializingBean;
@@ -119,11 +120,11 @@ class RefreshablePropertiesTest {
     @ConfigurationProperties("key")
     static class Key implements InitializingBean {
         private String owner = "";
-        private boolean initialized;
+        private final AtomicBoolean initialized = new AtomicBoolean();
 
         @Override
         public void afterPropertiesSet() {
-            initialized = true;
+            initialized.set(true);
         }
 
         public void setOwner(String owner) {
@@ -136,7 +137,7 @@ class RefreshablePropertiesTest {
 
         /** Passes the trial, and fails the rebind. */
         public void setLate(String text) {
-            if (initialized) {
+            if (initialized.get()) {
                 throw new IllegalArgumentException(text + " comes too late");
             }
         }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.roster.client.RosterClient;
 import dev.roster.spring.config.live.LoggingLevelRefresher;
-import dev.roster.spring.config.live.SelectiveRebinder;
+import dev.roster.spring.config.rebind.PropertiesRebinder;
 import dev.roster.spring.testing.Contexts;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,7 +41,7 @@ class RosterConfigAutoConfigurationTest {
     void refreshesAnApplicationThatImports() {
         importing().run(context -> assertThat(context).hasSingleBean(RosterConfigSource.class)
                 .hasSingleBean(RosterClient.class).hasSingleBean(RosterConfigRefresher.class)
-                .hasSingleBean(LoggingLevelRefresher.class).hasSingleBean(SelectiveRebinder.class)
+                .hasSingleBean(LoggingLevelRefresher.class).hasSingleBean(PropertiesRebinder.class)
                 .getBean(ContextRefresher.class).isInstanceOf(RosterContextRefresher.class));
     }
 
@@ -49,7 +49,7 @@ class RosterConfigAutoConfigurationTest {
     void doesNothingInAnApplicationThatDoesNot() {
         with(Contexts.of(lastGood)).run(context -> assertThat(context).hasNotFailed()
                 .doesNotHaveBean(RosterConfigSource.class).doesNotHaveBean(RosterConfigRefresher.class)
-                .doesNotHaveBean(SelectiveRebinder.class));
+                .doesNotHaveBean(PropertiesRebinder.class));
     }
 
     @Test
@@ -57,7 +57,7 @@ class RosterConfigAutoConfigurationTest {
         for (String property : List.of("roster.config.refresh.enabled=false", "spring.cloud.refresh.enabled=false")) {
             importing().withPropertyValues(property)
                     .run(context -> assertThat(context).hasNotFailed().hasSingleBean(RosterConfigSource.class)
-                            .doesNotHaveBean(RosterConfigRefresher.class).doesNotHaveBean(SelectiveRebinder.class));
+                            .doesNotHaveBean(RosterConfigRefresher.class).doesNotHaveBean(PropertiesRebinder.class));
         }
         for (String property : List.of("roster.config.enabled=false", "roster.client.enabled=false")) {
             importing().withPropertyValues(property).run(
@@ -70,7 +70,8 @@ class RosterConfigAutoConfigurationTest {
     void makesWayForTheApplicationsOwn() {
         importing().withUserConfiguration(Own.class).run(context -> {
             assertThat(context).getBean(ContextRefresher.class).isInstanceOf(OwnRefresher.class);
-            assertThat(context).getBean(ConfigurationPropertiesRebinder.class).isNotInstanceOf(SelectiveRebinder.class);
+            assertThat(context).getBean(ConfigurationPropertiesRebinder.class)
+                    .isNotInstanceOf(PropertiesRebinder.class);
             assertThat(context).hasSingleBean(RosterConfigRefresher.class);
         });
     }

@@ -238,8 +238,7 @@ class PropertyStatesTest {
         assertThat(context.getBean("report")).hasToString("a");
         assertThat(publish(context, "orders", kept)).doesNotContainKey("typo")
                 .containsEntry("report.title", "UNKNOWN: bean 'report' was created after the first change")
-                .containsEntry("injected.size",
-                        "UNKNOWN: it was removed, and the default of Shop.Injected is not known")
+                .containsEntry("injected.size", "IN_EFFECT")
                 .hasEntrySatisfying("footer", state -> assertThat(state).startsWith("NEEDS_RESTART"));
 
         assertThat(publish(context, "orders", "limits.max-amount: many"))

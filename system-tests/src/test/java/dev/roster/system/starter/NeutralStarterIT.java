@@ -46,7 +46,7 @@ class NeutralStarterIT {
     /** The beans that the starter replaces or decorates, and Spring Cloud's endpoint for any service registry. */
     private static final Pattern REPLACED = Pattern
             .compile("bean (blockingLoadBalancerClient|loadBalancerRequestFactory"
-                    + "|configDataContextRefresher|configurationPropertiesRebinder|loggingRebinder|httpHandler"
+                    + "|configDataContextRefresher|configurationPropertiesRebinder|refreshScope|loggingRebinder|httpHandler"
                     + "|\\S+ServiceRegistryEndpointConfiguration) ");
 
     @RegisterExtension

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanInstantiationException;
@@ -56,9 +55,16 @@ public final class TrialBinding {
             "jakarta.inject.Inject", "jakarta.annotation.Resource");
 
     private final ConfigurableApplicationContext context;
+    private final Set<String> triedElsewhere;
 
     public TrialBinding(ConfigurableApplicationContext context) {
+        this(context, Set.of());
+    }
+
+    /** @param triedElsewhere the names of properties beans that it is not to bind */
+    public TrialBinding(ConfigurableApplicationContext context, Set<String> triedElsewhere) {
         this.context = context;
+        this.triedElsewhere = triedElsewhere;
     }
 
     /**
@@ -106,7 +112,7 @@ public final class TrialBinding {
             if (!included.test(bean)) {
                 continue;
             }
-            if (bean.prefix() != null && prefixes.test(bean.prefix())) {
+            if (bean.prefix() != null && prefixes.test(bean.prefix()) && !triedElsewhere.contains(bean.name())) {
                 attempt(() -> bind(bean), failures);
             }
             attempt(() -> PlaceholderUse.allOf(bean).stream().filter(use -> texts.test(use.text()))
@@ -141,32 +147,27 @@ public final class TrialBinding {
     }
 
     /**
-     * Binds a new object of a properties bean's class.
+     * Binds a new object of a properties bean's class, if that is possible.
      *
-     * @return null if that is not possible, or does not show what a start would do
      * @throws RosterConfigRejectedException if a start would fail
      */
-    @Nullable
-    public Object bind(DefinedBean bean) {
+    public void bind(DefinedBean bean) {
         ConfigurableListableBeanFactory beans = context.getBeanFactory();
         try {
             if (bean.constructorBound()) {
-                return ConstructorBound.from(beans, bean.name(), bean.type());
+                ConstructorBound.from(beans, bean.name(), bean.type());
+            } else if (Arrays.stream(bean.type().getDeclaredConstructors())
+                    .anyMatch(made -> made.getParameterCount() == 0)) {
+                beans.getBean(ConfigurationPropertiesBindingPostProcessor.BEAN_NAME,
+                        ConfigurationPropertiesBindingPostProcessor.class)
+                        .postProcessBeforeInitialization(BeanUtils.instantiateClass(bean.type()), bean.name());
             }
-            if (Arrays.stream(bean.type().getDeclaredConstructors()).noneMatch(made -> made.getParameterCount() == 0)) {
-                return null;
-            }
-            return beans
-                    .getBean(ConfigurationPropertiesBindingPostProcessor.BEAN_NAME,
-                            ConfigurationPropertiesBindingPostProcessor.class)
-                    .postProcessBeforeInitialization(BeanUtils.instantiateClass(bean.type()), bean.name());
         } catch (BeanInstantiationException e) {
-            return null;
+            LOG.debug("Bean '{}' cannot be tried, since its constructor fails", bean.name());
         } catch (ConfigurationPropertiesBindException e) {
-            if (!bean.constructorBound() && !failsWhateverWasSetBefore(bean, e)) {
-                return null;
+            if (bean.constructorBound() || failsWhateverWasSetBefore(bean, e)) {
+                throw new RosterConfigRejectedException(BindingProblems.of(e, context.getEnvironment()), e);
             }
-            throw new RosterConfigRejectedException(BindingProblems.of(e, context.getEnvironment()), e);
         }
     }
 

@@ -31,8 +31,16 @@ public interface LiveProperties {
     }
 
     /**
-     * Applies what the environment has now. A {@code RosterConfigRejectedException} or a failure to bind rejects the version; the environment is then restored and this
-     * is called again with the same names.
+     * Returns whether it changes nothing before its {@link PendingChanges} are committed. It is then called during the
+     * trial, and otherwise when the properties beans have their new values.
+     */
+    default boolean isPartOfTrial() {
+        return false;
+    }
+
+    /**
+     * Applies what the environment has now. A {@code RosterConfigRejectedException} or a failure to bind rejects the
+     * version. Unless it is part of the trial, it is then called again with the same names and the old values.
      *
      * @param changed names of the properties whose value has changed
      */

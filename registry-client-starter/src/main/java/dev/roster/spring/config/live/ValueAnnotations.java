@@ -1,14 +1,10 @@
 package dev.roster.spring.config.live;
 
 import dev.roster.api.config.PropertyState;
-import dev.roster.spring.config.RosterConfigEvent.Problem;
 import dev.roster.spring.config.binding.DefinedBean;
 import dev.roster.spring.config.binding.PlaceholderUse;
 import dev.roster.spring.config.binding.PropertyNames;
-import dev.roster.spring.config.binding.RosterConfigRejectedException;
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
+import dev.roster.spring.config.binding.ValueInjection;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -23,14 +19,11 @@ import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.config.DependencyDescriptor;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Bean;
-import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.env.Environment;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.PropertyPlaceholderHelper;
 import org.springframework.util.ReflectionUtils;
 
@@ -86,15 +79,14 @@ public final class ValueAnnotations implements LiveProperties {
         List<String> notInjected = new ArrayList<>();
         for (PlaceholderUse use : PlaceholderUse.allOf(bean)) {
             Set<String> used = used(use.text(), changed);
-            DependencyDescriptor target = used.isEmpty() ? null : target(use, instance);
+            ValueInjection target = used.isEmpty() ? null : ValueInjection.of(use, instance, used.iterator().next());
             if (target == null) {
                 notInjected.addAll(used);
                 continue;
             }
             if (writes != null) {
-                String first = used.iterator().next();
-                Object value = resolve(use, target, first);
-                writes.add(() -> write(use, instance, value, first));
+                Object value = target.resolve(beans);
+                writes.add(() -> target.write(instance, value));
             }
             used.forEach(property -> effects.put(property, mayDerive(bean, instance)
                     ? new Effect(property, bean.name(), PropertyState.UNKNOWN,
@@ -120,52 +112,6 @@ public final class ValueAnnotations implements LiveProperties {
                     : null;
         });
         return used;
-    }
-
-    /** Returns null for a use that cannot be injected again. */
-    private static @Nullable DependencyDescriptor target(PlaceholderUse use, Object instance) {
-        DependencyDescriptor target;
-        if (use.annotation().getType() != Value.class) {
-            return null;
-        } else if (use.element() instanceof Field field && !Modifier.isFinal(field.getModifiers())) {
-            target = new DependencyDescriptor(field, true);
-        } else if (use.element() instanceof Method setter && setter.getParameterCount() == 1
-                && !setter.equals(use.bean().factoryMethod())
-                && setter.equals(ClassUtils.getMostSpecificMethod(setter, use.bean().type()))) {
-            target = new DependencyDescriptor(new MethodParameter(setter, 0), true);
-        } else {
-            return null;
-        }
-        target.setContainingClass(use.bean().type());
-        return target.getMember().getDeclaringClass().isInstance(instance) ? target : null;
-    }
-
-    private @Nullable Object resolve(PlaceholderUse use, DependencyDescriptor target, String property) {
-        try {
-            return beans.resolveDependency(target, use.bean().name());
-        } catch (RuntimeException e) {
-            throw rejected(property, "expected " + target.getDependencyType().getSimpleName() + " for " + use.place(),
-                    e);
-        }
-    }
-
-    private static void write(PlaceholderUse use, Object instance, @Nullable Object value, String property) {
-        try {
-            if (use.element() instanceof Field field) {
-                ReflectionUtils.makeAccessible(field);
-                ReflectionUtils.setField(field, instance, value);
-            } else if (use.element() instanceof Method setter) {
-                ReflectionUtils.makeAccessible(setter);
-                ReflectionUtils.invokeMethod(setter, instance, value);
-            }
-        } catch (RuntimeException e) {
-            throw rejected(property, e.getClass().getSimpleName() + " from " + use.place() + ", see the log", e);
-        }
-    }
-
-    // Not the message of the cause, which may quote a secret.
-    private static RuntimeException rejected(String property, String reason, RuntimeException cause) {
-        return new RosterConfigRejectedException(List.of(new Problem(property, null, reason)), cause);
     }
 
     /** Whether the bean has code that ran once after injection, and may have built something from the values. */

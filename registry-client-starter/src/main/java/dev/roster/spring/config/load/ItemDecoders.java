@@ -1,7 +1,6 @@
 package dev.roster.spring.config.load;
 
 import dev.roster.spring.config.binding.RosterConfigRejectedException;
-import dev.roster.spring.config.usage.PropertyReads;
 import java.lang.reflect.Method;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -151,8 +150,8 @@ public final class ItemDecoders {
             target.replace(source.getName(), source);
         } else if (previous != null) {
             target.addAfter(previous, source);
-        } else if (target.contains(PropertyReads.NAME)) {
-            target.addAfter(PropertyReads.NAME, source);
+        } else if (target.contains(ItemSources.READS)) {
+            target.addAfter(ItemSources.READS, source);
         } else {
             target.addFirst(source);
         }
@@ -163,7 +162,7 @@ public final class ItemDecoders {
         copy.setActiveProfiles(environment.getActiveProfiles());
         copy.setDefaultProfiles(environment.getDefaultProfiles());
         sources.stream().filter(source -> !derived.contains(source.getName())
-                && !source.getName().equals(PropertyReads.NAME)
+                && !source.getName().equals(ItemSources.READS)
                 && !ConfigurationPropertySources.isAttachedConfigurationPropertySource(source))
                 .forEach(copy.getPropertySources()::addLast);
         ConfigurationPropertySources.attach(copy);

@@ -31,6 +31,8 @@ public final class ItemSources {
 
     /** The prefix of locations and of property source names. */
     public static final String PREFIX = "roster:";
+    /** The name of an empty property source that must stay before all others. */
+    public static final String READS = "rosterPropertyReads";
 
     private final ImportedItems items;
     private final Set<ItemName> required = ConcurrentHashMap.newKeySet();

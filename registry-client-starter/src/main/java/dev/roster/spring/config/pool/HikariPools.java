@@ -113,6 +113,11 @@ public final class HikariPools implements LiveProperties, BeanPostProcessor, Pri
     }
 
     @Override
+    public boolean isPartOfTrial() {
+        return true;
+    }
+
+    @Override
     public List<Effect> apply(Set<String> changed) {
         return effects(pool -> prepare(pool, changed));
     }

@@ -5,7 +5,7 @@ import dev.roster.spring.config.binding.DefinedBean;
 import dev.roster.spring.config.binding.PropertyNames;
 import dev.roster.spring.config.live.LiveProperties;
 import dev.roster.spring.config.live.PendingChanges;
-import dev.roster.spring.config.live.PropertyDefaults;
+import java.beans.PropertyDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,20 +13,25 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -57,6 +62,11 @@ public final class OtherPools implements LiveProperties, BeanPostProcessor, Prio
 
     private static boolean isHikari(@Nullable Class<?> type) {
         return type != null && (type.getName().startsWith("com.zaxxer.hikari.") || isHikari(type.getSuperclass()));
+    }
+
+    @Override
+    public boolean isPartOfTrial() {
+        return true;
     }
 
     @Override
@@ -91,12 +101,19 @@ public final class OtherPools implements LiveProperties, BeanPostProcessor, Prio
         try {
             if (!new Binder(sources, new PropertySourcesPlaceholdersResolver(context.getEnvironment()))
                     .bind(prefix, Bindable.ofInstance(pool)).isBound()) {
-                PropertyDefaults.restore(pool, prefix, List.of(setting));
+                reset(pool, setting.getLastElement(Form.UNIFORM));
             }
         } catch (RuntimeException e) {
             LOG.warn("Bean '{}' does not take {} while it runs, so the change needs a restart ({})", bean, property,
                     NestedExceptionUtils.getMostSpecificCause(e).getClass().getSimpleName());
         }
+    }
+
+    /** Gives a removed property the value that it has in a new pool. */
+    private static void reset(DataSource pool, String property) {
+        BeanWrapper defaults = new BeanWrapperImpl(ClassUtils.getUserClass(pool));
+        Stream.of(defaults.getPropertyDescriptors()).map(PropertyDescriptor::getName).filter(property::equalsIgnoreCase)
+                .forEach(name -> new BeanWrapperImpl(pool).setPropertyValue(name, defaults.getPropertyValue(name)));
     }
 
     @Override

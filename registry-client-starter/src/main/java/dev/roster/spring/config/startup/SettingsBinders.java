@@ -1,7 +1,6 @@
 package dev.roster.spring.config.startup;
 
 import dev.roster.spring.config.load.ItemSources;
-import dev.roster.spring.config.usage.PropertyReads;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,7 +44,7 @@ final class SettingsBinders {
         List<ConfigurationPropertySource> sources = new ArrayList<>();
         for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
             if (source.getUnderlyingSource() instanceof PropertySource<?> underlying && included.test(underlying)
-                    && !underlying.getName().equals(PropertyReads.NAME)
+                    && !underlying.getName().equals(ItemSources.READS)
                     && !underlying.getName().equals(LateSettings.GUARD)) {
                 sources.add(source);
             }

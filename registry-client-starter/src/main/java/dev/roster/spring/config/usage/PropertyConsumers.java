@@ -5,12 +5,11 @@ import dev.roster.spring.config.PropertyHolders;
 import dev.roster.spring.config.binding.DefinedBean;
 import dev.roster.spring.config.binding.PlaceholderUse;
 import dev.roster.spring.config.binding.PropertyNames;
-import dev.roster.spring.config.binding.TrialBinding;
 import dev.roster.spring.config.live.LiveProperties;
 import dev.roster.spring.config.live.LiveProperties.Effect;
+import dev.roster.spring.config.rebind.PropertiesRebinder;
 import dev.roster.spring.config.usage.PropertyReads.Reader;
 import dev.roster.spring.config.usage.PropertyReads.Way;
-import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,7 +53,6 @@ public final class PropertyConsumers {
     private final List<PlaceholderUse> expressions;
     private final Map<String, List<PlaceholderUse>> expressionsByBean = new ConcurrentHashMap<>();
     private final Set<String> ownBeans;
-    private final Set<String> knownToRebinder = ConcurrentHashMap.newKeySet();
     private final SingletonSupplier<List<MethodCode>> registryUsers;
 
     /**
@@ -212,12 +210,10 @@ public final class PropertyConsumers {
             return List.of(PropertyUse.needsRestart(bean.name(), bean.label() + " keeps the old value"));
         } else if (bean.wrapped()) {
             return List.of(PropertyUse.unknown(bean.label() + " is wrapped by an object of another class"));
-        } else if (wasSkipped(bean, change)) {
-            return List.of(PropertyUse.needsRestart(bean.name(), "Spring Boot has not bound it to " + bean.label()));
         } else {
             uses.add(own ? PropertyUse.IN_EFFECT : ofLibrary(bean, change));
-            if (!change.isSet() && !change.forecast() && uses.get(0).state() == PropertyState.IN_EFFECT) {
-                uses.add(ofRemoval(bean, path));
+            if (!change.isSet() && !change.forecast() && !(rebinder instanceof PropertiesRebinder)) {
+                uses.add(PropertyUse.unknown("it was removed, and the application's own rebinder may have kept it"));
             }
         }
         if (own) {
@@ -250,21 +246,12 @@ public final class PropertyConsumers {
         return ownBeans.contains(bean);
     }
 
-    /** Boot 3.5 remembers that a prefix had no properties, and then skips a bean without a default constructor. */
-    private boolean wasSkipped(DefinedBean bean, Change change) {
-        return change.isSet() && !change.forecast()
-                && Stream.of(bean.type().getDeclaredConstructors()).allMatch(made -> made.getParameterCount() > 0)
-                && !wasBound(change.name());
-    }
-
     private boolean isRebound(DefinedBean bean) {
         Set<String> never = rebinder.getNeverRefreshable();
-        // The rebinder copies all names for each call, and never forgets one.
-        if (!knownToRebinder.contains(bean.name())) {
-            knownToRebinder.addAll(rebinder.getBeanNames());
-        }
-        return knownToRebinder.contains(bean.name()) && !never.contains(bean.name())
-                && !never.contains(bean.type().getName());
+        return (rebinder instanceof PropertiesRebinder own
+                ? own.knows(bean.name())
+                : rebinder.getBeanNames().contains(bean.name()))
+                && !never.contains(bean.name()) && !never.contains(bean.type().getName());
     }
 
     private PropertyUse ofConstructorBound(DefinedBean bean, Change change) {
@@ -276,18 +263,6 @@ public final class PropertyConsumers {
                 ? ""
                 : ", and injected into " + holders.stream().limit(3).map(name -> "bean '" + name + "'")
                         .collect(Collectors.joining(", "))));
-    }
-
-    /** Spring Cloud does not always reset a removed property, so the bean is compared with a new one. */
-    private PropertyUse ofRemoval(DefinedBean bean, PropertyPath path) {
-        Object fresh = new TrialBinding(context).bind(bean);
-        if (fresh == null || (bean.factoryMethod() != null && copies.isOwn(bean.type().getName()))) {
-            return PropertyUse.unknown("it was removed, and the default of " + bean.label() + " is not known");
-        }
-        return path.isSameIn(fresh, factory.getBean(bean.name()))
-                ? PropertyUse.IN_EFFECT
-                : new PropertyUse(PropertyState.NEEDS_RESTART, null,
-                        "it was removed, but " + bean.label() + " keeps the old value");
     }
 
     /** Finds such as <code>#{limits.maxAmount}</code>. */
@@ -308,14 +283,11 @@ public final class PropertyConsumers {
 
     private List<PropertyUse> ofAnnotation(PlaceholderUse use, Change change) {
         boolean value = use.annotation().getType() == Value.class;
-        PropertyUse own = change.hasEffectOn(use.bean().name())
+        boolean injectedAgain = rebinder instanceof PropertiesRebinder ours && ours.injectsAgain(use)
+                && isRebound(use.bean());
+        PropertyUse own = injectedAgain || change.hasEffectOn(use.bean().name())
                 ? PropertyUse.IN_EFFECT
                 : ofCreation(use.bean(), use.place(), change);
-        if (own.state() != PropertyState.IN_EFFECT && value && !(use.element() instanceof Parameter)
-                && use.bean().prefix() != null && isRebound(use.bean())) {
-            return List
-                    .of(PropertyUse.unknown(use.place() + " is injected again only by newer versions of Spring Cloud"));
-        }
         if (own.state() != PropertyState.IN_EFFECT) {
             return List.of(own);
         }

@@ -72,7 +72,7 @@ public final class PropertyLayers {
 
     public PropertyLayers(List<PropertySource<?>> sources) {
         for (PropertySource<?> source : sources) {
-            ConfigurationPropertySource properties = source.getName().equals(PropertyReads.NAME)
+            ConfigurationPropertySource properties = source.getName().equals(ItemSources.READS)
                     ? null
                     : ConfigurationPropertySource.from(source);
             if (properties != null) {

@@ -10,9 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
@@ -21,7 +19,6 @@ import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.util.ConcurrentReferenceHashMap;
-import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -147,63 +144,5 @@ public record PropertyPath(List<Step> steps, boolean inContainer) {
 
     private static String uniform(String name) {
         return NOT_ALPHANUMERIC.matcher(name).replaceAll("").toLowerCase(Locale.ROOT);
-    }
-
-    /** Returns whether two objects of the bean's class have the same value at the end of the path. */
-    boolean isSameIn(Object one, Object other) {
-        return isSame(valueIn(one), valueIn(other), 0);
-    }
-
-    private @Nullable Object valueIn(Object bean) {
-        Object value = bean;
-        for (Step step : steps) {
-            if (value == null) {
-                return null;
-            }
-            Method getter = step.accessors().stream().filter(method -> method.getParameterCount() == 0).findFirst()
-                    .orElse(null);
-            if (getter != null) {
-                ReflectionUtils.makeAccessible(getter);
-                value = ReflectionUtils.invokeMethod(getter, value);
-            } else {
-                // Without getter and field nothing can be compared.
-                value = step.field() == null ? new Object() : read(step.field(), value);
-            }
-        }
-        return value;
-    }
-
-    /** Nested properties seldom have {@code equals}. */
-    private static boolean isSame(@Nullable Object one, @Nullable Object other, int depth) {
-        if (ObjectUtils.nullSafeEquals(one, other)) {
-            return true;
-        }
-        if (one == null || other == null || depth > MAX_DEPTH) {
-            return false;
-        }
-        if (one instanceof Map<?, ?> map && other instanceof Map<?, ?> that) {
-            return map.keySet().equals(that.keySet())
-                    && map.keySet().stream().allMatch(key -> isSame(map.get(key), that.get(key), depth + 1));
-        }
-        if (one instanceof Collection<?> collection && other instanceof Collection<?> that) {
-            return isSame(collection.toArray(), that.toArray(), depth + 1);
-        }
-        if (one instanceof Object[] array && other instanceof Object[] that) {
-            return array.length == that.length
-                    && IntStream.range(0, array.length).allMatch(i -> isSame(array[i], that[i], depth + 1));
-        }
-        if (one.getClass() != other.getClass() || one.getClass().getModule().isNamed()) {
-            return Objects.equals(one.toString(), other.toString());
-        }
-        List<Field> fields = new ArrayList<>();
-        ReflectionUtils.doWithFields(one.getClass(), fields::add,
-                field -> !Modifier.isStatic(field.getModifiers()) && !field.getDeclaringClass().getModule().isNamed());
-        return !(one instanceof Enum<?>)
-                && fields.stream().allMatch(field -> isSame(read(field, one), read(field, other), depth + 1));
-    }
-
-    private static @Nullable Object read(Field field, Object object) {
-        ReflectionUtils.makeAccessible(field);
-        return ReflectionUtils.getField(field, object);
     }
 }

@@ -1,5 +1,7 @@
 package dev.roster.spring.config.usage;
 
+import dev.roster.spring.config.live.NonBlockingRefreshScope;
+import dev.roster.spring.config.load.ItemSources;
 import java.lang.StackWalker.StackFrame;
 import java.util.AbstractMap;
 import java.util.Comparator;
@@ -27,8 +29,6 @@ import org.springframework.core.env.PropertySource;
  * lookup, and the name's readers count as not known.
  */
 public final class PropertyReads extends MapPropertySource {
-    public static final String NAME = "rosterPropertyReads";
-
     private static final int MAX_NAMES = 20_000;
     private static final int MAX_INSPECTIONS = 256;
     private static final List<String> FRAMEWORK = List.of("spring.", "server.", "management.", "logging.", "roster.",
@@ -80,13 +80,13 @@ public final class PropertyReads extends MapPropertySource {
     }
 
     public PropertyReads() {
-        super(NAME, new Handle());
+        super(ItemSources.READS, new Handle());
         ((Handle) getSource()).reads = this;
     }
 
     /** Returns an environment's recorder, or an empty, incomplete one if it has none. */
     public static PropertyReads of(ConfigurableEnvironment environment) {
-        PropertySource<?> source = environment.getPropertySources().get(NAME);
+        PropertySource<?> source = environment.getPropertySources().get(ItemSources.READS);
         return source != null && source.getSource() instanceof Handle handle && handle.reads != null
                 ? handle.reads
                 : new PropertyReads();
@@ -153,7 +153,7 @@ public final class PropertyReads extends MapPropertySource {
             String type = callers.next().getClassName();
             if (type.endsWith(".DefaultSingletonBeanRegistry")) {
                 return atStart ? Time.START : Time.LATE_CREATION;
-            } else if (type.endsWith(".GenericScope")) {
+            } else if (type.endsWith(".GenericScope") || type.startsWith(NonBlockingRefreshScope.class.getName())) {
                 time = Time.REFRESH;
             }
         }

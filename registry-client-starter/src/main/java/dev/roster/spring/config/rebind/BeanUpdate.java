@@ -1,0 +1,240 @@
+package dev.roster.spring.config.rebind;
+
+import dev.roster.api.config.PropertyState;
+import dev.roster.spring.config.binding.PropertyNames;
+import dev.roster.spring.config.live.LiveProperties.Effect;
+import java.lang.reflect.Field;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.util.function.SingletonSupplier;
+
+/** The change of one properties bean in one refresh. Creating it leaves the running bean as it is. */
+final class BeanUpdate {
+
+    private final PropertiesBean bean;
+    private final Initialization initialization;
+    /** The changed properties below its prefix, with their spellings. */
+    private final Map<ConfigurationPropertyName, String> changed;
+    private final Predicate<ConfigurationPropertyName> isSet;
+    private final @Nullable Twins twins;
+    private final List<Difference> differences = new ArrayList<>();
+    private final List<OutsideSetters.Call> calls = new ArrayList<>();
+    private final Map<String, String> doubts = new HashMap<>();
+    private final Deque<FieldWrite> written = new ArrayDeque<>();
+
+    private record Twins(Object before, Object after) {}
+
+    /**
+     * Finds what is to be written.
+     *
+     * @param isSet tells whether the environment has a property, or one below it
+     * @param newTwin null for a bean without twins, whose changed properties are bound in place
+     */
+    BeanUpdate(PropertiesBean bean, Map<ConfigurationPropertyName, String> changed,
+            Predicate<ConfigurationPropertyName> isSet, @Nullable Supplier<Object> newTwin) {
+        this.bean = bean;
+        this.initialization = bean.initialization();
+        this.changed = changed;
+        this.isSet = isSet;
+        this.twins = newTwin == null ? null : new Twins(bean.previousTwin(), newTwin.get());
+        if (twins != null && newTwin != null) {
+            compare(twins, SingletonSupplier.of(newTwin));
+        }
+    }
+
+    /** Returns the state that it is going to have. */
+    Object state() {
+        return twins == null ? bean.live : twins.after();
+    }
+
+    private void compare(Twins both, SingletonSupplier<Object> secondTwin) {
+        List<ConfigurationPropertyName> kept = new ArrayList<>();
+        for (Difference found : Difference.between(both.before(), both.after(),
+                path -> changed.containsKey(nameOf(path)))) {
+            Difference override = bean.overrides.get(found.path());
+            if (override != null && Difference.isSame(found.after(), override.before())) {
+                differences.add(new Difference(found.path(), found.before(), override.after()));
+                kept.add(nameOf(found.path()));
+            } else if (override != null) {
+                doubt(nameOf(found.path()), "the application's code sets it while it starts");
+                // Code that has replaced a configured value would do so again. A default may yield.
+                if (bean.wasBound(override)) {
+                    kept.add(nameOf(found.path()));
+                } else {
+                    differences.add(found);
+                }
+            } else if (below(nameOf(found.path())).findAny().isPresent() || !isRandom(found, both, secondTwin)) {
+                differences.add(found);
+            }
+        }
+        Set<String> differing = differences.stream().flatMap(found -> found.path().stream()).map(Field::getName)
+                .collect(Collectors.toSet());
+        if (!Collections.disjoint(initialization.skipped.read, differing)) {
+            doubt(bean.prefix, "its init method ran with the old value");
+        }
+        // A source may also have changed in place, without a name to show for it.
+        Stream.concat(changed.keySet().stream(), differences.stream().map(found -> nameOf(found.path())))
+                .filter(name -> !kept.contains(name))
+                .flatMap(name -> Stream.ofNullable(bean.setters.callFor(name, both.after()))).distinct().toList()
+                .forEach(call -> add(call, both.after()));
+        if (!initialization.restarts) {
+            fieldsOf(List.of(), both.after(), initialization.effects.written)
+                    .filter(found -> !isProperty(found)
+                            && Difference.isSame(Members.read(both.before(), found.path()), found.after()))
+                    .filter(Difference::exists).forEach(this::addUnlessFound);
+        }
+    }
+
+    /** Both twins may agree on a field that the running bean has changed since, such as a cache that a setter drops. */
+    private void add(OutsideSetters.Call call, Object twin) {
+        fieldsOf(call.owner(), twin, call.fields()).filter(found -> call.reachesOutside() || found.exists())
+                .forEach(this::addUnlessFound);
+        if (call.reachesOutside()) {
+            calls.add(call);
+        }
+    }
+
+    private void addUnlessFound(Difference difference) {
+        int depth = difference.path().size();
+        if (differences.stream().map(Difference::path)
+                .noneMatch(path -> path.size() >= depth && path.subList(0, depth).equals(difference.path()))) {
+            differences.add(difference);
+        }
+    }
+
+    /** Returns whether a value differs from start to start, as <code>${random.uuid}</code> does. */
+    private boolean isRandom(Difference found, Twins both, SingletonSupplier<Object> secondTwin) {
+        if (found.path().isEmpty()) {
+            return false;
+        }
+        Object again = Members.read(secondTwin.obtain(), found.path());
+        Field field = found.path().get(found.path().size() - 1);
+        Object owner = Objects
+                .requireNonNull(Members.read(both.after(), found.path().subList(0, found.path().size() - 1)));
+        boolean derived = !Members.of(owner).hasSetter(field)
+                || initialization.effects.written.contains(field.getName());
+        return !(derived ? Difference.mayBeSame(found.after(), again) : Difference.isSame(found.after(), again));
+    }
+
+    private boolean isProperty(Difference found) {
+        Field field = found.path().get(0);
+        Members members = Members.of(bean.live);
+        return members.hasSetter(field) || (found.isOfContainers() && members.hasGetter(field));
+    }
+
+    /** Returns some fields of the bean or of a nested object, with the values of the running bean and of a twin. */
+    private Stream<Difference> fieldsOf(List<Field> owner, Object twin, Set<String> names) {
+        Object object = Members.read(twin, owner);
+        return (object == null ? Stream.<Field>empty() : Members.of(object).fields.stream())
+                .filter(field -> names.contains(field.getName()))
+                .map(field -> Stream.concat(owner.stream(), Stream.of(field)).toList())
+                .map(path -> new Difference(path, Members.read(bean.live, path), Members.read(twin, path)));
+    }
+
+    private ConfigurationPropertyName nameOf(List<Field> path) {
+        return bean.prefix.append(PropertyNames
+                .of(path.stream().map(field -> Members.key(field.getName())).collect(Collectors.joining("."))));
+    }
+
+    private Stream<String> below(ConfigurationPropertyName parent) {
+        return changed.keySet().stream().filter(name -> PropertyNames.contains(parent, name)).map(changed::get)
+                .filter(Objects::nonNull);
+    }
+
+    private void doubt(ConfigurationPropertyName parent, String reason) {
+        below(parent).forEach(property -> doubts.put(property, reason));
+    }
+
+    /** Changes the running bean, and returns the properties of which it is not known whether that is enough. */
+    List<Effect> apply() {
+        change(twins == null ? null : twins.after(), () -> {
+            List<FieldWrite> writes = differences.stream().map(this::writeOf).toList();
+            written.addAll(writes);
+            return () -> writes.forEach(FieldWrite::apply);
+        });
+        return doubts.entrySet().stream()
+                .map(doubt -> new Effect(doubt.getKey(), bean.name(), PropertyState.UNKNOWN, doubt.getValue()))
+                .toList();
+    }
+
+    /** Takes back all that {@link #apply} has done, also if it failed. The environment must be the old one again. */
+    void undo() {
+        List<FieldWrite> writes = new ArrayList<>(written);
+        Collections.reverse(writes);
+        change(twins == null ? null : twins.before(), () -> () -> writes.forEach(FieldWrite::undo));
+    }
+
+    /** @param preparation returns the writes, which it must find before a setter has changed the bean */
+    private void change(@Nullable Object twin, Supplier<Runnable> preparation) {
+        if (initialization.restarts) {
+            initialization.stop(bean.live);
+        }
+        if (twin == null) {
+            PartialBinding.bindOnly(bean.factory, bean.live, bean.name(), listsAsWholes(), false);
+            changed.keySet().stream().filter(isSet.negate()).forEach(this::doubtDefault);
+        } else {
+            Runnable writes = preparation.get();
+            bean.setCurrent(twin);
+            bean.setters.call(calls, twin, isSet).forEach(this::doubtDefault);
+            // Its own methods may guard several fields by its monitor.
+            synchronized (bean.live) {
+                writes.run();
+            }
+            if (initialization.restarts) {
+                resetForInitMethods(twin);
+            }
+        }
+        if (initialization.restarts) {
+            initialization.start(bean.live);
+        }
+    }
+
+    private List<ConfigurationPropertyName> listsAsWholes() {
+        return changed.keySet().stream().map(name -> name.chop(bean.prefix.getNumberOfElements() + 1)).toList();
+    }
+
+    private void doubtDefault(ConfigurationPropertyName property) {
+        doubt(property, "it was removed, and its default is not known");
+    }
+
+    /** An init method that fills in a missing property, or adds to a container, must not find its earlier result. */
+    private void resetForInitMethods(Object twin) {
+        fieldsOf(List.of(), twin, initialization.effects.updated).filter(Difference::exists)
+                .filter(found -> isProperty(found) || found.isOfContainers()).map(this::writeOf).toList()
+                .forEach(write -> {
+                    written.add(write);
+                    write.apply();
+                });
+    }
+
+    private FieldWrite writeOf(Difference difference) {
+        IdentityHashMap<Object, Object> self = new IdentityHashMap<>();
+        if (twins != null && !difference.path().isEmpty()) {
+            self.put(twins.before(), bean.live);
+            self.put(twins.after(), bean.live);
+        }
+        Object value = bean.copier(self).ofValue(difference.after());
+        Object running = Members.read(bean.live, difference.path());
+        Object before = difference.before();
+        if (value != null && running != null && before != null && Containers.isMutable(value)
+                && !Difference.isIdentical(value, difference.after())) {
+            Containers.keepChangesOfCode(running, before, value);
+        }
+        return new FieldWrite(bean.live, difference.path(), value,
+                Containers.isMutable(running) ? bean.users() : List.of());
+    }
+}

@@ -1,0 +1,135 @@
+package dev.roster.spring.config.rebind;
+
+import dev.roster.spring.config.binding.DefinedBean;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
+import org.springframework.beans.factory.support.AbstractBeanFactory;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * What happens to a properties bean after its binding. Init methods that only derive and check values run on the twin,
+ * as part of the trial. If they reach outside of the bean, or there is something to destroy, the running bean is
+ * <em>restarted</em> instead: destroyed, and initialized again with its new values.
+ */
+final class Initialization {
+
+    /** What the init methods do. */
+    final MethodEffects effects;
+    final boolean restarts;
+    /** What the methods do that its {@code @Bean} annotation names, if a refresh does not run them. */
+    final MethodEffects skipped;
+
+    private final ConfigurableListableBeanFactory beans;
+    private final String name;
+    private final List<Method> methods;
+    private final List<BeanPostProcessor> adjusting;
+    private final List<BeanPostProcessor> registering;
+
+    Initialization(ConfigurableListableBeanFactory beans, DefinedBean bean, Object live, boolean withTwins,
+            Predicate<Class<?>> hasTwin) {
+        this.beans = beans;
+        this.name = bean.name();
+        Class<?> type = ClassUtils.getUserClass(live);
+        Predicate<Class<?>> isBean = other -> isBean(beans, other);
+        methods = standardMethods(type);
+        List<Method> named = namedMethods(bean, type).filter(method -> !methods.contains(method)).toList();
+        // As with Spring Cloud. Such a method often starts a server, which a refresh must not stop.
+        boolean skip = new MethodEffects(type, named, isBean, hasTwin).reachesOutside;
+        skipped = new MethodEffects(type, skip ? named : List.of(), isBean, hasTwin);
+        methods.addAll(skip ? List.of() : named);
+        effects = new MethodEffects(type, methods, isBean, hasTwin);
+
+        List<BeanPostProcessor> all = ((AbstractBeanFactory) beans).getBeanPostProcessors();
+        adjusting = all.stream().filter(processor -> !isOfFramework(processor) && callsSetter(processor)).toList();
+        registering = all.stream().filter(processor -> isOfFramework(processor)
+                && processor instanceof DestructionAwareBeanPostProcessor aware && aware.requiresDestruction(live))
+                .toList();
+        restarts = effects.reachesOutside || live instanceof DisposableBean || !registering.isEmpty()
+                || (!methods.isEmpty() && !withTwins);
+    }
+
+    static boolean isBean(ConfigurableListableBeanFactory beans, Class<?> type) {
+        return beans.getBeanNamesForType(type, true, false).length > 0;
+    }
+
+    /** Returns the {@code @PostConstruct} methods, those of superclasses first, and {@code afterPropertiesSet}. */
+    static List<Method> standardMethods(Class<?> type) {
+        List<Method> found = new ArrayList<>(Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type))
+                .filter(method -> MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.SUPERCLASS)
+                        .isPresent("jakarta.annotation.PostConstruct"))
+                .sorted(Comparator.comparingInt(method -> depth(method.getDeclaringClass()))).toList());
+        if (InitializingBean.class.isAssignableFrom(type)) {
+            found.add(ClassUtils.getMethod(type, "afterPropertiesSet"));
+        }
+        return new ArrayList<>(found.stream().distinct().toList());
+    }
+
+    static Stream<Method> namedMethods(DefinedBean bean, Class<?> type) {
+        String[] names = bean.definition() instanceof AbstractBeanDefinition defined
+                ? defined.getInitMethodNames()
+                : null;
+        return Stream.ofNullable(names).flatMap(Stream::of)
+                .flatMap(method -> Stream.ofNullable(ReflectionUtils.findMethod(type, method)));
+    }
+
+    private static int depth(Class<?> type) {
+        return type.getSuperclass() == null ? 0 : 1 + depth(type.getSuperclass());
+    }
+
+    private static boolean isOfFramework(BeanPostProcessor processor) {
+        return processor.getClass().getName().matches("org\\.springframework\\..*|dev\\.roster\\.spring\\.config\\."
+                + "(PropertyHolders|(rebind|pool)\\.(InitialStates|HikariPools|OtherPools).*)");
+    }
+
+    /** One that only notes the beans it sees must not get a twin. */
+    private static boolean callsSetter(BeanPostProcessor processor) {
+        Class<?> type = ClassUtils.getUserClass(processor);
+        return new MethodEffects(type, Stream.of("Before", "After")
+                .map(time -> ClassUtils.getMethod(type, "postProcess" + time + "Initialization", Object.class,
+                        String.class))
+                .toList(), other -> false, other -> false).callsSetter;
+    }
+
+    /** Finishes a twin that has been bound. */
+    void finish(Object twin) {
+        adjusting.forEach(processor -> processor.postProcessBeforeInitialization(twin, name));
+        if (!restarts) {
+            invokeMethods(twin);
+        }
+        adjusting.forEach(processor -> processor.postProcessAfterInitialization(twin, name));
+    }
+
+    void stop(Object live) {
+        beans.destroyBean(live);
+    }
+
+    void start(Object live) {
+        invokeMethods(live);
+        // Such as that of @Scheduled, which has forgotten the bean when it was destroyed.
+        registering.forEach(processor -> processor.postProcessAfterInitialization(live, name));
+    }
+
+    private void invokeMethods(Object target) {
+        for (Method method : methods) {
+            try {
+                ReflectionUtils.makeAccessible(method);
+                ReflectionUtils.invokeMethod(method, target);
+            } catch (RuntimeException e) {
+                throw new BeanCreationException(name, "Invocation of init method failed", e);
+            }
+        }
+    }
+}
