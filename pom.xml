@@ -1230,6 +1230,11 @@
         <profile>
             <id>long</id>
             <modules>
+                <module>system-tests/applications/boot-3.5-newest-cloud</module>
+                <module>system-tests/applications/boot-4.0-oldest-cloud</module>
+                <module>system-tests/applications/boot-4.0</module>
+                <module>system-tests/applications/boot-4.1-oldest-cloud</module>
+                <module>system-tests/applications/boot-4.1</module>
                 <module>system-tests/applications/jpa-4.2</module>
                 <module>system-tests/applications/mybatis-3.5</module>
                 <module>system-tests/applications/mybatis-4.2</module>

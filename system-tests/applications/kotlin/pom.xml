@@ -12,7 +12,7 @@
 
     <artifactId>applications-kotlin</artifactId>
     <packaging>pom</packaging>
-    <description>Kotlin's compiler and libraries, for KotlinIT</description>
+    <description>Kotlin's compiler and libraries, and Lombok, for the tests that compile applications with them</description>
 
     <dependencies>
         <dependency>
@@ -22,6 +22,10 @@
         <dependency>
             <groupId>org.jetbrains.kotlin</groupId>
             <artifactId>kotlin-reflect</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>org.projectlombok</groupId>
+            <artifactId>lombok</artifactId>
         </dependency>
     </dependencies>
 </project>

@@ -42,7 +42,12 @@ public enum BootLine {
      * @param module its folder without the version, such as {@code cloud}
      */
     List<Path> jars(String module) {
-        File list = new File("applications/" + module + "-" + version + "/target/class-path");
+        return jarsOf(module + "-" + version);
+    }
+
+    /** As {@link #jars(String)}, for any folder of {@code applications}. */
+    static List<Path> jarsOf(String folder) {
+        File list = new File("applications/" + folder + "/target/class-path");
         List<Path> jars = Stream.of(contentOf(list, StandardCharsets.UTF_8).split(File.pathSeparator)).map(Path::of)
                 .toList();
         String other = System.getProperty("roster.starter.jars");

@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+
+    <parent>
+        <groupId>dev.roster</groupId>
+        <artifactId>applications</artifactId>
+        <version>${revision}</version>
+    </parent>
+
+    <artifactId>applications-4.1</artifactId>
+    <packaging>pom</packaging>
+
+    <properties>
+        <spring-boot.version>4.1.3</spring-boot.version>
+        <spring-cloud.version>2025.1.5</spring-cloud.version>
+    </properties>
+</project>

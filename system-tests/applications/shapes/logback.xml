@@ -1,0 +1,4 @@
+<!-- Thousands of rejected versions and failed starts would bury the findings. -->
+<configuration>
+    <root level="OFF"/>
+</configuration>
