@@ -39,6 +39,10 @@
             <artifactId>jspecify</artifactId>
         </dependency>
         <dependency>
+            <groupId>jakarta.annotation</groupId>
+            <artifactId>jakarta.annotation-api</artifactId>
+        </dependency>
+        <dependency>
             <groupId>org.slf4j</groupId>
             <artifactId>slf4j-api</artifactId>
         </dependency>
@@ -312,7 +316,8 @@
                     <ignoredNonTestScopedDependencies>
                         <!-- Comes with LoadBalancer; our own code leaves HTTP to the client, tests call by RestClient. -->
                         <ignoredNonTestScopedDependency>org.springframework:spring-web</ignoredNonTestScopedDependency>
-                        <!-- These come with Spring Cloud and the client, and only tests use them directly. -->
+                        <!-- These come with Spring and the client, and only tests use them directly. -->
+                        <ignoredNonTestScopedDependency>jakarta.annotation:jakarta.annotation-api</ignoredNonTestScopedDependency>
                         <ignoredNonTestScopedDependency>org.springframework.security:spring-security-crypto</ignoredNonTestScopedDependency>
                         <ignoredNonTestScopedDependency>tools.jackson.core:jackson-databind</ignoredNonTestScopedDependency>
                     </ignoredNonTestScopedDependencies>
