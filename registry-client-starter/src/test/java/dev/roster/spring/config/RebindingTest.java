@@ -33,6 +33,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.MapPropertySource;
 
@@ -153,6 +154,30 @@ class RebindingTest {
         application.reject("feed.topic=c\nveto=true");
         assertThat(log).containsExactly("close b", "open c as c-group", "changed", "close c", "open b as b-group",
                 "changed");
+    }
+
+    @Test
+    void aFieldThatRefersToAnotherOneDoesNotChangeThatOne() {
+        String regions = "regions.first.name=a\nregions.second.name=b\nregions.east=1\nregions.west=2\n";
+        LiveApplication application = run(regions);
+        Regions bean = application.bean(Regions.class);
+
+        application.accept(regions + "regions.swapped=true");
+
+        assertThat(List.of(bean.first.name, bean.second.name, bean.active.name)).containsExactly("a", "b", "b");
+        assertThat(List.of(bean.east, bean.west, bean.zones).toString()).isEqualTo("[[1], [2], [2]]");
+    }
+
+    @Test
+    void aRestartedInitMethodDoesNotFindWhatItDidToNestedObjects() {
+        String regions = "feed.regions[0].name=x\nfeed.home.name=y\n";
+        LiveApplication application = run(regions + "feed.topic=a");
+        Feed feed = application.bean(Feed.class);
+
+        application.accept(regions + "feed.topic=b");
+
+        assertThat(feed.getRegions().get(0).name).isEqualTo("b.x");
+        assertThat(feed.getHome().name).isEqualTo("b.y");
     }
 
     @Test
@@ -300,13 +325,69 @@ class RebindingTest {
         }
     }
 
+    public static class Region {
+        String name = "";
+
+        public void setName(String name) {
+            this.name = name;
+        }
+    }
+
+    @Configuration
+    @ConfigurationProperties("regions")
+    static class Regions {
+        final Region first = new Region();
+        final Region second = new Region();
+        final List<Integer> east = new ArrayList<>();
+        final List<Integer> west = new ArrayList<>();
+        Region active = first;
+        List<Integer> zones = east;
+        private boolean swapped;
+
+        public Region getFirst() {
+            return first;
+        }
+
+        public Region getSecond() {
+            return second;
+        }
+
+        public List<Integer> getEast() {
+            return east;
+        }
+
+        public List<Integer> getWest() {
+            return west;
+        }
+
+        public void setSwapped(boolean swapped) {
+            this.swapped = swapped;
+        }
+
+        @PostConstruct
+        void choose() {
+            active = swapped ? second : first;
+            zones = swapped ? west : east;
+        }
+    }
+
     static class Feed {
+        private final List<Region> regions = new ArrayList<>();
+        private final Region home = new Region();
         private final Consumer<String> broker;
         private String topic = "";
         private @Nullable String group;
 
         Feed(Consumer<String> broker) {
             this.broker = broker;
+        }
+
+        public List<Region> getRegions() {
+            return regions;
+        }
+
+        public Region getHome() {
+            return home;
         }
 
         public void setTopic(String topic) {
@@ -322,6 +403,8 @@ class RebindingTest {
             if (group == null) {
                 group = topic + "-group";
             }
+            regions.forEach(region -> region.name = topic + "." + region.name);
+            home.name = topic + "." + home.name;
             broker.accept("open " + topic + " as " + group);
         }
 
@@ -367,7 +450,7 @@ class RebindingTest {
         }
     }
 
-    @Import({LiveApplication.Refresh.class, Till.class, Shouter.class, Collector.class})
+    @Import({LiveApplication.Refresh.class, Regions.class, Till.class, Shouter.class, Collector.class})
     @EnableConfigurationProperties(Legacy.class)
     static class Application {
         final Queue<String> log = new ConcurrentLinkedQueue<>();

@@ -63,8 +63,7 @@ final class BeanUpdate {
 
     private void compare(Twins both, SingletonSupplier<Object> secondTwin) {
         List<ConfigurationPropertyName> kept = new ArrayList<>();
-        for (Difference found : Difference.between(both.before(), both.after(),
-                path -> changed.containsKey(nameOf(path)))) {
+        for (Difference found : Difference.between(both.before(), both.after(), this::isOneValue)) {
             Difference override = bean.overrides.get(found.path());
             if (override != null && Difference.isSame(found.after(), override.before())) {
                 differences.add(new Difference(found.path(), found.before(), override.after()));
@@ -93,10 +92,17 @@ final class BeanUpdate {
                 .forEach(call -> add(call, both.after()));
         if (!initialization.restarts) {
             fieldsOf(List.of(), both.after(), initialization.effects.written)
-                    .filter(found -> !isProperty(found)
+                    .filter(found -> !isProperty(found, both.after())
                             && Difference.isSame(Members.read(both.before(), found.path()), found.after()))
                     .filter(Difference::exists).forEach(this::addUnlessFound);
         }
+    }
+
+    /** A nested object is replaced if a converter has created it, or if code has chosen it and may use it elsewhere. */
+    private boolean isOneValue(List<Field> path) {
+        Field field = path.get(path.size() - 1);
+        return changed.containsKey(nameOf(path)) || initialization.effects.written.contains(field.getName())
+                || bean.setters.assignedByOthers(field);
     }
 
     /** Both twins may agree on a field that the running bean has changed since, such as a cache that a setter drops. */
@@ -122,18 +128,14 @@ final class BeanUpdate {
             return false;
         }
         Object again = Members.read(secondTwin.obtain(), found.path());
-        Field field = found.path().get(found.path().size() - 1);
-        Object owner = Objects
-                .requireNonNull(Members.read(both.after(), found.path().subList(0, found.path().size() - 1)));
-        boolean derived = !Members.of(owner).hasSetter(field)
-                || initialization.effects.written.contains(field.getName());
+        boolean derived = !Members.of(found.ownerIn(both.after())).hasSetter(found.field())
+                || initialization.effects.written.contains(found.field().getName());
         return !(derived ? Difference.mayBeSame(found.after(), again) : Difference.isSame(found.after(), again));
     }
 
-    private boolean isProperty(Difference found) {
-        Field field = found.path().get(0);
-        Members members = Members.of(bean.live);
-        return members.hasSetter(field) || (found.isOfContainers() && members.hasGetter(field));
+    private boolean isProperty(Difference found, Object twin) {
+        Members members = Members.of(found.ownerIn(twin));
+        return members.hasSetter(found.field()) || (found.isOfContainers() && members.hasGetter(found.field()));
     }
 
     /** Returns some fields of the bean or of a nested object, with the values of the running bean and of a twin. */
@@ -211,10 +213,17 @@ final class BeanUpdate {
         doubt(property, "it was removed, and its default is not known");
     }
 
-    /** An init method that fills in a missing property, or adds to a container, must not find its earlier result. */
+    /** An init method that fills in or normalizes a property, or adds to a container, must not find its earlier result. */
     private void resetForInitMethods(Object twin) {
-        fieldsOf(List.of(), twin, initialization.effects.updated).filter(Difference::exists)
-                .filter(found -> isProperty(found) || found.isOfContainers()).map(this::writeOf).toList()
+        MethodEffects does = initialization.effects;
+        boolean mayChangeElements = does.written.stream()
+                .anyMatch(name -> Members.of(twin).field(Members.key(name)) == null);
+        Difference.between(bean.live, twin, path -> does.written.contains(path.get(path.size() - 1).getName())).stream()
+                .filter(found -> !found.path().isEmpty() && does.read.contains(found.field().getName()))
+                .filter(found -> does.updated.contains(found.field().getName())
+                        ? isProperty(found, twin) || found.isOfContainers()
+                        : isProperty(found, twin) && found.isOfContainers() && mayChangeElements)
+                .map(this::writeOf).toList()
                 .forEach(write -> {
                     written.add(write);
                     write.apply();

@@ -54,6 +54,15 @@ record Difference(List<Field> path, @Nullable Object before, @Nullable Object af
         return one == other;
     }
 
+    Field field() {
+        return path.get(path.size() - 1);
+    }
+
+    /** Returns the object that has the field, in one of the two states. */
+    Object ownerIn(Object state) {
+        return Objects.requireNonNull(Members.read(state, path.subList(0, path.size() - 1)));
+    }
+
     boolean exists() {
         return !isSame(before, after);
     }
@@ -77,14 +86,14 @@ record Difference(List<Field> path, @Nullable Object before, @Nullable Object af
             for (Field field : Members.of(before).fields) {
                 Object one = ReflectionUtils.getField(field, before);
                 Object other = ReflectionUtils.getField(field, after);
-                if (isIdentical(one, other) || open.containsKey(one)) {
+                if (isSame(one, other)) {
                     continue;
                 }
                 List<Field> path = Stream.concat(parent.stream(), Stream.of(field)).toList();
                 if (one != null && other != null && one.getClass() == other.getClass() && Members.of(one).nested
                         && !Containers.isContainer(one) && !whole.test(path)) {
                     addDifferences(path, one, other, whole, found);
-                } else if (!isSame(one, other)) {
+                } else {
                     found.add(new Difference(path, one, other));
                 }
             }

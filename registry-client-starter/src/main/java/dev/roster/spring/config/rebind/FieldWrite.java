@@ -13,10 +13,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -29,7 +30,8 @@ final class FieldWrite {
     private static final Pattern VIEW = Pattern.compile("java\\.util\\..*\\$(Unmodifiable|Synchronized).*");
     private static final int SEARCH_DEPTH = 3;
 
-    private final List<Consumer<@Nullable Object>> places = new ArrayList<>();
+    private final List<Place> places = new ArrayList<>();
+    private final @Nullable Object current;
     private final @Nullable Object old;
     private final @Nullable Object value;
     private boolean inPlace;
@@ -42,33 +44,39 @@ final class FieldWrite {
     FieldWrite(Object bean, List<Field> path, @Nullable Object value, List<Object> users) {
         Object current = Members.read(bean, path);
         Object owner = path.isEmpty() ? null : Members.read(bean, path.subList(0, path.size() - 1));
-        if (owner != null && path.get(path.size() - 1).getDeclaringClass().isInstance(owner)) {
-            addPlace(owner, path.get(path.size() - 1));
-        }
+        Place own = owner == null ? null : new Place(owner, path.get(path.size() - 1));
         if (current != null && Containers.isMutable(current) && Containers.isContainer(value)) {
             Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
             findHolders(current, bean, SEARCH_DEPTH, seen);
-            users.forEach(user -> findHolders(current, user, SEARCH_DEPTH, seen));
+            if (places.removeIf(place -> !place.isSame(own))) {
+                // The bean has it in a second field, whose value need not change.
+                inPlace = false;
+            } else {
+                users.forEach(user -> findHolders(current, user, SEARCH_DEPTH, seen));
+            }
             inPlace |= path.isEmpty();
         } else {
             inPlace = current != null && value != null && current.getClass() == value.getClass()
                     && (current instanceof AtomicReference<?> || current instanceof AtomicInteger
                             || current instanceof AtomicLong || current instanceof AtomicBoolean);
         }
+        Stream.ofNullable(own).forEach(places::add);
+        this.current = current;
         this.value = value;
         this.old = inPlace ? contentOf(Objects.requireNonNull(current)) : current;
-        if (inPlace) {
-            places.clear();
-            places.add(content -> setContent(Objects.requireNonNull(current), Objects.requireNonNull(content)));
-        }
     }
 
-    private void addPlace(Object owner, Field field) {
-        places.add(content -> {
-            if (field.getType().isPrimitive() || content == null || field.getType().isInstance(content)) {
+    private record Place(Object owner, Field field) {
+        boolean isSame(@Nullable Place other) {
+            return other != null && Difference.isIdentical(owner, other.owner) && field.equals(other.field);
+        }
+
+        void set(@Nullable Object content) {
+            // Other code may have put an object of another class on the way, or declared a narrower type.
+            if (field.getDeclaringClass().isInstance(owner) && ClassUtils.isAssignableValue(field.getType(), content)) {
                 ReflectionUtils.setField(field, owner, content);
             }
-        });
+        }
     }
 
     private void findHolders(Object container, Object owner, int depth, Set<Object> seen) {
@@ -86,7 +94,7 @@ final class FieldWrite {
             Object held = ReflectionUtils.getField(field, owner);
             if (Difference.isIdentical(held, container)) {
                 inPlace |= owner.getClass().isRecord() || owner.getClass().isHidden();
-                addPlace(owner, field);
+                places.add(new Place(owner, field));
             } else if (held != null && VIEW.matcher(held.getClass().getName()).matches()) {
                 inPlace |= held.equals(container);
             } else if (held != null && !Members.isOfJdk(held.getClass()) && !(held instanceof Map<?, ?>)) {
@@ -130,6 +138,10 @@ final class FieldWrite {
     private void write(@Nullable Object content) {
         // The field need not be volatile, and a reader must not see a new object before its content.
         VarHandle.fullFence();
-        places.forEach(place -> place.accept(content));
+        if (inPlace) {
+            setContent(Objects.requireNonNull(current), Objects.requireNonNull(content));
+        } else {
+            places.forEach(place -> place.set(content));
+        }
     }
 }

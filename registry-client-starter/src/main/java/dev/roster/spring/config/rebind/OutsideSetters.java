@@ -57,6 +57,13 @@ final class OutsideSetters {
         return Members.of(live).setters.values().stream().anyMatch(setter -> effectsOf(live, setter).reachesOutside);
     }
 
+    /** Returns whether the setter of another property assigns a field. */
+    boolean assignedByOthers(Field field) {
+        return Members.of(live).setters.entrySet().stream()
+                .anyMatch(setter -> !setter.getKey().equals(Members.key(field.getName()))
+                        && effectsOf(live, setter.getValue()).written.contains(field.getName()));
+    }
+
     private MethodEffects effectsOf(Object owner, Method setter) {
         return effects.computeIfAbsent(setter, key -> new MethodEffects(ClassUtils.getUserClass(owner), List.of(setter),
                 type -> Initialization.isBean(beans, type), type -> false));
