@@ -76,8 +76,10 @@ final class ConfigRefresh {
             RefreshSteps steps = null;
             try {
                 update(before, springCloudsUpdate);
-                steps = new RefreshSteps(context, sources, rebinder, scoped ? scope : null, new EffectiveChangeEvent(
-                        context, before.changes(context.getEnvironment()), springCloudsUpdate != null));
+                EnvironmentState after = new EnvironmentState(context.getEnvironment());
+                steps = new RefreshSteps(context, sources, rebinder, scoped ? scope : null,
+                        new EffectiveChangeEvent(context, before.changes(after), springCloudsUpdate != null),
+                        before.moves(after));
                 steps.run();
             } catch (RuntimeException | Error thrown) {
                 // An error too, such as that of a missing class, must not leave half of a refresh behind.

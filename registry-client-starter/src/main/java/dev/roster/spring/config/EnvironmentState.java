@@ -11,13 +11,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 
-/** An environment as it was before a refresh, which shows what the refresh has changed. */
+/** The properties of an environment at one time. Two states show what a refresh has changed. */
 final class EnvironmentState {
     private final List<PropertySource<?>> sources;
 
@@ -49,9 +50,9 @@ final class EnvironmentState {
         return values;
     }
 
-    /** Returns the names of the properties that have another value now, in order. */
-    Set<String> changes(ConfigurableEnvironment environment) {
-        Map<String, String> now = values(environment);
+    /** Returns the names of the properties that have another value in a later state, in order. */
+    Set<String> changes(EnvironmentState later) {
+        Map<String, String> now = later.values;
         Set<String> changed = new TreeSet<>();
         values.forEach((name, value) -> {
             if (!Objects.equals(value, now.get(name))) {
@@ -60,6 +61,14 @@ final class EnvironmentState {
         });
         now.keySet().stream().filter(name -> !values.containsKey(name)).forEach(changed::add);
         return changed;
+    }
+
+    /** Returns the names that have another place among the others in a later state, as the keys of a map may. */
+    Set<String> moves(EnvironmentState later) {
+        List<String> before = values.keySet().stream().filter(later.values::containsKey).toList();
+        List<String> after = later.values.keySet().stream().filter(values::containsKey).toList();
+        return IntStream.range(0, before.size()).filter(i -> !before.get(i).equals(after.get(i))).mapToObj(before::get)
+                .collect(Collectors.toSet());
     }
 
     /** Removes the documents that an item no longer has, since Spring Cloud's refresh only adds and replaces sources. */

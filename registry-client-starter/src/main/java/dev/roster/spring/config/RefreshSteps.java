@@ -33,6 +33,7 @@ final class RefreshSteps {
     private final ConfigurableApplicationContext context;
     private final StagedEnvironment.Change sources;
     private final EffectiveChangeEvent event;
+    private final boolean needless;
     private final Rebinding rebinding;
     private final TrialBinding trial;
     private final PendingChanges pending;
@@ -40,13 +41,21 @@ final class RefreshSteps {
     private final List<Effect> effects = new ArrayList<>();
     private boolean announced;
 
-    /** @param scope null if the beans in {@code @RefreshScope} are to stay */
+    /**
+     * Changes nothing yet.
+     *
+     * @param scope null if the beans in {@code @RefreshScope} are to stay
+     * @param moved the properties that have changed their order
+     */
     RefreshSteps(ConfigurableApplicationContext context, StagedEnvironment.Change sources,
-            ConfigurationPropertiesRebinder rebinder, @Nullable RefreshScope scope, EffectiveChangeEvent event) {
+            ConfigurationPropertiesRebinder rebinder, @Nullable RefreshScope scope, EffectiveChangeEvent event,
+            Set<String> moved) {
         this.context = context;
         this.sources = sources;
         this.event = event;
-        this.rebinding = PropertiesRebinder.begin(rebinder, context, changed(), event.isRequested(), sources::unstaged);
+        this.needless = changed().isEmpty() && moved.isEmpty() && !event.isRequested();
+        this.rebinding = PropertiesRebinder.begin(rebinder, context, changed(), moved, event.isRequested(),
+                sources::unstaged);
         this.trial = new TrialBinding(context, rebinding.beans());
         this.pending = context.getBeanProvider(PendingChanges.class).getIfAvailable(PendingChanges::new);
         this.renewal = scope == null ? null : new ScopeRenewal(context, scope);
@@ -61,7 +70,7 @@ final class RefreshSteps {
     }
 
     void run() {
-        if (changed().isEmpty() && !event.isRequested()) {
+        if (needless) {
             sources.publish();
             return;
         }
@@ -69,7 +78,7 @@ final class RefreshSteps {
         rebinding.prepare();
         applyLiveProperties(true);
         if (renewal != null) {
-            renewal.prepare(bean -> PropertiesRebinder.isSelfContained(context.getBeanFactory(), bean));
+            renewal.prepare();
         }
 
         // From here on, the application sees the new values. The order of the events is that of Spring Cloud.

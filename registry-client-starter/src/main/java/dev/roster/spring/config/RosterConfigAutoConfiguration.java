@@ -10,6 +10,7 @@ import dev.roster.spring.config.load.ImportedItems;
 import dev.roster.spring.config.rebind.InitialStates;
 import dev.roster.spring.config.rebind.PartialBinding;
 import dev.roster.spring.config.rebind.PropertiesRebinder;
+import dev.roster.spring.config.rebind.ScopedBeanCode;
 import java.time.InstantSource;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -77,7 +78,7 @@ public final class RosterConfigAutoConfiguration {
     @Bean
     @ConditionalOnMissingBean(RefreshScope.class)
     static RefreshScope refreshScope(ConfigurableApplicationContext context) {
-        return new NonBlockingRefreshScope(context);
+        return new NonBlockingRefreshScope(context, new ScopedBeanCode(context.getBeanFactory()));
     }
 
     /** Only with Roster's refresher, which keeps them up to date. The application's own clock may stand still. */

@@ -6,17 +6,22 @@ import dev.roster.spring.testing.Applications;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -166,6 +171,10 @@ class RebindingTest {
 
         assertThat(List.of(bean.first.name, bean.second.name, bean.active.name)).containsExactly("a", "b", "b");
         assertThat(List.of(bean.east, bean.west, bean.zones).toString()).isEqualTo("[[1], [2], [2]]");
+        assertThat(bean.active).isSameAs(bean.second);
+
+        application.accept(regions + "regions.spare.name=c");
+        assertThat(List.of(bean.first.name, Objects.requireNonNull(bean.getSpare()).name)).containsExactly("a", "c");
     }
 
     @Test
@@ -181,12 +190,64 @@ class RebindingTest {
     }
 
     @Test
+    void aListWithASetterStaysAsItWasForCodeThatComparesItWithTheNextOne() {
+        LiveApplication application = run("jobs.names=a");
+        Jobs jobs = application.bean(Jobs.class);
+
+        application.accept("jobs.names=b");
+
+        assertThat(jobs.getNames()).containsExactly("b");
+        assertThat(application.bean(Till.class).lastNames).containsExactly("a");
+    }
+
+    @Test
+    void doesNotDestroyWhatNoInitMethodWouldBringBack() {
+        LiveApplication application = run("jobs.names=a");
+
+        application.accept("jobs.names=b");
+
+        assertThat(application.bean(Jobs.class).threads.isShutdown()).isFalse();
+    }
+
+    @Test
+    void aTrialDoesNotChangeAJdkObjectOfTheRunningBean() {
+        LiveApplication application = run("jobs.day=1");
+
+        application.reject("jobs.day=2\nshop.size=many");
+        assertThat(application.bean(Jobs.class).days).hasToString("{1}");
+        application.accept("jobs.day=3");
+        assertThat(application.bean(Jobs.class).days).hasToString("{3}");
+    }
+
+    @Test
+    void doesNotVouchForAnInitMethodThatAddsToItsEarlierResult() {
+        LiveApplication application = run("gate.permits=1");
+
+        application.accept("gate.permits=2");
+
+        assertThat(application.report("gate.permits").detail()).contains("may have added to its earlier result");
+        assertThat(application.bean(Gate.class).closed).isFalse();
+    }
+
+    @Test
+    void followsTheOrderOfAMapsKeys() {
+        LiveApplication application = run("shop.rates.eur=1\nshop.rates.chf=2");
+
+        application.accept("shop.rates.chf=2\nshop.rates.eur=1");
+
+        assertThat(application.bean(Shop.class).getRates().keySet()).containsExactly("chf", "eur");
+    }
+
+    @Test
     void resetsAStaticFieldAndNeverSetsItToARejectedValue() {
         LiveApplication application = run("legacy.name=a");
 
         application.reject("legacy.name=b\nshop.size=many");
         application.reject("legacy.name=b\nlegacy.size=many");
         assertThat(Legacy.NAMES).doesNotContain("b");
+
+        application.reject("legacy.name=c\nlegacy.size=-1");
+        assertThat(Legacy.name).isEqualTo("a");
 
         application.accept("legacy.size=1");
         assertThat(Legacy.name).isEqualTo("default");
@@ -267,8 +328,10 @@ class RebindingTest {
         final Shop shop;
         final List<String> denied;
         final Map<String, Integer> rates;
+        final List<String> lastNames;
 
-        Till(Shop shop) {
+        Till(Shop shop, Jobs jobs) {
+            this.lastNames = jobs.getNames();
             this.shop = shop;
             this.denied = shop.getDenied();
             this.rates = Collections.unmodifiableMap(shop.getRates());
@@ -325,6 +388,51 @@ class RebindingTest {
         }
     }
 
+    @ConfigurationProperties("jobs")
+    static class Jobs {
+        final ExecutorService threads = Executors.newCachedThreadPool();
+        final BitSet days = new BitSet();
+        private List<String> names = new ArrayList<>();
+
+        public List<String> getNames() {
+            return names;
+        }
+
+        public void setNames(List<String> names) {
+            this.names = names;
+        }
+
+        public void setDay(int day) {
+            days.set(day);
+        }
+
+        @PreDestroy
+        void stop() {
+            threads.shutdown();
+        }
+    }
+
+    @ConfigurationProperties("gate")
+    static class Gate {
+        private final Semaphore free = new Semaphore(0);
+        private int permits;
+        boolean closed;
+
+        public void setPermits(int permits) {
+            this.permits = permits;
+        }
+
+        @PostConstruct
+        void open() {
+            free.release(permits);
+        }
+
+        @PreDestroy
+        void shut() {
+            closed = true;
+        }
+    }
+
     public static class Region {
         String name = "";
 
@@ -343,6 +451,15 @@ class RebindingTest {
         Region active = first;
         List<Integer> zones = east;
         private boolean swapped;
+        private @Nullable Region spare;
+
+        public @Nullable Region getSpare() {
+            return spare;
+        }
+
+        public void setSpare(Region spare) {
+            this.spare = spare;
+        }
 
         public Region getFirst() {
             return first;
@@ -368,6 +485,7 @@ class RebindingTest {
         void choose() {
             active = swapped ? second : first;
             zones = swapped ? west : east;
+            spare = spare == null ? first : spare;
         }
     }
 
@@ -425,7 +543,18 @@ class RebindingTest {
             NAMES.add(value);
         }
 
-        public void setSize(int size) {}
+        private int size;
+
+        public void setSize(int size) {
+            this.size = size;
+        }
+
+        @PostConstruct
+        void check() {
+            if (size < 0) {
+                throw new IllegalStateException("negative");
+            }
+        }
     }
 
     static class Shouter implements BeanPostProcessor {
@@ -451,7 +580,7 @@ class RebindingTest {
     }
 
     @Import({LiveApplication.Refresh.class, Regions.class, Till.class, Shouter.class, Collector.class})
-    @EnableConfigurationProperties(Legacy.class)
+    @EnableConfigurationProperties({Legacy.class, Jobs.class, Gate.class})
     static class Application {
         final Queue<String> log = new ConcurrentLinkedQueue<>();
         final ConfigurableApplicationContext context;

@@ -7,8 +7,10 @@ import dev.roster.spring.testing.Applications;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -80,6 +82,18 @@ class RefreshScopeTest {
     }
 
     @Test
+    void anOldBeanDoesNotRemoveWhatTheNewOneHasRegistered() {
+        LiveApplication application = run("text=old");
+        Handlers handlers = application.bean(Handlers.class);
+
+        application.accept("text=new");
+        assertThat(handlers.byName).containsEntry("handler", "new").containsEntry("sign", "new");
+
+        application.reject("text=newer\nveto=true");
+        assertThat(handlers.byName).containsEntry("handler", "new").containsEntry("sign", "new");
+    }
+
+    @Test
     void noOtherThreadSeesAValueThatFailsTheTrial() {
         LiveApplication application = run("probe.size=1\nlimit=1");
         Probe.environment = application.bean(Environment.class);
@@ -129,6 +143,40 @@ class RefreshScopeTest {
         }
     }
 
+    static class Handlers {
+        final Map<String, String> byName = new ConcurrentHashMap<>();
+
+        void register(String name, String text) {
+            byName.put(name, text);
+        }
+
+        void unregister(String name) {
+            byName.remove(name);
+        }
+    }
+
+    @RefreshScope
+    static class Handler implements AutoCloseable {
+        private final Handlers handlers;
+
+        Handler(Handlers handlers, @Value("${text:none}") String text) {
+            this.handlers = handlers;
+            handlers.register("handler", text);
+        }
+
+        @Override
+        public void close() {
+            handlers.unregister("handler");
+        }
+    }
+
+    @RefreshScope
+    static class Sign {
+        Sign(Handlers handlers, @Value("${text:none}") String text) {
+            handlers.register("sign", text);
+        }
+    }
+
     @RefreshScope
     static class Limit {
         Limit(@Value("${limit:0}") int limit) {
@@ -156,7 +204,7 @@ class RefreshScopeTest {
         }
     }
 
-    @Import({LiveApplication.Refresh.class, Limit.class})
+    @Import({LiveApplication.Refresh.class, Limit.class, Handlers.class, Handler.class, Sign.class})
     @EnableConfigurationProperties(Probe.class)
     static class Application {
         final Queue<String> closed = new ConcurrentLinkedQueue<>();

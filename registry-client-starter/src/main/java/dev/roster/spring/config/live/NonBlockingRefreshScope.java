@@ -31,13 +31,16 @@ import org.springframework.core.NestedExceptionUtils;
 /**
  * {@code @RefreshScope} without waiting. Spring Cloud destroys a bean under a write lock, so that one slow call holds up
  * all later ones. Here new calls get the new bean at once, and the old one is destroyed when its last call has ended.
+ *
+ * <p>Calls wait only for a bean that cannot exist beside its predecessor, because both need one port, file or name.
  */
 public final class NonBlockingRefreshScope extends RefreshScope {
 
-    private static final Pattern IN_USE = Pattern.compile("(?is).*\\b(already|in use|locked)\\b.*");
+    private static final Pattern IN_USE = Pattern.compile("(?is).*\\b(already|duplicate|in use|locked)\\b.*");
     private static final int PATIENCE_SECONDS = 30;
 
     private final ApplicationEventPublisher events;
+    private final ScopedBeanTraits traits;
     private final Map<String, Instance> current = new ConcurrentHashMap<>();
     private final Set<Instance> retired = ConcurrentHashMap.newKeySet();
     // Both are set only for the moment between two calls by Spring, and belong to this scope's context.
@@ -47,8 +50,9 @@ public final class NonBlockingRefreshScope extends RefreshScope {
     private final ThreadLocal<@Nullable Instance> creating = new ThreadLocal<>();
     private volatile @Nullable Renewal renewal;
 
-    public NonBlockingRefreshScope(ApplicationEventPublisher events) {
+    public NonBlockingRefreshScope(ApplicationEventPublisher events, ScopedBeanTraits traits) {
         this.events = events;
+        this.traits = traits;
     }
 
     @Override
@@ -162,21 +166,31 @@ public final class NonBlockingRefreshScope extends RefreshScope {
 
         private Object get(String name, ObjectFactory<?> factory) {
             Instance fresh = staged.computeIfAbsent(name, Instance::new);
-            try {
+            Instance old = current.get(name);
+            if (old == null || old.equals(fresh) || old.destruction == null) {
                 return fresh.bean(factory);
-            } catch (RuntimeException e) {
-                Instance old = current.get(name);
-                if (old == null || old.destruction == null || !isConflict(e)) {
-                    throw e;
-                }
-                // The old bean has a port, file or name that the new one needs. Callers wait for this monitor.
-                synchronized (fresh) {
-                    current.put(name, fresh);
-                    old.retire();
-                    old.awaitDestruction();
+            } else if (!old.isExclusive()) {
+                try {
                     return fresh.bean(factory);
+                } catch (RuntimeException e) {
+                    if (!isConflict(e)) {
+                        throw e;
+                    }
                 }
             }
+            // Callers wait for this monitor.
+            synchronized (fresh) {
+                current.put(name, fresh);
+                old.retire();
+                old.awaitDestruction();
+                return fresh.bean(factory);
+            }
+        }
+
+        /** Returns whether a bean can be created before it is known that the version is valid. */
+        boolean canTry(String name) {
+            Instance old = current.get(name);
+            return traits.isSelfContained(name) && (old == null || !old.isExclusive());
         }
 
         /** Puts the new beans into use. One that has not been created is so at its next call. */
@@ -192,8 +206,9 @@ public final class NonBlockingRefreshScope extends RefreshScope {
             events.publishEvent(new RefreshScopeRefreshedEvent());
         }
 
-        /** Destroys every bean that may have got the new values. */
+        /** Destroys every bean that may have got the new values, or whose successor has left them somewhere. */
         void undo() {
+            staged.keySet().stream().filter(traits::changesSharedState).forEach(NonBlockingRefreshScope.this::destroy);
             current.values().stream().filter(instance -> !before.contains(instance)).toList()
                     .forEach(instance -> destroy(instance.name));
             staged.values().forEach(Instance::retire);
@@ -228,6 +243,8 @@ public final class NonBlockingRefreshScope extends RefreshScope {
         }
 
         private synchronized Object create(ObjectFactory<?> factory) {
+            retired.stream().filter(old -> old.name.equals(name) && !old.equals(this) && old.isExclusive())
+                    .forEach(Instance::awaitDestruction);
             Instance outer = creating.get();
             creating.set(this);
             try {
@@ -237,6 +254,12 @@ public final class NonBlockingRefreshScope extends RefreshScope {
             } finally {
                 creating.set(outer);
             }
+        }
+
+        /** Returns whether its destruction would undo what the creation of its successor has done. */
+        boolean isExclusive() {
+            Object existing = bean;
+            return existing != null && destruction != null && traits.unregisters(name, existing);
         }
 
         boolean acquire() {

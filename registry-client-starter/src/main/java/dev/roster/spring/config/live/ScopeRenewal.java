@@ -1,8 +1,6 @@
 package dev.roster.spring.config.live;
 
-import dev.roster.spring.config.binding.DefinedBean;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -38,11 +36,10 @@ public final class ScopeRenewal {
         }).toList();
     }
 
-    /** Creates some of the new beans as part of the trial. */
-    public void prepare(Predicate<DefinedBean> early) {
+    /** Creates those new beans that can be part of the trial. */
+    public void prepare() {
         if (renewal != null) {
-            renewal.stage(() -> eager.stream().filter(name -> DefinedBean.of(beans, name).filter(early).isPresent())
-                    .forEach(beans::getBean));
+            renewal.stage(() -> eager.stream().filter(renewal::canTry).forEach(beans::getBean));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.roster.api.config.PropertyState;
 import dev.roster.spring.config.binding.PropertyNames;
 import dev.roster.spring.config.live.LiveProperties.Effect;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -56,6 +57,10 @@ final class BeanUpdate {
         }
     }
 
+    boolean changesNothing() {
+        return differences.isEmpty();
+    }
+
     /** Returns the state that it is going to have. */
     Object state() {
         return twins == null ? bean.live : twins.after();
@@ -85,6 +90,9 @@ final class BeanUpdate {
         if (!Collections.disjoint(initialization.skipped.read, differing)) {
             doubt(bean.prefix, "its init method ran with the old value");
         }
+        if (initialization.accumulates()) {
+            doubt(bean.prefix, "its init method ran again, and may have added to its earlier result");
+        }
         // A source may also have changed in place, without a name to show for it.
         Stream.concat(changed.keySet().stream(), differences.stream().map(found -> nameOf(found.path())))
                 .filter(name -> !kept.contains(name))
@@ -107,6 +115,10 @@ final class BeanUpdate {
 
     /** Both twins may agree on a field that the running bean has changed since, such as a cache that a setter drops. */
     private void add(OutsideSetters.Call call, Object twin) {
+        if (differences.stream().anyMatch(found -> found.encloses(call.owner()))) {
+            // The object that has the setter is replaced.
+            return;
+        }
         fieldsOf(call.owner(), twin, call.fields()).filter(found -> call.reachesOutside() || found.exists())
                 .forEach(this::addUnlessFound);
         if (call.reachesOutside()) {
@@ -115,9 +127,7 @@ final class BeanUpdate {
     }
 
     private void addUnlessFound(Difference difference) {
-        int depth = difference.path().size();
-        if (differences.stream().map(Difference::path)
-                .noneMatch(path -> path.size() >= depth && path.subList(0, depth).equals(difference.path()))) {
+        if (differences.stream().noneMatch(found -> difference.encloses(found.path()))) {
             differences.add(difference);
         }
     }
@@ -164,7 +174,11 @@ final class BeanUpdate {
     /** Changes the running bean, and returns the properties of which it is not known whether that is enough. */
     List<Effect> apply() {
         change(twins == null ? null : twins.after(), () -> {
-            List<FieldWrite> writes = differences.stream().map(this::writeOf).toList();
+            IdentityHashMap<Object, Object> running = new IdentityHashMap<>();
+            Twins both = Objects.requireNonNull(twins);
+            matchRunning(List.of(), both.before(), both.after(), bean.live, running);
+            StateCopy copier = bean.copier(running);
+            List<FieldWrite> writes = differences.stream().map(found -> writeOf(found, copier)).toList();
             written.addAll(writes);
             return () -> writes.forEach(FieldWrite::apply);
         });
@@ -216,34 +230,69 @@ final class BeanUpdate {
     /** An init method that fills in or normalizes a property, or adds to a container, must not find its earlier result. */
     private void resetForInitMethods(Object twin) {
         MethodEffects does = initialization.effects;
+        IdentityHashMap<Object, Object> self = new IdentityHashMap<>();
+        self.put(twin, bean.live);
+        StateCopy copier = bean.copier(self);
         boolean mayChangeElements = does.written.stream()
                 .anyMatch(name -> Members.of(twin).field(Members.key(name)) == null);
-        Difference.between(bean.live, twin, path -> does.written.contains(path.get(path.size() - 1).getName())).stream()
+        Stream<Difference> ofInit = Difference
+                .between(bean.live, twin, path -> does.written.contains(path.get(path.size() - 1).getName())).stream()
                 .filter(found -> !found.path().isEmpty() && does.read.contains(found.field().getName()))
                 .filter(found -> does.updated.contains(found.field().getName())
                         ? isProperty(found, twin) || found.isOfContainers()
-                        : isProperty(found, twin) && found.isOfContainers() && mayChangeElements)
-                .map(this::writeOf).toList()
+                        : isProperty(found, twin) && found.isOfContainers() && mayChangeElements);
+        // Such as a mark that the bean is closed.
+        Stream<Difference> ofDestruction = fieldsOf(List.of(), twin, initialization.destruction.written)
+                .filter(found -> !does.written.contains(found.field().getName()) && !found.isOfContainers()
+                        && found.exists());
+        Stream.concat(ofInit, ofDestruction)
+                .map(found -> writeOf(found, copier)).toList()
                 .forEach(write -> {
                     written.add(write);
                     write.apply();
                 });
     }
 
-    private FieldWrite writeOf(Difference difference) {
-        IdentityHashMap<Object, Object> self = new IdentityHashMap<>();
-        if (twins != null && !difference.path().isEmpty()) {
-            self.put(twins.before(), bean.live);
-            self.put(twins.after(), bean.live);
+    /** Notes which objects of the twin are objects of the running bean, so that a new value refers to those. */
+    private void matchRunning(List<Field> path, @Nullable Object before, @Nullable Object after,
+            @Nullable Object running, IdentityHashMap<Object, Object> matches) {
+        boolean stays = differences.stream().noneMatch(found -> found.path().equals(path));
+        if (after instanceof Map<?, ?> map && before instanceof Map<?, ?> old && running instanceof Map<?, ?> live) {
+            map.forEach((key, value) -> match(Difference.isSame(old.get(key), value) ? value : null, live.get(key),
+                    matches));
+        } else if (after instanceof List<?> list && running instanceof List<?> live) {
+            for (int i = 0; stays && live.size() == list.size() && i < list.size(); i++) {
+                match(list.get(i), live.get(i), matches);
+            }
+        } else if (stays && after != null && running != null && (path.isEmpty() || match(after, running, matches))) {
+            matches.put(after, running);
+            for (Field field : Members.of(after).fields) {
+                List<Field> step = List.of(field);
+                matchRunning(Stream.concat(path.stream(), step.stream()).toList(), Members.read(before, step),
+                        Members.read(after, step), Members.read(running, step), matches);
+            }
         }
-        Object value = bean.copier(self).ofValue(difference.after());
+    }
+
+    private static boolean match(@Nullable Object ofTwin, @Nullable Object running,
+            IdentityHashMap<Object, Object> matches) {
+        return ofTwin != null && running != null && !Difference.isIdentical(ofTwin, running)
+                && ofTwin.getClass() == running.getClass() && Members.of(ofTwin).nested
+                && !Containers.isContainer(ofTwin) && matches.putIfAbsent(ofTwin, running) == null;
+    }
+
+    private FieldWrite writeOf(Difference difference, StateCopy copier) {
+        Object value = copier.ofValue(difference.after());
         Object running = Members.read(bean.live, difference.path());
         Object before = difference.before();
         if (value != null && running != null && before != null && Containers.isMutable(value)
                 && !Difference.isIdentical(value, difference.after())) {
             Containers.keepChangesOfCode(running, before, value);
         }
-        return new FieldWrite(bean.live, difference.path(), value,
-                Containers.isMutable(running) ? bean.users() : List.of());
+        // Code may count on a container that the bean never replaces. One with a setter may be kept for comparison.
+        boolean permanent = Containers.isMutable(running) && !difference.path().isEmpty()
+                && (Modifier.isFinal(difference.field().getModifiers())
+                        || !Members.of(difference.ownerIn(bean.live)).hasSetter(difference.field()));
+        return new FieldWrite(bean.live, difference.path(), value, permanent ? bean.users() : List.of());
     }
 }

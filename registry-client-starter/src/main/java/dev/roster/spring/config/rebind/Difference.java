@@ -63,6 +63,11 @@ record Difference(List<Field> path, @Nullable Object before, @Nullable Object af
         return Objects.requireNonNull(Members.read(state, path.subList(0, path.size() - 1)));
     }
 
+    /** Returns whether a path leads to this field, or through it. */
+    boolean encloses(List<Field> other) {
+        return other.size() >= path.size() && other.subList(0, path.size()).equals(path);
+    }
+
     boolean exists() {
         return !isSame(before, after);
     }
@@ -129,8 +134,8 @@ record Difference(List<Field> path, @Nullable Object before, @Nullable Object af
             } else if (one instanceof AtomicReference<?> atomic) {
                 return isSame(atomic.get(), ((AtomicReference<?>) other).get());
             } else if (one instanceof Number || one instanceof AtomicBoolean || one instanceof URL
-                    || one instanceof Pattern) {
-                // Atomics and patterns have no equals, and that of a URL resolves its host.
+                    || one instanceof Pattern || one instanceof StringBuilder) {
+                // Most of these have no equals, and that of a URL resolves its host.
                 return one.toString().equals(other.toString());
             } else if (Members.of(one).complete && !one.getClass().isHidden()) {
                 return Members.of(one).fields.stream().allMatch(

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
@@ -28,8 +29,9 @@ final class Initialization {
 
     /** What the init methods do. */
     final MethodEffects effects;
+    final MethodEffects destruction;
     final boolean restarts;
-    /** What the methods do that its {@code @Bean} annotation names, if a refresh does not run them. */
+    /** What the init methods do that a refresh cannot run again. */
     final MethodEffects skipped;
 
     private final ConfigurableListableBeanFactory beans;
@@ -45,11 +47,18 @@ final class Initialization {
         Class<?> type = ClassUtils.getUserClass(live);
         Predicate<Class<?>> isBean = other -> isBean(beans, other);
         methods = standardMethods(type);
+        MethodEffects standard = new MethodEffects(type, methods, isBean, hasTwin);
+        destruction = new MethodEffects(type, destroyMethods(bean.definition(), type), isBean, hasTwin);
+        // Such as an executor in a final field, which no init method would bring back.
+        boolean restartable = destruction.closed.stream().allMatch(field -> standard.written.contains(field)
+                || destruction.written.contains(field) || Members.of(live).field(Members.key(field)) == null);
         List<Method> named = namedMethods(bean, type).filter(method -> !methods.contains(method)).toList();
+        List<Method> left = new ArrayList<>(!restartable && standard.reachesOutside ? methods : List.of());
         // As with Spring Cloud. Such a method often starts a server, which a refresh must not stop.
-        boolean skip = new MethodEffects(type, named, isBean, hasTwin).reachesOutside;
-        skipped = new MethodEffects(type, skip ? named : List.of(), isBean, hasTwin);
-        methods.addAll(skip ? List.of() : named);
+        left.addAll(new MethodEffects(type, named, isBean, hasTwin).reachesOutside ? named : List.of());
+        methods.addAll(named);
+        methods.removeAll(left);
+        skipped = new MethodEffects(type, left, isBean, hasTwin);
         effects = new MethodEffects(type, methods, isBean, hasTwin);
 
         List<BeanPostProcessor> all = ((AbstractBeanFactory) beans).getBeanPostProcessors();
@@ -57,8 +66,8 @@ final class Initialization {
         registering = all.stream().filter(processor -> isOfFramework(processor)
                 && processor instanceof DestructionAwareBeanPostProcessor aware && aware.requiresDestruction(live))
                 .toList();
-        restarts = effects.reachesOutside || live instanceof DisposableBean || !registering.isEmpty()
-                || (!methods.isEmpty() && !withTwins);
+        restarts = restartable && (effects.reachesOutside || live instanceof DisposableBean || !registering.isEmpty()
+                || (!methods.isEmpty() && !withTwins));
     }
 
     static boolean isBean(ConfigurableListableBeanFactory beans, Class<?> type) {
@@ -85,6 +94,18 @@ final class Initialization {
                 .flatMap(method -> Stream.ofNullable(ReflectionUtils.findMethod(type, method)));
     }
 
+    /** Returns the methods that may be called when a bean is destroyed. */
+    static List<Method> destroyMethods(BeanDefinition definition, Class<?> type) {
+        List<String> names = new ArrayList<>(List.of("destroy", "close", "shutdown"));
+        if (definition instanceof AbstractBeanDefinition defined) {
+            Stream.ofNullable(defined.getDestroyMethodNames()).flatMap(Stream::of).forEach(names::add);
+        }
+        return Stream.of(ReflectionUtils.getUniqueDeclaredMethods(type))
+                .filter(method -> method.getParameterCount() == 0 && (names.contains(method.getName())
+                        || MergedAnnotations.from(method).isPresent("jakarta.annotation.PreDestroy")))
+                .toList();
+    }
+
     private static int depth(Class<?> type) {
         return type.getSuperclass() == null ? 0 : 1 + depth(type.getSuperclass());
     }
@@ -101,6 +122,11 @@ final class Initialization {
                 .map(time -> ClassUtils.getMethod(type, "postProcess" + time + "Initialization", Object.class,
                         String.class))
                 .toList(), other -> false, other -> false).callsSetter;
+    }
+
+    /** Returns whether a restart adds to something that nothing empties first, and that the twin does not show. */
+    boolean accumulates() {
+        return restarts && effects.addsOutside && !effects.empties && !destruction.reachesOutside;
     }
 
     /** Finishes a twin that has been bound. */

@@ -46,14 +46,28 @@ final class MethodEffects extends MethodVisitor {
     private static final Pattern MUTATING = Pattern
             .compile("(add|put|remove|retain|clear|sort|replace|compute|merge|reverse|set).*");
 
+    private static final Pattern REMOVING = Pattern
+            .compile("(remove|delete|unregister|deregister|unbind|unsubscribe).*");
+    private static final Pattern ADDING = Pattern.compile("(add|putAll|release|offer|append).*");
+    private static final Pattern CLOSING = Pattern.compile("close|dispose|shutdown.*");
+
     /** The names of the fields that they assign or clear. */
     final Set<String> written = new HashSet<>();
     /** The fields whose result depends on their earlier value: read and then assigned, or a container that changes. */
     final Set<String> updated = new HashSet<>();
+    /** The fields whose objects they close for good. */
+    final Set<String> closed = new HashSet<>();
     final Set<String> read = new HashSet<>();
     final Set<String> constants = new HashSet<>();
     /** Whether they may change something outside of the bean, or depend on something that a twin does not have. */
     boolean reachesOutside;
+    /** Whether they are seen to write a static field, or to change another bean. */
+    boolean changesSharedState;
+    /** Whether they remove an entry, a file or a static reference. */
+    boolean unregisters;
+    /** Whether they add to a static container, or to an object whose code cannot be followed. */
+    boolean addsOutside;
+    boolean empties;
     boolean readsEnvironment;
     boolean callsSetter;
 
@@ -62,6 +76,8 @@ final class MethodEffects extends MethodVisitor {
     private final Predicate<Class<?>> hasTwin;
     private final Set<String> visited = new HashSet<>();
     private final Set<String> containersRead = new HashSet<>();
+    private final Set<String> created = new HashSet<>();
+    private boolean readsStaticContainer;
     private String lastRead = "";
 
     /**
@@ -120,11 +136,18 @@ final class MethodEffects extends MethodVisitor {
     public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
         Class<?> type = load(owner);
         callsSetter |= name.startsWith("set");
+        unregisters |= REMOVING.matcher(name).matches() && !owner.endsWith("/ThreadLocal");
+        changesSharedState |= (name.startsWith("register") || MUTATING.matcher(name).matches()) && isOtherBean(type);
+        empties |= unregisters || name.matches("(clear|reset|drain).*");
+        if (CLOSING.matcher(name).matches()) {
+            closed.add(lastRead);
+        }
         if (ENVIRONMENT.matcher(type.getName()).matches() && !name.equals("getPropertySources")) {
             readsEnvironment = true;
         } else if (Members.isOfJdk(type) && (Containers.isContainer(type) || owner.endsWith("/Collections"))
                 && MUTATING.matcher(name).matches()) {
             updated.addAll(containersRead);
+            addsOutside |= readsStaticContainer && ADDING.matcher(name).matches();
             if (name.equals("clear")) {
                 written.add(lastRead);
             }
@@ -140,6 +163,11 @@ final class MethodEffects extends MethodVisitor {
                     .ifPresentOrElse(this::follow, () -> reachesOutside = true);
         } else {
             reachesOutside = true;
+            // An object that they have just created or built starts empty.
+            addsOutside |= ADDING.matcher(name).matches() && !created.contains(owner) && !owner.endsWith("Builder");
+            if (name.equals("<init>")) {
+                created.add(owner);
+            }
         }
     }
 
@@ -187,7 +215,12 @@ final class MethodEffects extends MethodVisitor {
                 updated.add(name);
             }
         } else {
-            reachesOutside |= opcode == Opcodes.PUTSTATIC || (field != null && !isConstant(field));
+            boolean assigns = opcode == Opcodes.PUTSTATIC;
+            boolean shared = assigns || (field != null && !isConstant(field));
+            reachesOutside |= shared;
+            readsStaticContainer |= shared && field != null && Containers.isContainer(field.getType());
+            changesSharedState |= assigns || readsStaticContainer;
+            unregisters |= assigns && descriptor.startsWith("L");
         }
     }
 

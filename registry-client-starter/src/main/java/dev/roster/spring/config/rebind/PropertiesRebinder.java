@@ -1,19 +1,13 @@
 package dev.roster.spring.config.rebind;
 
-import dev.roster.spring.config.binding.DefinedBean;
 import dev.roster.spring.config.binding.PlaceholderUse;
 import dev.roster.spring.config.live.EffectiveChangeEvent;
-import java.lang.reflect.Executable;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.properties.ConfigurationPropertiesBeans;
 import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
@@ -38,14 +32,15 @@ public final class PropertiesRebinder extends ConfigurationPropertiesRebinder {
     /**
      * Begins the rebinding of a refresh. It has nothing to do if the application has a rebinder of its own.
      *
+     * @param moved the properties that have changed their order
      * @param requested whether more may have changed than the names show
      * @param inOldEnvironment runs a task that is to see the environment of before the refresh
      */
     public static Rebinding begin(ConfigurationPropertiesRebinder rebinder, ConfigurableApplicationContext context,
-            Set<String> changed, boolean requested, Consumer<Runnable> inOldEnvironment) {
+            Set<String> changed, Set<String> moved, boolean requested, Consumer<Runnable> inOldEnvironment) {
         return new Rebinding(context,
                 () -> rebinder instanceof PropertiesRebinder own ? own.refreshable(name -> true) : new TreeMap<>(),
-                changed, requested, inOldEnvironment);
+                changed, moved, requested, inOldEnvironment);
     }
 
     private Map<String, PropertiesBean> refreshable(Predicate<String> names) {
@@ -66,28 +61,6 @@ public final class PropertiesRebinder extends ConfigurationPropertiesRebinder {
     public boolean injectsAgain(PlaceholderUse use) {
         PropertiesBean bean = states.bean(use.bean().name());
         return bean != null && bean.hasTwins() && bean.injectionOf(use) != null;
-    }
-
-    /**
-     * Returns whether creating a bean only takes values from the environment, so that it can be part of a trial: it gets
-     * no other bean, and its code stays inside of it.
-     */
-    public static boolean isSelfContained(ConfigurableListableBeanFactory beans, DefinedBean bean) {
-        String maker = bean.definition().getFactoryBeanName();
-        if (PlaceholderUse.allOf(bean).stream().anyMatch(use -> use.text().contains("#{")) || Stream
-                .of(beans.getDependenciesForBean(bean.name()))
-                .anyMatch(name -> !name.equals(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME)
-                        && !(name.equals(maker) && DefinedBean.of(beans, name).map(DefinedBean::prefix).isEmpty()))) {
-            return false;
-        }
-        List<Executable> code = new ArrayList<>(Initialization.standardMethods(bean.type()));
-        Initialization.namedMethods(bean, bean.type()).forEach(code::add);
-        code.addAll(bean.factoryMethod() == null
-                ? List.of(bean.type().getDeclaredConstructors())
-                : List.of(bean.factoryMethod()));
-        Stream.of(bean.type().getMethods()).filter(method -> method.getName().startsWith("set")).forEach(code::add);
-        return !new MethodEffects(bean.type(), code, type -> type != bean.maker() && Initialization.isBean(beans, type),
-                type -> false).reachesOutside;
     }
 
     @Override
@@ -118,7 +91,7 @@ public final class PropertiesRebinder extends ConfigurationPropertiesRebinder {
     }
 
     private synchronized boolean rebind(Set<String> changed, Predicate<String> names) {
-        Rebinding rebinding = new Rebinding(context, () -> refreshable(names), changed, true, Runnable::run);
+        Rebinding rebinding = new Rebinding(context, () -> refreshable(names), changed, Set.of(), true, Runnable::run);
         if (changed.isEmpty()) {
             rebinding.includeFrameworkBeans();
         }

@@ -37,6 +37,7 @@ public final class Rebinding {
     private final ConfigurableApplicationContext context;
     private final Supplier<Map<String, PropertiesBean>> candidates;
     private final Map<ConfigurationPropertyName, String> changed = new LinkedHashMap<>();
+    private final List<ConfigurationPropertyName> moved;
     private final boolean requested;
     private final Consumer<Runnable> inOldEnvironment;
     private final Map<String, PropertiesBean> known = new HashMap<>();
@@ -51,10 +52,11 @@ public final class Rebinding {
      * @param requested whether more may have changed than the names show
      */
     Rebinding(ConfigurableApplicationContext context, Supplier<Map<String, PropertiesBean>> candidates,
-            Set<String> changed, boolean requested, Consumer<Runnable> inOldEnvironment) {
+            Set<String> changed, Set<String> moved, boolean requested, Consumer<Runnable> inOldEnvironment) {
         this.context = context;
         this.candidates = candidates;
         changed.forEach(name -> this.changed.put(PropertyNames.of(name), name));
+        this.moved = moved.stream().map(PropertyNames::of).toList();
         this.requested = requested;
         this.inOldEnvironment = inOldEnvironment;
     }
@@ -76,9 +78,14 @@ public final class Rebinding {
         known.putAll(fresh);
         Set<PropertiesBean> seen = new HashSet<>();
         List<PropertiesBean> concerned = new ArrayList<>();
+        Set<PropertiesBean> onlyReordered = new HashSet<>();
         fresh.values().forEach(bean -> dependenciesFirst(bean, seen, next -> {
             if (fresh.containsKey(next.name()) && isConcerned(next, concerned)) {
                 concerned.add(next);
+            } else if (fresh.containsKey(next.name()) && next.hasTwins()
+                    && moved.stream().anyMatch(next.definition::covers)) {
+                concerned.add(next);
+                onlyReordered.add(next);
             }
         }));
         if (concerned.isEmpty()) {
@@ -97,6 +104,9 @@ public final class Rebinding {
                         attempt(() -> updates.put(next, update(next)), failures);
                     }
                 }));
+        // Only a map shows the order of its keys.
+        updates.entrySet()
+                .removeIf(update -> onlyReordered.contains(update.getKey()) && update.getValue().changesNothing());
         if (!failures.isEmpty()) {
             List<Problem> problems = failures.stream()
                     .flatMap(failure -> BindingProblems.of(failure, context.getEnvironment()).stream()).distinct()

@@ -2,6 +2,8 @@ package dev.roster.spring.config.rebind;
 
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
+import java.text.Format;
+import java.util.BitSet;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,6 +47,7 @@ final class StateCopy {
         return copy(value, true);
     }
 
+    @SuppressWarnings("UnnecessaryStringBuilder") // The copy must be one.
     private @Nullable Object copy(@Nullable Object value, boolean descend) {
         if (value == null || copies.containsKey(value)) {
             return copies.get(value);
@@ -60,6 +63,12 @@ final class StateCopy {
             return new AtomicLong(atomic.get());
         } else if (value instanceof AtomicBoolean atomic) {
             return new AtomicBoolean(atomic.get());
+        } else if (value instanceof StringBuilder text) {
+            return new StringBuilder(text);
+        } else if (value instanceof BitSet bits) {
+            return bits.clone();
+        } else if (value instanceof Format format) {
+            return format.clone();
         }
         return descend && Members.of(value).nested ? fields(value) : value;
     }
