@@ -127,6 +127,16 @@ class PropertyStatesTest {
     }
 
     @Test
+    void thePropertiesOfAStreamBinderAreNotCalledUnused() {
+        roster.publish("orders", "unchanged: 1");
+        ConfigurableApplicationContext context = run();
+        context.getBeanFactory().registerSingleton("bindingService", new Object());
+        String property = "spring.cloud.stream.rabbit.bindings.orders-in-0.consumer.prefetch";
+
+        assertThat(publish(context, "orders", property + ": 5").get(property)).startsWith("UNKNOWN");
+    }
+
+    @Test
     void theConsumerInTheWorstStateDecides() {
         // The setting, and its state.
         List<String[]> cases = """

@@ -181,6 +181,11 @@ class Shop {
             this.copied = settings.copied + settings.derived + settings.getRetry().getAttempts();
         }
 
+        /** A request handler, whatever its name. */
+        String main(String view) {
+            return view + settings.getLive();
+        }
+
         String describe() {
             return settings.getLive() + " " + copied + settings.hosts + settings.getRates() + settings.flag
                     + settings.getRetry().pause + environment.getProperty("each-time")

@@ -7,6 +7,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotation.Adapt;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.ConcurrentReferenceHashMap;
 
 /**
  * An annotation of a bean with a placeholder or an expression, such as {@code @Value} or {@code @Scheduled}. Spring
@@ -31,6 +33,9 @@ public record PlaceholderUse(DefinedBean bean, AnnotatedElement element, MergedA
         String attribute,
         String text) {
 
+    /** The classes in which none was found. Most are, and each refresh would read them again. */
+    private static final Set<Class<?>> WITHOUT = Collections.newSetFromMap(new ConcurrentReferenceHashMap<>());
+
     /** Finds those of a bean. Spring's own classes are left out: they have few, and reading them all takes long. */
     public static List<PlaceholderUse> allOf(DefinedBean bean) {
         List<PlaceholderUse> uses = new ArrayList<>();
@@ -40,8 +45,12 @@ public record PlaceholderUse(DefinedBean bean, AnnotatedElement element, MergedA
                 find(bean, factory, uses);
                 findInParameters(bean, factory, uses);
             }
-            for (Class<?> type : hierarchy(bean.type())) {
+            for (Class<?> type : WITHOUT.contains(bean.type()) ? List.<Class<?>>of() : hierarchy(bean.type())) {
                 findInClass(bean, type, uses);
+            }
+            // With a factory method, the constructors have not been read.
+            if (factory == null && uses.isEmpty()) {
+                WITHOUT.add(bean.type());
             }
         } catch (LinkageError | TypeNotPresentException e) {
             // A member names a class of an absent optional library, so Spring cannot read its annotations either.

@@ -2,6 +2,7 @@ package dev.roster.spring.config.usage;
 
 import dev.roster.spring.config.binding.DefinedBean;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -60,7 +61,8 @@ enum CallTime {
                 || (initMethods != null && List.of(initMethods).contains(method.getName()))) {
             return INIT;
         }
-        if (method.getName().equals("main") || START_ANNOTATIONS.stream().anyMatch(annotations::isPresent)
+        if ((method.getName().equals("main") && Modifier.isStatic(method.getModifiers()))
+                || START_ANNOTATIONS.stream().anyMatch(annotations::isPresent)
                 || listensToStart(method, annotations.get(EventListener.class))) {
             return START;
         }

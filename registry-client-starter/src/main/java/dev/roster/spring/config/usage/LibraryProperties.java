@@ -56,6 +56,9 @@ final class LibraryProperties {
         if (isBelow(property, "logging.level", "logging.group")) {
             return PropertyUse.IN_EFFECT;
         }
+        if (isBelow(property, "spring.cloud.stream") && beans.containsBean("bindingService")) {
+            return PropertyUse.unknown("a binder may read it in a context of its own, when it creates a binding");
+        }
         if (isBelow(property, "spring.config", "spring.profiles")) {
             return new PropertyUse(PropertyState.NOT_USED, null, "imports and profiles in an item are ignored");
         }
