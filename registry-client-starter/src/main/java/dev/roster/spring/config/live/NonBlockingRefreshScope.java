@@ -190,7 +190,8 @@ public final class NonBlockingRefreshScope extends RefreshScope {
         /** Returns whether a bean can be created before it is known that the version is valid. */
         boolean canTry(String name) {
             Instance old = current.get(name);
-            return traits.isSelfContained(name) && (old == null || !old.isExclusive());
+            Object bean = old == null ? null : old.bean;
+            return old != null && bean != null && traits.isSelfContained(name, bean) && !old.isExclusive();
         }
 
         /** Puts the new beans into use. One that has not been created is so at its next call. */

@@ -4,7 +4,7 @@ package dev.roster.spring.config.live;
 public interface ScopedBeanTraits {
 
     /** Returns whether creating it only takes values from the environment, so that it can be part of a trial. */
-    boolean isSelfContained(String name);
+    boolean isSelfContained(String name, Object bean);
 
     /** Returns whether creating it writes a static field or changes another bean, which its destruction need not undo. */
     boolean changesSharedState(String name);

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
@@ -28,8 +30,13 @@ public final class ScopedBeanCode implements ScopedBeanTraits {
     }
 
     @Override
-    public boolean isSelfContained(String name) {
-        return creations.computeIfAbsent(name, this::creationOf).selfContained();
+    public boolean isSelfContained(String name, Object bean) {
+        // The definition does not show the code of a FactoryBean, of a supplier, or of a class behind an interface.
+        return !(bean instanceof FactoryBean<?>)
+                && DefinedBean.of(beans, name).filter(defined -> defined.type() == ClassUtils.getUserClass(bean)
+                        && defined.definition() instanceof AbstractBeanDefinition full
+                        && full.getInstanceSupplier() == null).isPresent()
+                && creations.computeIfAbsent(name, this::creationOf).selfContained();
     }
 
     @Override
