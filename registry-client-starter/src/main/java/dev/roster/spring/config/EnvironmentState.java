@@ -1,7 +1,8 @@
 package dev.roster.spring.config;
 
 import dev.roster.spring.config.binding.PropertyValues;
-import dev.roster.spring.config.load.ItemSources;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -12,11 +13,13 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+import org.springframework.boot.env.OriginTrackedMapPropertySource;
+import org.springframework.boot.origin.TextResourceOrigin;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
+import org.springframework.core.io.Resource;
 
 /** The properties of an environment at one time. Two states show what a refresh has changed. */
 final class EnvironmentState {
@@ -71,13 +74,37 @@ final class EnvironmentState {
                 .collect(Collectors.toSet());
     }
 
-    /** Removes the documents that an item no longer has, since Spring Cloud's refresh only adds and replaces sources. */
+    /** Removes the documents that an item or file no longer has, since Spring Cloud's refresh only adds and replaces sources. */
     void removeLeftOver(MutablePropertySources target) {
         Set<PropertySource<?>> old = Collections.newSetFromMap(new IdentityHashMap<>());
         old.addAll(sources);
-        Set<ItemName> reloaded = target.stream().filter(source -> !old.contains(source))
-                .flatMap(source -> Stream.ofNullable(ItemSources.itemOf(source))).collect(Collectors.toSet());
-        target.stream().filter(source -> old.contains(source) && reloaded.contains(ItemSources.itemOf(source)))
+        Set<String> reloaded = target.stream().filter(source -> !old.contains(source))
+                .map(EnvironmentState::withoutDocument)
+                .collect(Collectors.toSet());
+        target.stream().filter(
+                source -> old.contains(source) && (reloaded.contains(withoutDocument(source)) || isOfEmptyFile(source)))
                 .forEach(source -> target.remove(source.getName()));
+    }
+
+    private static String withoutDocument(PropertySource<?> source) {
+        return source.getName().replaceFirst(" \\(document #\\d+\\)", "");
+    }
+
+    /** That it was not reloaded is no proof: Spring Cloud does not see every import. */
+    private static boolean isOfEmptyFile(PropertySource<?> source) {
+        if (!source.getName().startsWith("Config resource '")
+                || !(source instanceof OriginTrackedMapPropertySource file)
+                || file.getSource().isEmpty()
+                || !(file.getOrigin(file.getPropertyNames()[0]) instanceof TextResourceOrigin origin)) {
+            return false;
+        }
+        Resource resource = origin.getResource();
+        try {
+            return resource != null
+                    && (!resource.exists() || resource.getContentAsString(StandardCharsets.ISO_8859_1).lines()
+                            .allMatch(line -> line.matches("\\s*(#.*|---|\\{})?\\s*")));
+        } catch (IOException e) {
+            return false;
+        }
     }
 }

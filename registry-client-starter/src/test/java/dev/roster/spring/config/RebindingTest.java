@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.roster.spring.testing.Applications;
 import jakarta.annotation.PostConstruct;
 import jakarta.annotation.PreDestroy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -29,6 +32,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Value;
@@ -36,6 +40,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -227,6 +232,19 @@ class RebindingTest {
 
         assertThat(application.report("gate.permits").detail()).contains("may have added to its earlier result");
         assertThat(application.bean(Gate.class).closed).isFalse();
+    }
+
+    @Test
+    void aRequestedRefreshDropsTheValuesOfAFileThatIsNowEmpty(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("local.yml"), "shop.size: 7");
+        LiveApplication application = new LiveApplication(applications, Application.class, "other=1",
+                "--spring.config.additional-location=" + file.toUri());
+        assertThat(application.bean(Shop.class).getSize()).isEqualTo(7);
+
+        Files.writeString(file, "# shop.size: 7");
+        application.bean(ContextRefresher.class).refresh();
+
+        assertThat(application.bean(Shop.class).getSize()).isZero();
     }
 
     @Test
