@@ -21,6 +21,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.util.ObjectUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /** The change of one properties bean in one refresh. Creating it leaves the running bean as it is. */
@@ -75,8 +76,9 @@ final class BeanUpdate {
                 kept.add(nameOf(found.path()));
             } else if (override != null) {
                 doubt(nameOf(found.path()), "the application's code sets it while it starts");
-                // Code that has replaced a configured value would do so again. A default may yield.
-                if (bean.wasBound(override)) {
+                // Code that has replaced a value would do so again, while that which fills in a missing one would not.
+                if (!ObjectUtils.isEmpty(override.before())
+                        && !(override.before() instanceof Number number && number.doubleValue() == 0)) {
                     kept.add(nameOf(found.path()));
                 } else {
                     differences.add(found);

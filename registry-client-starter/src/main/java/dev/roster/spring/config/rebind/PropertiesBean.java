@@ -104,11 +104,6 @@ final class PropertiesBean {
         current = twin;
     }
 
-    /** Returns whether its first binding gave a field its value, as opposed to a default. */
-    boolean wasBound(Difference override) {
-        return !Difference.isSame(Members.read(unbound, override.path()), override.before());
-    }
-
     /** @param others the properties beans that have been injected into it */
     Initialization initialization(List<PropertiesBean> others) {
         if (initialization == null) {
