@@ -231,6 +231,7 @@ public final class NonBlockingRefreshScope extends RefreshScope {
         volatile @Nullable Runnable destruction;
         /** The calls in progress, and one more until it is retired. */
         private final AtomicInteger users = new AtomicInteger(1);
+        private volatile @Nullable Thread destroying;
         private final AtomicBoolean inService = new AtomicBoolean(true);
         private final CountDownLatch destroyed = new CountDownLatch(1);
 
@@ -290,6 +291,7 @@ public final class NonBlockingRefreshScope extends RefreshScope {
         }
 
         private void destroy() {
+            destroying = Thread.currentThread();
             try {
                 Objects.requireNonNullElse(destruction, () -> {}).run();
             } finally {
@@ -299,6 +301,10 @@ public final class NonBlockingRefreshScope extends RefreshScope {
         }
 
         void awaitDestruction() {
+            if (Thread.currentThread().equals(destroying)) {
+                // Its destroy method calls the bean through the proxy.
+                return;
+            }
             try {
                 boolean unused = destroyed.await(PATIENCE_SECONDS, TimeUnit.SECONDS);
             } catch (InterruptedException e) {

@@ -8,8 +8,10 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -31,6 +33,8 @@ import org.springframework.util.ReflectionUtils;
  */
 final class MethodEffects extends MethodVisitor {
 
+    /** Bounds the time and the depth of the stack where calls lead into a large library. */
+    private static final int MAX_METHODS = 200;
     /** Classes whose methods change nothing but their arguments, or only log. */
     private static final Pattern HARMLESS = Pattern.compile("java\\.lang\\.(?!Thread|Run|Process)\\w+"
             + "|java\\.util\\.(?!Timer|ServiceLoader)[\\w$]+|java\\.util\\.(stream|regex|logging)\\..*"
@@ -74,6 +78,7 @@ final class MethodEffects extends MethodVisitor {
     private final Class<?> bean;
     private final Predicate<Class<?>> isOtherBean;
     private final Predicate<Class<?>> hasTwin;
+    private final Map<Class<?>, Boolean> otherBeans = new HashMap<>();
     private final Set<String> visited = new HashSet<>();
     private final Set<String> containersRead = new HashSet<>();
     private final Set<String> created = new HashSet<>();
@@ -106,6 +111,10 @@ final class MethodEffects extends MethodVisitor {
     private void follow(Executable method) {
         Class<?> owner = method.getDeclaringClass();
         if (Members.isOfJdk(owner) || !visited.add(method.toString())) {
+            return;
+        }
+        if (visited.size() > MAX_METHODS) {
+            reachesOutside = true;
             return;
         }
         reachesOutside |= Modifier.isAbstract(method.getModifiers()) || Modifier.isNative(method.getModifiers());
@@ -172,7 +181,7 @@ final class MethodEffects extends MethodVisitor {
     }
 
     private boolean isOtherBean(Class<?> type) {
-        return !Members.isOfJdk(type) && isOtherBean.test(type);
+        return !Members.isOfJdk(type) && otherBeans.computeIfAbsent(type, isOtherBean::test);
     }
 
     private boolean isOwn(Class<?> type) {
