@@ -1,6 +1,6 @@
 # The server's image. From the project's folder, after './mvnw -Dquick -pl registry-server -am package':
 #
-#   docker build -f docker/Dockerfile -t roster:0.3.0 .
+#   docker build -f docker/Dockerfile -t roster:0.4.0 .
 #
 # It stands on 'minimal': a Java run time made of JDK, and the libraries that this needs. BASE may instead be any image with a Java 25
 # run time on its PATH; docker/build-local-base makes one without a registry. No step needs a shell in it. docker/README.md says how to
@@ -21,7 +21,7 @@ ENV JAVA_HOME=/opt/java \
 
 # 2. The distribution, with the libraries apart because they seldom change. Spring AOT is skipped if BASE has no compiler.
 FROM ${BASE:-$JDK} AS assembly
-COPY registry-server/target/registry-server-0.3.0-exec.jar /build/roster.jar
+COPY registry-server/target/registry-server-0.4.0-exec.jar /build/roster.jar
 WORKDIR /build/data
 RUN ["java", "-jar", "/build/roster.jar", "assemble", "/build/server", "--spring-aot", "--libraries=/build/libraries"]
 

@@ -2,7 +2,7 @@
 name: roster
 
 x-member: &member
-  image: roster:0.3.0
+  image: roster:0.4.0
   build:
     context: ..
     dockerfile: docker/Dockerfile

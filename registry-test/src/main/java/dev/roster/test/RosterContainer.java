@@ -20,7 +20,7 @@ import org.testcontainers.utility.DockerImageName;
  * <pre>{@code
  * @Container
  * @ServiceConnection
- * static final RosterContainer roster = new RosterContainer("roster:0.3.0");
+ * static final RosterContainer roster = new RosterContainer("roster:0.4.0");
  * }</pre>
  *
  * On a {@code @Bean} method, the annotation comes too late for {@code spring.config.import}.
