@@ -1,26 +1,34 @@
 package dev.roster.system.released;
 
 import static dev.roster.system.released.ReleasedServer.AD65D1C;
+import static dev.roster.system.released.ReleasedServer.B13DCCE4E;
 import static dev.roster.system.released.ReleasedServer.C92B3094;
 import static dev.roster.system.released.ReleasedServer.D517DB3;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.PublishRequest;
 import dev.roster.api.security.Role;
 import dev.roster.api.security.UserRequest;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
+import dev.roster.client.RosterRejectedException;
 import dev.roster.test.RosterProcess;
 import dev.roster.test.RosterProcessBuilder;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,20 +50,40 @@ import tools.jackson.databind.node.ObjectNode;
 class ReleasedDataIT {
 
     /** Entries of the audit log that the samples have. */
-    private static final Map<ReleasedServer, Long> AUDITED_IN_DATA = Map.of(D517DB3, 302L, AD65D1C, 54L, C92B3094, 69L);
+    private static final Map<ReleasedServer, Long> AUDITED_IN_DATA = Map.of(D517DB3, 302L, AD65D1C, 54L, C92B3094, 69L,
+            B13DCCE4E, 76L);
     private static final Map<ReleasedServer, Long> AUDITED_IN_BACKUP = Map.of(D517DB3, 200L, AD65D1C, 54L, C92B3094,
-            69L);
+            69L, B13DCCE4E, 76L);
 
+    private static final String SAFE = "/namespaces/safe";
+    private static final String GRAY_RELEASES = SAFE + "/configs/cart/gray-releases";
+    private static final String PASSWORD = "correct horse battery";
     private static final JsonMapper JSON = JsonMapper.shared();
+
+    /** The servers' HTTP proxy, which forwards nothing. */
+    private static HttpServer deadEnd;
 
     @TempDir
     Path directory;
 
     @BeforeAll
-    static void recordAnswers(@TempDir Path directory) throws Exception {
-        if (!Boolean.getBoolean("roster.released.record")) {
-            return;
+    static void prepare(@TempDir Path directory) throws Exception {
+        deadEnd = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0, "/", exchange -> {
+            exchange.sendResponseHeaders(503, -1);
+            exchange.close();
+        });
+        deadEnd.start();
+        if (Boolean.getBoolean("roster.released.record")) {
+            recordAnswers(directory);
         }
+    }
+
+    @AfterAll
+    static void stopProxy() {
+        deadEnd.stop(0);
+    }
+
+    private static void recordAnswers(Path directory) throws Exception {
         for (ReleasedServer release : ReleasedServer.selected()) {
             Path data = ReleasedData.unpack(release, directory.resolve(release.toString()));
             try (RosterProcess server = start(settings(data).serverJar(release.jar()))) {
@@ -72,7 +100,10 @@ class ReleasedDataIT {
 
         try (RosterProcess server = start(settings(data))) {
             String token = ReleasedData.token(server, data);
-            assertWhole(release, server, token, AUDITED_IN_DATA.get(release));
+            assertWhole(release, server, token, recorded(release), AUDITED_IN_DATA.get(release));
+            if (release == B13DCCE4E) {
+                assertThat(grayRelease(server, token).path("status").asString()).isEqualTo("running");
+            }
             try (RosterClient client = ReleasedData.client(server.address(), Credentials.token(token))) {
                 assertThat(ReleasedData.isFinalized(server, token)).isEqualTo(release.hasNewestDataVersion());
                 if (!release.hasNewestDataVersion()) {
@@ -103,14 +134,29 @@ class ReleasedDataIT {
 
         try (RosterProcess server = start(settings(data))) {
             String token = ReleasedData.token(server, before);
-            assertWhole(release, server, token, AUDITED_IN_BACKUP.get(release));
+            Map<String, JsonNode> expected = recorded(release);
+            if (release == B13DCCE4E) {
+                await("a restore pauses the gray release").atMost(Duration.ofMinutes(1))
+                        .until(() -> grayRelease(server, token).path("status").asString(), "paused"::equals);
+                assertThat(grayRelease(server, token).path("timeline").findValuesAsString("kind"))
+                        .containsExactly("started", "paused");
+                ((ObjectNode) expected.get(GRAY_RELEASES).at("/items/0"))
+                        .remove(List.of("number", "status", "timeline"));
+            }
+            assertWhole(release, server, token, expected, AUDITED_IN_BACKUP.get(release));
             assertThat(ReleasedData.isFinalized(server, token)).isEqualTo(release.hasNewestDataVersion());
         }
     }
 
-    /** A sample has an instance with a TCP check. Its address is not ours, so the server may call none. */
+    /**
+     * The samples have an instance with a TCP check, and a Vault at a loopback port. Neither address is ours, so checks
+     * may call none, and all HTTP requests go to the proxy, those for loopback too.
+     */
     private static RosterProcessBuilder settings(Path data) {
-        return RosterProcess.builder().dataDirectory(data).jvmOptions("-Xmx1g")
+        return RosterProcess.builder().dataDirectory(data)
+                .jvmOptions("-Xmx1g", "-Dhttp.proxyHost=127.0.0.1",
+                        "-Dhttp.proxyPort=" + deadEnd.getAddress().getPort(),
+                        "-Dhttp.nonProxyHosts=")
                 .property("roster.check.denied-addresses", "0.0.0.0/0,::/0");
     }
 
@@ -128,6 +174,17 @@ class ReleasedDataIT {
         return Path.of("src/test/resources/dev/roster/system/released/answers-" + release + ".json");
     }
 
+    private static Map<String, JsonNode> recorded(ReleasedServer release) {
+        Map<String, JsonNode> recorded = new TreeMap<>();
+        JSON.readTree(answers(release)).properties()
+                .forEach(answer -> recorded.put(answer.getKey(), answer.getValue()));
+        return recorded;
+    }
+
+    private static JsonNode grayRelease(RosterProcess server, String token) throws IOException, InterruptedException {
+        return StoredState.ask(server.address(), token, GRAY_RELEASES).at("/items/0");
+    }
+
     private static Map<String, JsonNode> read(ReleasedServer release, URI server, String token)
             throws IOException, InterruptedException {
         Map<String, JsonNode> state = StoredState.read(server, token);
@@ -136,8 +193,12 @@ class ReleasedDataIT {
             state.putAll(StoredState.readKeysAndGrants(server, token, "shop"));
             removeCheckResults(state, "EU--stock");
         }
-        if (release == C92B3094) {
+        if (release.compareTo(C92B3094) >= 0) {
             state.putAll(StoredState.readRolloutsAndManifests(server, token));
+        }
+        if (release.compareTo(B13DCCE4E) >= 0) {
+            state.putAll(StoredState.readSafeguards(server, token));
+            removePollsAndAnalysis(state);
         }
         return state;
     }
@@ -159,12 +220,17 @@ class ReleasedDataIT {
         }
     }
 
-    private static void assertWhole(ReleasedServer release, RosterProcess server, String token, long audited)
-            throws IOException, InterruptedException {
+    /** The leader polls the Vault and analyzes the gray release some time after its start. */
+    private static void removePollsAndAnalysis(Map<String, JsonNode> state) {
+        for (String path : List.of(SAFE + "/secret-stores", SAFE + "/secret-references", GRAY_RELEASES)) {
+            state.get(path).path("items")
+                    .forEach(item -> ((ObjectNode) item).remove(List.of("failure", "state", "analysis")));
+        }
+    }
+
+    private static void assertWhole(ReleasedServer release, RosterProcess server, String token,
+            Map<String, JsonNode> released, long audited) throws IOException, InterruptedException {
         Map<String, JsonNode> now = read(release, server.address(), token);
-        Map<String, JsonNode> released = new TreeMap<>();
-        JSON.readTree(answers(release)).properties()
-                .forEach(answer -> released.put(answer.getKey(), answer.getValue()));
         List<String> missing = StoredState.missing(released, now);
         System.out.printf("%d answers of %s compared, %d differences%n", released.size(), release,
                 missing.size());
@@ -186,6 +252,13 @@ class ReleasedDataIT {
             case C92B3094 -> {
                 assertHoldsSampleOfAd65d1c(now);
                 assertHoldsAdditionsOfC92b3094(now);
+            }
+            case B13DCCE4E -> {
+                assertHoldsSampleOfAd65d1c(now);
+                assertHoldsAdditionsOfC92b3094(now);
+                assertHoldsAdditionsOfB13dcce4e(now);
+                assertOwnerReadsTheKeptSecret(server.address());
+                assertUserIsBlocked(server.address(), token);
             }
         }
         assertSecretsAreDecrypted(server.address(), token);
@@ -233,9 +306,43 @@ class ReleasedDataIT {
         assertThat(state.get("/manifests/preview").path("unowned").asInt()).isZero();
     }
 
+    private static void assertHoldsAdditionsOfB13dcce4e(Map<String, JsonNode> state) {
+        JsonNode policy = state.get(SAFE + "/rollout-policy");
+        assertThat(policy.path("automaticUndo").asBoolean()).isTrue();
+        assertThat(policy.path("manualPromotion").asBoolean()).isTrue();
+        assertThat(policy.path("defaultSteps").findValuesAsString("percentage")).containsExactly("10");
+        assertThat(state.get(SAFE + "/configs/cart").path("comment").asString()).isEqualTo("Undo version 3 of cart");
+        assertThat(state.get(GRAY_RELEASES).path("items")).map(gray -> gray.path("version").asInt()).containsExactly(5);
+        assertThat(state.get(SAFE + "/secret-references").findValuesAsString("reference"))
+                .containsExactly("{vault}db/main#password");
+        JsonNode grants = state.get(SAFE + "/grants");
+        assertThat(grants.findValuesAsString("holder")).containsExactly("user:olga");
+        assertThat(grants.at("/items/0/grants"))
+                .map(grant -> grant.path("kind").asString() + " " + grant.path("name").asString())
+                .containsExactly("owner cart", "on_call db");
+        assertThat(state.get("/blocks").findValuesAsString("name")).containsExactly("gone");
+    }
+
+    /** The Vault is gone, so the value is the stored copy. */
+    private static void assertOwnerReadsTheKeptSecret(URI server) {
+        try (RosterClient olga = ReleasedData.client(server, Credentials.user("olga", PASSWORD))) {
+            assertThat(olga.inNamespace("safe").configs().get("db").content()).contains("from-the-store");
+        }
+    }
+
+    /** The user gets a known password first, so that only the block can deny access. */
+    private static void assertUserIsBlocked(URI server, String token) {
+        try (RosterClient admin = ReleasedData.client(server, Credentials.token(token));
+                RosterClient gone = ReleasedData.client(server, Credentials.user("gone", PASSWORD))) {
+            admin.security().putUser("gone", new UserRequest(Role.EDITOR, PASSWORD));
+            assertThatExceptionOfType(RosterRejectedException.class).isThrownBy(() -> gone.security().identity())
+                    .satisfies(denied -> assertThat(denied.problem().status()).isEqualTo(401));
+        }
+    }
+
     /** With the password of then. */
     private static void assertUserSignsIn(URI server) {
-        try (RosterClient ann = ReleasedData.client(server, Credentials.user("ann", "correct horse battery"))) {
+        try (RosterClient ann = ReleasedData.client(server, Credentials.user("ann", PASSWORD))) {
             assertThat(ann.security().identity().role()).isEqualTo(Role.EDITOR);
         }
     }

@@ -24,7 +24,14 @@ import org.junit.jupiter.api.Assumptions;
  */
 public enum ReleasedServer {
 
-    D517DB3(DataVersion.FIRST), AD65D1C(DataVersion.FEDERATION), C92B3094(DataVersion.SCALE);
+    /** The first release that reports 0.1.0. */
+    D517DB3(DataVersion.FIRST),
+    /** The second release that reports 0.1.0. */
+    AD65D1C(DataVersion.FEDERATION),
+    /** 0.2.0. */
+    C92B3094(DataVersion.SCALE),
+    /** 0.3.0. */
+    B13DCCE4E(DataVersion.REFERENCES);
 
     private static final long LIMIT_MINUTES = 15;
 

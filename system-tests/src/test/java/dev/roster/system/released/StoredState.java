@@ -78,6 +78,17 @@ final class StoredState implements AutoCloseable {
         }
     }
 
+    /** Returns the answers about the blocks and the namespace {@code safe} in the sample of 0.3.0. */
+    static Map<String, JsonNode> readSafeguards(URI server, String token) throws IOException, InterruptedException {
+        try (StoredState state = new StoredState(server, token)) {
+            state.get("/blocks");
+            for (String of : List.of("/rollout-policy", "/secret-stores", "/secret-references", "/grants")) {
+                state.get("/namespaces/safe" + of);
+            }
+            return state.answers;
+        }
+    }
+
     /** Returns one answer of what goes on by itself, such as the audit log. */
     static JsonNode ask(URI server, String token, String path) throws IOException, InterruptedException {
         try (StoredState state = new StoredState(server, token)) {
