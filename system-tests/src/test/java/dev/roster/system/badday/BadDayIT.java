@@ -10,6 +10,7 @@ import dev.roster.api.overview.GlobalOverview;
 import dev.roster.client.ApiCall;
 import dev.roster.system.MemberFaults;
 import dev.roster.system.chart.ChartSettings;
+import dev.roster.system.released.ReleasedServer;
 import dev.roster.system.starter.Application;
 import dev.roster.test.RosterCluster;
 import dev.roster.test.RosterProcess;
@@ -114,7 +115,8 @@ class BadDayIT {
         incident.recovered();
 
         shop.signIn();
-        assertThat(shop.page(follower, "/console/cluster")).contains("The upgrade is not finalized");
+        assertThat(cluster.client().cluster().status().finalized())
+                .isEqualTo(ReleasedServer.last().hasNewestDataVersion());
         shop.run("backup", "upgraded.backup");
         shop.run("cluster", "finalize");
         SOON.untilAsserted(() -> assertThat(cluster.client().cluster().status().finalized()).isTrue());

@@ -45,7 +45,7 @@ import javax.net.ssl.SSLContext;
 import org.awaitility.core.ConditionFactory;
 
 /**
- * Three members of release c92b3094 with the {@link ChartSettings}, Prometheus with the shipped rules, and Vault. The sample
+ * Three members of the last release with the {@link ChartSettings}, Prometheus with the shipped rules, and Vault. The sample
  * {@code orders} gets up to 20 requests a second, and calls two instances of {@code inventory} without retries, which query
  * PostgreSQL. The release runs from its executable jar, and this build from its distribution. The applications have today's
  * starter from the start.
@@ -93,7 +93,7 @@ final class Shop implements AutoCloseable {
         ChartSettings chart = new ChartSettings(directory.resolve("chart"));
         List<RosterProcessBuilder> settings = new ArrayList<>();
         cluster = closeLater(RosterCluster.start(3, member -> settings.add(
-                chart.applyTo(member).serverJar(ReleasedServer.C92B3094.jar()).startTimeout(Duration.ofMinutes(5)))));
+                chart.applyTo(member).serverJar(ReleasedServer.last().jar()).startTimeout(Duration.ofMinutes(5)))));
         for (RosterProcess member : cluster.members()) {
             opened.push(() -> Files.copy(member.logFile(), directory.resolve(cluster.id(member) + ".log")));
         }

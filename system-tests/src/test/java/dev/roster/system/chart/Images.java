@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The images that a {@link TestBed} can pull: the chart's default, which has the server of this build, one for each
+ * The images that a {@link TestBed} can pull: the chart's default, which has the server of this build, the last
  * release, tagged with its commit, the controller, and the samples with any tag. An image is only the command of a JVM, unless a
  * test {@linkplain TestBed#load loads} a built one.
  */
@@ -29,10 +29,8 @@ final class Images {
         if (image.matches("(orders|inventory)-sample:.+")) {
             return Optional.of(JavaCommand.ofApplication(SampleProcess.jar(image.substring(0, image.indexOf(':')))));
         }
-        for (ReleasedServer release : ReleasedServer.values()) {
-            if (image.equals(REPOSITORY + release)) {
-                return Optional.of(JavaCommand.ofServer(release.jar()));
-            }
+        if (image.equals(REPOSITORY + ReleasedServer.last())) {
+            return Optional.of(JavaCommand.ofServer(ReleasedServer.last().jar()));
         }
         return Optional.empty();
     }

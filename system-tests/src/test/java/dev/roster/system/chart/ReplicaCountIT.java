@@ -71,7 +71,7 @@ class ReplicaCountIT {
 
         Path released = directory.resolve("released.tgz");
         kubernetes.shell("git -C .. archive --prefix=roster/ --output=%s %s:helm/roster".formatted(released,
-                ReleasedServer.C92B3094));
+                ReleasedServer.last()));
         install(released, "--set=readReplicas.replicaCount=8");
         upgrade(AUTOSCALING, 8);
         install(released, AUTOSCALING);
@@ -79,7 +79,7 @@ class ReplicaCountIT {
         upgrade("", 5);
         install(released, "");
         kubernetes.shell("kubectl scale deployment demo-roster-replica --replicas=6");
-        upgrade("", force.isEmpty() ? 2 : 6);
+        upgrade("", 6);
     }
 
     /** The chart sees nothing then, as with Argo CD. */

@@ -1,7 +1,6 @@
 package dev.roster.system.chart;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.roster.system.released.ReleasedServer;
 import java.io.IOException;
@@ -16,7 +15,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * Helm changes the number of members while somebody publishes. Helm, the API server and the controllers are real, and so are the servers;
- * only the node is {@linkplain Kubelet a stand-in}. Each release begins with the chart and the server of d517db3.
+ * only the node is {@linkplain Kubelet a stand-in}. Each test begins with the chart and the server of the last release.
  */
 @ResourceLock(KubernetesApi.RESOURCE)
 @Timeout(1800)
@@ -37,9 +36,8 @@ class ScalingIT {
 
     @Test
     void fromOneToFiveAndBack() throws Exception {
-        installTheFirstChart(KubernetesVersion.NEWEST, 1);
+        installTheLastRelease(KubernetesVersion.NEWEST, 1);
         witness.publishSecret();
-        assertThatThrownBy(() -> upgradeTo(3)).hasMessageContaining("Upgrade with replicaCount=1 first");
 
         upgradeTo(1);
         upgradeTo(3);
@@ -56,21 +54,20 @@ class ScalingIT {
         rollBackTo(1);
     }
 
-    /** Its members do not leave by themselves, nor note that they were removed, and their certificate names three. */
+    /** The upgrade and the first change of size are one step. */
     @Test
-    void fromThreeOfTheFirstChart() throws Exception {
-        installTheFirstChart(KubernetesVersion.OLDEST, 3);
-        assertThatThrownBy(() -> upgradeTo(5)).hasMessageContaining("Upgrade with replicaCount=3 first");
+    void fromThreeToOneToFive() throws Exception {
+        installTheLastRelease(KubernetesVersion.OLDEST, 3);
 
         upgradeTo(1);
         witness.publishSecret();
         upgradeTo(5);
     }
 
-    private void installTheFirstChart(KubernetesVersion version, int members) throws Exception {
+    private void installTheLastRelease(KubernetesVersion version, int members) throws Exception {
         cluster = new HelmCluster(version, directory);
-        cluster.helm("install", "demo", cluster.chartOf(ReleasedServer.D517DB3), "--set",
-                "replicaCount=" + members + ",admin.passwordSecret=sesame,image.tag=" + ReleasedServer.D517DB3);
+        cluster.helm("install", "demo", cluster.chartOf(ReleasedServer.last()), "--set",
+                "replicaCount=" + members + ",admin.passwordSecret=sesame,image.tag=" + ReleasedServer.last());
         cluster.awaitRollout(members);
         witness = new Witness(cluster.bed());
     }

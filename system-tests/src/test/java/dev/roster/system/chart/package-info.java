@@ -24,7 +24,7 @@
  *     acknowledged write, secret or key is lost.
  * <li>{@code ReplicaScalingIT}: enables read replicas, scales them, and lets the node of one vanish. Expects: exactly the
  *     running ones are listed; they have all writes and secrets; scaling restarts no voter.
- * <li>{@code ScalingIT}: upgrades from {@code d517db3}, and changes the number of members by {@code helm upgrade} and
+ * <li>{@code ScalingIT}: upgrades from the last release, and changes the number of members by {@code helm upgrade} and
  *     {@code helm rollback}. Expects: exactly these members vote; no acknowledged write or secret is lost.
  * </ul>
  *

@@ -17,7 +17,6 @@ import dev.roster.api.security.TokenRequest;
 import dev.roster.client.ApiCall;
 import dev.roster.client.RosterClient;
 import dev.roster.system.JavaProcess;
-import dev.roster.system.released.ReleasedServer;
 import dev.roster.system.walkthrough.SampleProcess;
 import dev.roster.test.FreePorts;
 import dev.roster.test.RosterCluster;
@@ -39,7 +38,6 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.zookeeper.ZooKeeper;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,7 +70,7 @@ class AtAGlanceIT {
 
     @Test
     void showsFindingsProtocolsAndAgents() throws Exception {
-        RosterProcess first = signInToCluster(1, null);
+        RosterProcess first = signInToCluster(1);
         look("dashboard-empty");
         console.follow("Connect an application");
         assertThat(console.page().locator("#dependency")).containsText("registry-client-starter");
@@ -91,17 +89,14 @@ class AtAGlanceIT {
 
     @Test
     void showsClientsOfAllMembersAndNamesThoseThatAreMissing() throws Exception {
-        signInToCluster(3, ReleasedServer.AD65D1C.jar());
+        signInToCluster(3);
         callEtcd(0);
         callEtcd(1);
         callZooKeeper(1);
 
-        console.open("/console/agents");
-        assertThat(console.main()).containsText("m3 runs a version that is too old");
         console.open("/console/protocols");
         assertThat(console.row("etcd", "admin", "m1, m2")).isVisible();
         assertThat(console.row("ZooKeeper", "admin", "m2")).isVisible();
-        assertThat(console.main()).containsText("m3 runs a version that is too old");
 
         cluster.member("m2").kill();
         reloadUntil("/console/protocols", "main", "m2 did not respond");
@@ -173,14 +168,11 @@ class AtAGlanceIT {
     }
 
     /** Returns the first member. The last one runs the released jar, if there is one. */
-    private RosterProcess signInToCluster(int size, @Nullable Path released) {
+    private RosterProcess signInToCluster(int size) {
         Chromium chromium = keep(new Chromium());
         cluster = keep(RosterCluster.start(size, member -> {
             etcdPorts.add(FreePorts.next());
             zooKeeperPorts.add(FreePorts.next());
-            if (released != null && etcdPorts.size() == size) {
-                member.serverJar(released);
-            }
             member.startTimeout(PATIENCE).property("roster.protocol.enabled", "etcd,zookeeper")
                     .property("roster.protocol.etcd.port", etcdPorts.getLast().toString())
                     .property("roster.protocol.zookeeper.port", zooKeeperPorts.getLast().toString());

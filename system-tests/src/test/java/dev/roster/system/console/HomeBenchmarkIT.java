@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Prints the response times of the home page and the timeline with 2,000 applications in five environments, beside those of
- * the last release's overviews with the same data. {@code -Droster.baseline.jar} names another server to compare with.
+ * the last release with the same data. {@code -Droster.baseline.jar} names another server to compare with.
  */
 @Tag("long")
 @Isolated
@@ -33,18 +33,18 @@ class HomeBenchmarkIT {
     private static final String PRODUCTION = "/console/ns/production";
 
     @Test
-    void comparesThePagesWithTheEarlierOverviews() throws Exception {
+    void comparesThePagesWithTheLastRelease() throws Exception {
         Path baseline = Optional.ofNullable(System.getProperty("roster.baseline.jar")).map(Path::of)
-                .orElseGet(ReleasedServer.C92B3094::jar);
+                .orElseGet(ReleasedServer.last()::jar);
         try (Chromium chromium = new Chromium();
                 RosterProcess earlier = RosterProcess.builder().serverJar(baseline).build();
                 RosterProcess current = RosterProcess.builder().build();
                 ConsoleBrowser before = fill(chromium, earlier);
                 ConsoleBrowser after = fill(chromium, current)) {
-            compare(before, "/console", after, "/console", "2,000 applications");
-            compare(before, PRODUCTION, after, PRODUCTION + "/activity", "Older");
-            compare(before, PRODUCTION, after, PRODUCTION + "/activity?topic=configuration", "changed from 0 to 1");
-            compare(before, PRODUCTION, after, PRODUCTION + "/apps/app7/activity", "Activity of app7");
+            compare(before, after, "/console", "2,000 applications");
+            compare(before, after, PRODUCTION + "/activity", "Older");
+            compare(before, after, PRODUCTION + "/activity?topic=configuration", "changed from 0 to 1");
+            compare(before, after, PRODUCTION + "/apps/app7/activity", "Activity of app7");
             after.open("/console");
             for (int width : List.of(1440, 390)) {
                 after.page().setViewportSize(width, 860);
@@ -84,15 +84,14 @@ class HomeBenchmarkIT {
     }
 
     /** The servers take turns, and the first half of the rounds warms them up. */
-    private static void compare(ConsoleBrowser before, String overview, ConsoleBrowser after, String path,
-            String text) {
+    private static void compare(ConsoleBrowser before, ConsoleBrowser after, String path, String text) {
         List<double[]> rounds = IntStream.range(0, 2 * ROUNDS)
-                .mapToObj(_ -> new double[]{millis(before, overview, "attention"), millis(after, path, text)})
+                .mapToObj(_ -> new double[]{millis(before, path, text), millis(after, path, text)})
                 .toList().subList(ROUNDS, 2 * ROUNDS);
         double[] medians = IntStream.of(0, 1)
                 .mapToDouble(side -> rounds.stream().mapToDouble(round -> round[side]).sorted().toArray()[ROUNDS / 2])
                 .toArray();
-        System.out.printf("%s: %.1f ms, the earlier %s: %.1f ms, ratio %.2f%n", path, medians[1], overview, medians[0],
+        System.out.printf("%s: %.1f ms, before: %.1f ms, ratio %.2f%n", path, medians[1], medians[0],
                 medians[1] / medians[0]);
     }
 

@@ -26,20 +26,19 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Three members of each release are upgraded by {@code cluster upgrade} and taken back, under load and with kills at
+ * Three members of the last release are upgraded by {@code cluster upgrade} and taken back, under load and with kills at
  * random moments. On each way members of one version follow a leader of the other. Nothing acknowledged is lost,
  * streams tell every change once and in order, a lock has one holder, who sends heartbeats stays, and no call between
  * two applications fails.
  *
  * <p>{@code -Droster.upgrade.rounds} says how often, {@code .kills} how many there are on each way, {@code .seed}
- * repeats what clients do and whom kills hit. {@link ReleasedServer} says how to select one release.
+ * repeats what clients do and whom kills hit.
  */
 @Isolated
 @Tag("long")
@@ -61,11 +60,10 @@ class RollingUpgradeIT {
     @TempDir
     Path directory;
 
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("dev.roster.system.released.ReleasedServer#selected")
-    void losesNothingOnTheWayThereAndBack(ReleasedServer release) throws Exception {
+    @Test
+    void losesNothingOnTheWayThereAndBack() throws Exception {
+        ReleasedServer release = ReleasedServer.last();
         Path released = release.jar();
-        String releasedVersion = release.reportsDataVersion() ? release.dataVersion().toString() : "-";
         int ordersPort = freePort();
         System.out.println("roster.upgrade.seed=" + SEED);
         try (RosterCluster cluster = RosterCluster.start(3, builder -> {
@@ -92,7 +90,8 @@ class RollingUpgradeIT {
                     assertThat(cluster.client().cluster().status().finalized())
                             .isEqualTo(release.hasNewestDataVersion());
                     upgrade(cluster, supervisor, publishers, member -> member.serverJar(released));
-                    assertThat(versions(cluster, api)).as("back at %s", release).containsOnly(releasedVersion);
+                    assertThat(versions(cluster, api)).as("back at %s", release)
+                            .containsOnly(release.dataVersion().toString());
                 }
                 assertThat(heartbeats.missing()).as("instances that were kept alive and are gone").isZero();
             }

@@ -12,7 +12,6 @@ import dev.roster.client.ApiCall;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterClient;
 import dev.roster.test.RosterCluster;
-import dev.roster.test.RosterProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -81,18 +80,17 @@ class MixedVersionsIT {
         }
     }
 
-    /** The release has no handler for the message {@code missing-services}. */
     @Test
-    void anUnknownMessageDisturbsNeitherSide() throws Exception {
-        // The second one arrives only if the sender has got over the first.
-        for (String missing : List.of("stock", "prices")) {
-            report(TODAYS, new CallReportRequest(List.of(), Map.of(missing, 1)));
-            await().atMost(PATIENCE).untilAsserted(() -> assertThat(
-                    read(OTHER_OF_TODAY, "/namespaces/default/service-report").findValuesAsString("name"))
-                    .contains(missing));
+    void reportsPassBetweenTheVersionsInBothDirections() throws Exception {
+        for (String member : List.of(RELEASED, TODAYS)) {
+            report(member, new CallReportRequest(List.of(), Map.of("missing-at-" + member, 1)));
+        }
+        for (String member : List.of(RELEASED, TODAYS)) {
+            await().atMost(PATIENCE).untilAsserted(
+                    () -> assertThat(read(member, "/namespaces/default/service-report").findValuesAsString("name"))
+                            .as("at %s", member).contains("missing-at-" + RELEASED, "missing-at-" + TODAYS));
         }
 
-        // The messages that both know still pass, in both directions.
         cluster.client().registry().register("payments", "one", instance());
         for (String member : List.of(RELEASED, TODAYS)) {
             read(member, SERVICES + "payments?consistency=linearizable");
@@ -101,9 +99,6 @@ class MixedVersionsIT {
         for (String member : List.of(RELEASED, TODAYS)) {
             await().atMost(PATIENCE).untilAsserted(() -> assertThat(read(member, SERVICES + "payments/calls")
                     .at("/versions/0/total/calls").asInt(0)).as("at %s", member).isEqualTo(6));
-        }
-        for (RosterProcess member : cluster.members()) {
-            assertThat(member.log()).doesNotContain("missing-services");
         }
     }
 

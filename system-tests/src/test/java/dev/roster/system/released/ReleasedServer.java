@@ -16,11 +16,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * The server of a release, built once from the history of this repository and kept by its commit in {@code
- * .roster/released}, which {@code mvn clean} leaves alone.
+ * The releases. Tests open the data of each, and run the server of {@linkplain #last() the last} only. A server is built once
+ * from the history of this repository and kept by its commit in {@code .roster/released}, which {@code mvn clean} leaves alone.
  *
  * <p>{@code -Droster.released.commit} selects one release for the tests that otherwise run with each. {@code
- * -Droster.released.jar} names a ready jar of that release, or of the oldest if none is selected.
+ * -Droster.released.jar} names a ready jar of that release, or of the last if none is selected.
  */
 public enum ReleasedServer {
 
@@ -86,7 +86,7 @@ public enum ReleasedServer {
      */
     public synchronized Path jar() {
         String given = System.getProperty("roster.released.jar");
-        if (given != null && this == selected().getFirst()) {
+        if (given != null && this == selected().getLast()) {
             return Path.of(given);
         }
         Path jar = home().resolve("server-exec.jar");

@@ -22,10 +22,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
-/** Upgrades the last release without accounts, which is set up by its own manual, and rolls back to it. */
+/** Upgrades the last release, which is set up by its own manual, and rolls back to it. */
 @Tag("long")
 class SsoUpgradeIT {
-    private static final ReleasedServer RELEASE = ReleasedServer.C92B3094;
+    private static final ReleasedServer RELEASE = ReleasedServer.last();
 
     @TempDir
     private Path folder;
@@ -92,7 +92,6 @@ class SsoUpgradeIT {
         assertThat(identities(ann)).isEqualTo(before);
     }
 
-    /** The release rejects such a name, and knows that user's tokens by another. */
     private void rollBackAfterAUserWithASpaceHasWorked(String reviewer) throws Exception {
         String token = api.issueToken(basic("test user", PASSWORD));
         api.signIn("test user", PASSWORD);
@@ -107,7 +106,7 @@ class SsoUpgradeIT {
         assertThat(tokenIds()).hasSizeGreaterThan(4).isEqualTo(tokens);
         assertThat(api.identity(api.issueToken(basic("bob", PASSWORD)))).isEqualTo("bob@ldap editor");
         assertThat(api.call("GET", "/audit", admin, "").toString()).contains("test user@ldap");
-        assertThat(api.identity(token)).matches("user\\+\\p{XDigit}+@ldap editor");
+        assertThat(api.identity(token)).isEqualTo("test user@ldap editor");
         review.approveAndPublish(reviewer);
     }
 

@@ -109,11 +109,6 @@ final class Stage {
         SOON.ignoreExceptions().until(() -> admin.registry().get(NAME, application.id()), Objects::nonNull);
     }
 
-    void awaitInstanceReport(Application application) {
-        SOON.ignoreExceptions().until(() -> admin.registry().getReport(NAME, application.id()).health().status(),
-                "UP"::equals);
-    }
-
     /** Waits until the only client has applied the current version. */
     void awaitApplied() {
         ItemClient client = awaitVerdict();

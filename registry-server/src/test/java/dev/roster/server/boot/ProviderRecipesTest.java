@@ -32,10 +32,10 @@ import org.springframework.boot.ssl.DefaultSslBundleRegistry;
 import org.springframework.core.io.ByteArrayResource;
 
 /**
- * The settings in the manual of release 0.2.0 for the providers that cannot run here. Unlike theirs, these tokens are
- * signed by the test and have only the claims that matter, and keys and UserInfo are served on loopback.
+ * The settings in {@code operating/single-sign-on.md} for the providers that cannot run here. Unlike theirs, these tokens
+ * are signed by the test and have only the claims that matter, and keys and UserInfo are served on loopback.
  */
-class ReleasedProviderSettingsTest {
+class ProviderRecipesTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     /** An access token and its hash, from the examples of OpenID Connect Core. */
     private static final String OPAQUE = "jHkWEdUXMU1BwAsC4vtUsZwnNvTIxEl0z9K3vx5KF0Y";
