@@ -94,6 +94,6 @@ class DeploymentRestarterTest {
 
     private static ItemClient client(String pod, long version, ClientState state) {
         return new ItemClient("web:" + pod + ":8080", "web", version, version, List.of(), Instant.EPOCH, null, null,
-                null, state, null, null);
+                null, state, null, null, null, null);
     }
 }

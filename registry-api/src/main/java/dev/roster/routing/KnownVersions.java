@@ -35,7 +35,7 @@ public record KnownVersions(@Nullable CanaryShare share, Set<String> stable, Set
         rejected = Set.copyOf(rejected);
     }
 
-    /** Reads a definition's metadata. Ignores an entry that was written with another share, as 0.2.0 leaves it behind. */
+    /** Reads a definition's metadata. Ignores an entry that was written with another share, which stored definitions may have. */
     public static KnownVersions in(Map<String, String> metadata) {
         CanaryShare share = CanaryShare.in(metadata);
         String text = metadata.getOrDefault(METADATA, "");

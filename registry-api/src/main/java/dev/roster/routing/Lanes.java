@@ -4,7 +4,7 @@ import java.util.regex.Pattern;
 
 /**
  * The names by which lanes are registered. A lane's instance of {@code orders} belongs to the companion service
- * {@code orders.roster-lanes}. So no protocol, agent or older version returns it for {@code orders}, and it does not count
+ * {@code orders.roster-lanes}. So no protocol or agent returns it for {@code orders}, and it does not count
  * in that service's health.
  */
 public final class Lanes {

@@ -124,7 +124,7 @@ public final class Routes<T> {
     private boolean isStandby(String version) {
         CanaryPlan plan = rules.canary();
         if (plan != null && percentOf(plan.version()) == 100 && known.stable().isEmpty()) {
-            // A server of 0.2.0 does not say which versions a promotion has replaced.
+            // A promotion that 0.2.0 stored does not name the versions that it replaced.
             return !version.equals(plan.version());
         }
         // A share outlasts its plan until the server's next round.

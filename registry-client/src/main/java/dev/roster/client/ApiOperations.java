@@ -33,7 +33,5 @@ public interface ApiOperations {
      *
      * @param maxBytes how much of the body is read
      */
-    default ApiResponse exchange(ApiCall call, int maxBytes) {
-        throw new UnsupportedOperationException("exchange");
-    }
+    ApiResponse exchange(ApiCall call, int maxBytes);
 }

@@ -66,9 +66,7 @@ public interface ConfigOperations {
      *
      * @throws RosterRejectedException with {@code invalid-document} if it is not valid in its format
      */
-    default ConfigCheck check(String name, PublishRequest request) {
-        throw new UnsupportedOperationException("checks are not supported by " + getClass().getName());
-    }
+    ConfigCheck check(String name, PublishRequest request);
 
     /**
      * Returns the effective configuration of an application.
@@ -76,9 +74,7 @@ public interface ConfigOperations {
      * @param profiles its active profiles
      * @param prefix prefix of the property names, empty for all
      */
-    default EffectiveConfig effective(String application, List<String> profiles, String prefix) {
-        throw new UnsupportedOperationException("effective configuration is not supported by " + getClass().getName());
-    }
+    EffectiveConfig effective(String application, List<String> profiles, String prefix);
 
     /** Returns the current version of an item, if it exists. */
     Optional<ConfigItem> find(String name);
@@ -119,14 +115,10 @@ public interface ConfigOperations {
     void delete(String name, long expectedVersion);
 
     /** Returns the namespace's publishing policy. */
-    default PublishRules publishRules() {
-        throw new UnsupportedOperationException("rules are not supported by " + getClass().getName());
-    }
+    PublishRules publishRules();
 
     /** Returns the versions that were published without the review that the namespace requires, and still await one. */
-    default List<EmergencyPublication> emergencyPublications() {
-        throw new UnsupportedOperationException("reviews are not supported by " + getClass().getName());
-    }
+    List<EmergencyPublication> emergencyPublications();
 
     /**
      * Records that the caller has reviewed a version that was published without review.
@@ -134,9 +126,7 @@ public interface ConfigOperations {
      * @throws RosterRejectedException with {@code conflict} if it is not awaiting review, {@code review-required} if
      *     the caller has published it
      */
-    default EmergencyPublication review(String name, long version, ReviewRequest request) {
-        throw new UnsupportedOperationException("reviews are not supported by " + getClass().getName());
-    }
+    EmergencyPublication review(String name, long version, ReviewRequest request);
 
     /**
      * Supplies the property metadata of a build, against which the application's items are validated. Only the files
@@ -146,9 +136,7 @@ public interface ConfigOperations {
      * @throws RosterRejectedException with {@code invalid-argument}, with {@code conflict} if a quota is used up, or with
      *     status 404 by a server before 0.2.0
      */
-    default void supplyMetadata(String application, PropertyMetadata metadata) {
-        throw new UnsupportedOperationException("metadata is not supported by " + getClass().getName());
-    }
+    void supplyMetadata(String application, PropertyMetadata metadata);
 
     /** Returns the adoption of an item's current version among the applications that watch it. */
     ConfigAdoption adoption(String name);
@@ -189,7 +177,5 @@ public interface ConfigOperations {
      * @return the outcome of each entry, and how it was interpreted
      * @throws RosterRejectedException with {@code invalid-document}, {@code conflict}, {@code invalid-argument}
      */
-    default ConfigImportReport importArchive(byte[] archive, Map<String, String> parameters) {
-        throw new UnsupportedOperationException("imports are not supported by " + getClass().getName());
-    }
+    ConfigImportReport importArchive(byte[] archive, Map<String, String> parameters);
 }

@@ -130,7 +130,5 @@ public interface KeyOperations {
     KeyWatch watchAll(String prefix, @Nullable Long since, KeyListener listener);
 
     /** Watches a key or prefix of any namespace and tree, such as Consul's. Older servers reject a target with a tree. */
-    default KeyWatch watchTarget(KeyTarget target, @Nullable Long since, KeyListener listener) {
-        throw new UnsupportedOperationException("watchTarget");
-    }
+    KeyWatch watchTarget(KeyTarget target, @Nullable Long since, KeyListener listener);
 }

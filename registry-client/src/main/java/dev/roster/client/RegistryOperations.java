@@ -65,18 +65,14 @@ public interface RegistryOperations {
      *
      * @throws RosterRejectedException with {@code instance-not-found} if it is not registered
      */
-    default void report(String service, String id, InstanceReportRequest report) {
-        throw new UnsupportedOperationException("instance reports are not supported by " + getClass().getName());
-    }
+    void report(String service, String id, InstanceReportRequest report);
 
     /**
      * Returns what an instance reports about itself.
      *
      * @throws RosterRejectedException with {@code instance-not-found} if it is not registered
      */
-    default InstanceReport getReport(String service, String id) {
-        throw new UnsupportedOperationException("instance reports are not supported by " + getClass().getName());
-    }
+    InstanceReport getReport(String service, String id);
 
     /** Returns an instance, if there is one. */
     Optional<Instance> find(String service, String id);

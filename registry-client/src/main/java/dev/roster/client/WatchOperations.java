@@ -52,17 +52,13 @@ public interface WatchOperations {
      *
      * @param listener called when the state has changed, and when a denial of access begins or ends
      */
-    default ImportedConfig importConfig(String name, Runnable listener) {
-        throw new UnsupportedOperationException("imports are not supported by " + getClass().getName());
-    }
+    ImportedConfig importConfig(String name, Runnable listener);
 
     /**
      * Acknowledges no further change until the hold is closed. For a listener that hands its work to another thread:
      * called there, it delays the acknowledgement of the current change, so that a drain waits for that work too.
      */
-    default AcknowledgementHold holdAcknowledgements() {
-        throw new UnsupportedOperationException("holds are not supported by " + getClass().getName());
-    }
+    AcknowledgementHold holdAcknowledgements();
 
     /** Returns the status of the stream. */
     WatchStatus status();

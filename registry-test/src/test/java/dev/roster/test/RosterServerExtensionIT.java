@@ -77,7 +77,7 @@ class RosterServerExtensionIT {
                 .isInstanceOfSatisfying(RosterRejectedException.class,
                         e -> assertThat(e.problem().violations().get(0).line()).isEqualTo(1));
 
-        ConfigItem three = staging.configs().rollback("app", two.version(), new RollbackRequest(1L, "back"));
+        ConfigItem three = staging.configs().rollback("app", two.version(), new RollbackRequest(1L, "back", null));
         assertThat(three.content()).isEqualTo("a: 1");
         assertThat(staging.configs().version("app", 2).content()).isEqualTo("a: 2");
         staging.configs().delete("app", three.version());

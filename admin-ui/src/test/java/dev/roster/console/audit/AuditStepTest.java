@@ -46,6 +46,6 @@ class AuditStepTest {
     private static AuditRecord entry(String action, Map<String, String> target, String outcome,
             AuditRecordChange... changes) {
         return new AuditRecord(1, 1, Instant.EPOCH, "member-1", "eve", true, "editor", null, "192.0.2.7", null, action,
-                target, outcome, List.of(changes), "", "");
+                target, outcome, List.of(changes), "", "", null);
     }
 }

@@ -16,7 +16,8 @@ class MemberRowTest {
 
     @Test
     void putsWhoIsAwayFirstAndOffersNothingThatCostsTheMajority() {
-        List<MemberRow> rows = MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, members), List.of());
+        List<MemberRow> rows = MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, members, null, null, null),
+                List.of());
 
         assertThat(rows).extracting(row -> row.member().id() + " " + row.task() + " " + row.changes())
                 .containsExactly("c follows [REMOVE]", "b leads []", "a follows [LEAD]", "d learns [PROMOTE, REMOVE]");
@@ -24,9 +25,10 @@ class MemberRowTest {
 
     @Test
     void putsAStalledMemberFirstAndDoesNotCountOnIt() {
-        List<Member> three = List.of(members.get(0), members.get(1), new Member("c", null, true, true, null, 1, true));
+        List<Member> three = List.of(members.get(0), members.get(1),
+                new Member("c", null, true, true, null, 1, true, null, null));
 
-        assertThat(MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, three), List.of()))
+        assertThat(MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, three, null, null, null), List.of()))
                 .extracting(row -> row.member().id() + " " + row.stalled() + " " + row.changes())
                 .containsExactly("c true [REMOVE]", "b false []", "a false [LEAD]");
         assertThat(Quorum.of(three).outlook()).isEqualTo("tight");
@@ -34,7 +36,7 @@ class MemberRowTest {
 
     @Test
     void offersNothingWithoutALeader() {
-        assertThat(MemberRow.of(new ClusterStatus(null, "a", null, 1, 1, members), List.of()))
+        assertThat(MemberRow.of(new ClusterStatus(null, "a", null, 1, 1, members, null, null, null), List.of()))
                 .flatExtracting(MemberRow::changes).isEmpty();
     }
 
@@ -46,10 +48,10 @@ class MemberRowTest {
 
     @Test
     void offersOnlyRemovalForAReadReplica() {
-        List<Member> all = List.of(new Member("0", null, false, true, null, 6, false, true), members.get(0),
+        List<Member> all = List.of(new Member("0", null, false, true, null, 6, false, true, null), members.get(0),
                 members.get(1));
 
-        assertThat(MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, all), List.of())).last()
+        assertThat(MemberRow.of(new ClusterStatus(null, "a", "b", 1, 1, all, null, null, null), List.of())).last()
                 .extracting(row -> row.task() + " " + row.changes()).isEqualTo("replica [REMOVE]");
     }
 }

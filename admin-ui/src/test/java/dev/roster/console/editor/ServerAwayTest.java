@@ -40,7 +40,7 @@ class ServerAwayTest {
     /** By the last part of the path. All else is an empty list. */
     private static final Map<String, String> ANSWERS = Map.of("orders", ITEM, "1", ITEM, "git", NO_GIT,
             "rollout-policy", POLICY,
-            "identity", "{\"name\": \"orders-lead\", \"role\": \"editor\"}",
+            "identity", "{\"name\": \"orders-lead\", \"role\": \"editor\", \"everywhere\": \"editor\"}",
             "publish-rules", "{\"reviewRequired\": false, \"approvals\": 1, \"ownApproval\": false, \"number\": 0}",
             "clients",
             "{\"namespace\": \"default\", \"name\": \"orders\", \"version\": 1, \"clients\": 0, \"named\": [], \"complete\": true}",

@@ -48,7 +48,8 @@ import org.springframework.web.util.UriComponentsBuilder;
  * instead ({@code ConsoleTest} in its module).
  */
 public final class FakeRoster implements Gateway {
-    private static final OverviewCounts NONE = new OverviewCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+    private static final OverviewCounts NONE = new OverviewCounts(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0,
+            0, 0);
 
     private final InstantSource clock;
     private final Map<String, User> users = new TreeMap<>();
@@ -75,7 +76,7 @@ public final class FakeRoster implements Gateway {
         this.clock = clock;
         addUser("admin", Role.ADMIN, "correct horse battery");
         setCluster(new ClusterStatus(null, "member-1", "member-1", 1, 1,
-                List.of(new ClusterStatus.Member("member-1", "127.0.0.1:7401", true, true))));
+                List.of(new ClusterStatus.Member("member-1", "127.0.0.1:7401", true, true)), null, null, null));
         respond("GET /namespaces/*/key-trees", new KeyTrees(1, List.of()));
         respond("GET /namespaces/*/recent-changes", new RecentChanges(1, Instant.EPOCH, List.of()));
         respond("GET /namespaces/*/grants", List.of());
@@ -85,7 +86,7 @@ public final class FakeRoster implements Gateway {
 
     /** Adds a user. */
     public synchronized void addUser(String name, Role role, String password) {
-        users.put(name, new User(name, role == Role.NONE ? null : role, clock.instant()));
+        users.put(name, new User(name, role == Role.NONE ? null : role, clock.instant(), false, List.of()));
         passwords.put(name, password);
         revision++;
     }
@@ -139,14 +140,15 @@ public final class FakeRoster implements Gateway {
     @Override
     public synchronized Optional<Identity> anonymous() {
         fail();
-        return open ? Optional.of(new Identity("anonymous", Role.ADMIN)) : Optional.empty();
+        return open ? Optional.of(new Identity("anonymous", Role.ADMIN, Role.ADMIN, List.of())) : Optional.empty();
     }
 
     @Override
     public synchronized IssuedToken signIn(String user, String password, Duration ttl) {
         check(user, password);
         String id = "t" + (++revision);
-        Token token = new Token(id, user, identity(user).role(), "console", clock.instant(), clock.instant().plus(ttl));
+        Token token = new Token(id, user, identity(user).role(), "console", clock.instant(), clock.instant().plus(ttl),
+                false, List.of(), null, List.of(), null, null);
         tokens.put("rst_secret-of-" + id, token);
         return new IssuedToken("rst_secret-of-" + id, token);
     }
@@ -215,7 +217,7 @@ public final class FakeRoster implements Gateway {
     private synchronized Identity caller(@Nullable AccessToken token) {
         fail();
         if (token == null) {
-            return new Identity("anonymous", Role.ADMIN);
+            return new Identity("anonymous", Role.ADMIN, Role.ADMIN, List.of());
         }
         if (!tokens.containsKey(token.secret())) {
             throw refused(401, "unauthenticated", "The token is unknown, expired or revoked.", null);
@@ -242,7 +244,8 @@ public final class FakeRoster implements Gateway {
             case "GET /users" -> List.copyOf(users.values());
             case "GET /namespaces" -> namespaces.stream().filter(rights::enter).sorted().toList();
             case "GET /namespaces/*/overview" -> new Overview(target.getPathSegments().get(1), 1, NONE, List.of(),
-                    List.of(), List.of(), 0, List.of(), List.of(), List.of(), new ValueCounts(0, List.of()));
+                    List.of(), List.of(), 0, List.of(), List.of(), List.of(), new ValueCounts(0, List.of()), null, null,
+                    null, null, null, null, null, null);
             case "GET /overview" ->
                 withoutGlobalOverview ? null : overview(rights, target.getQueryParams().toSingleValueMap());
             default -> null;
@@ -258,7 +261,8 @@ public final class FakeRoster implements Gateway {
                 .filter(rights::enter).distinct().sorted().map(name -> new NamespaceStatus(name, NONE, 0, 0)).toList();
         return new GlobalOverview(1, all.size(), 0, NONE, List.of(),
                 all.stream().skip(Integer.parseInt(query.getOrDefault("offset", "0")))
-                        .limit(Integer.parseInt(query.getOrDefault("limit", "100"))).toList());
+                        .limit(Integer.parseInt(query.getOrDefault("limit", "100"))).toList(),
+                null, null);
     }
 
     private void fail() {

@@ -3,6 +3,7 @@ package dev.roster.console.gateway;
 import dev.roster.api.Page;
 import dev.roster.client.ApiCall;
 import dev.roster.client.ApiOperations;
+import dev.roster.client.ApiResponse;
 import java.io.OutputStream;
 import java.util.List;
 import java.util.function.Function;
@@ -32,6 +33,11 @@ public record StubApi(Function<String, Object> responses) implements ApiOperatio
 
     @Override
     public void download(ApiCall call, OutputStream out) {
+        throw new AssertionError(call + " needs a real server");
+    }
+
+    @Override
+    public ApiResponse exchange(ApiCall call, int maxBytes) {
         throw new AssertionError(call + " needs a real server");
     }
 }

@@ -45,7 +45,7 @@ class OverviewTest extends PageTest {
                 List.of(new ClusterStatus.Member("member-1", "10.0.0.1:7401", true, true),
                         new ClusterStatus.Member("member-2", "10.0.0.2:7401", true, true),
                         new ClusterStatus.Member("member-3", "10.0.0.3:7401", true, false)),
-                1));
+                1, null, null));
 
         browser.signIn("reader");
 
@@ -59,8 +59,9 @@ class OverviewTest extends PageTest {
     @Test
     void showsAStalledMember() {
         server.setCluster(new ClusterStatus(null, "member-1", "member-1", 7, 4711,
-                List.of(new ClusterStatus.Member("member-1", null, true, true, null, null, false),
-                        new ClusterStatus.Member("member-2", null, true, true, null, null, true))));
+                List.of(new ClusterStatus.Member("member-1", null, true, true, null, null, false, null, null),
+                        new ClusterStatus.Member("member-2", null, true, true, null, null, true, null, null)),
+                null, null, null));
 
         browser.signIn("reader");
 
@@ -73,7 +74,7 @@ class OverviewTest extends PageTest {
     @Test
     void warnsWhenNobodyLeads() {
         server.setCluster(new ClusterStatus("0c8d9f61-3b3c-4f0e-9a55-6f1b2f9f3d10", "member-1", null, 8, 1,
-                List.of(new ClusterStatus.Member("member-1", "10.0.0.1:7401", true, true))));
+                List.of(new ClusterStatus.Member("member-1", "10.0.0.1:7401", true, true)), null, null, null));
 
         browser.signIn("reader");
 

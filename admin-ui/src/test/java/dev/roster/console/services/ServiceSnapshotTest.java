@@ -58,7 +58,7 @@ class ServiceSnapshotTest {
 
     private static ServiceHealth health(int instances) {
         return new ServiceHealth("orders", instances == 0 ? ServiceNeed.ATTENTION : ServiceNeed.WELL, null, instances,
-                instances, NONE, NONE, 0, null, null);
+                instances, NONE, NONE, 0, null, null, null);
     }
 
     private static Instance instance(int number) {

@@ -47,14 +47,6 @@ class RightsTest {
     }
 
     @Test
-    void holdEverywhereOnServersThatKnowNoGrants() {
-        Rights mira = Rights.of(new Identity("mira", Role.EDITOR, null, null));
-
-        assertThat(mira.mayEverywhere(Role.EDITOR)).isTrue();
-        assertThat(mira.may(Role.ADMIN, "shop")).isFalse();
-    }
-
-    @Test
     void areLimitedForAToken() {
         assertThat(EVE.atMost(Role.READER, "shop").grants()).containsExactly(
                 new Grant(Role.READER, Kind.ITEMS, "orders-*"), new Grant(Role.READER, Kind.SERVICES, null));

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param calls at most {@value #MAX_ENTRIES}; required
  * @param withoutInstance by service, the calls for which no instance could be chosen; at most {@value #MAX_ENTRIES}
- *     services. A server of 0.2.0 rejects a report that has it
+ *     services
  */
 public record CallReportRequest(@Nullable List<CallCountRequest> calls,
         @Nullable Map<String, Integer> withoutInstance) {
@@ -29,7 +29,7 @@ public record CallReportRequest(@Nullable List<CallCountRequest> calls,
      * @param errors how many calls failed; null for none
      * @param latencies the number of calls in each of the {@link dev.roster.routing.LatencyBuckets}; trailing zeros may
      *     be left out. Required
-     * @param clientErrors how many calls got a 4xx status; null for none. A server of 0.2.0 rejects a report that has it
+     * @param clientErrors how many calls got a 4xx status; null for none
      */
     public record CallCountRequest(@Nullable String service, @Nullable String version, @Nullable Integer errors,
             @Nullable List<Integer> latencies, @Nullable Integer clientErrors) {

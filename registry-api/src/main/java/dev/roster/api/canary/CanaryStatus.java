@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param baselineCalls calls of the baseline in that step
  * @param unheardMembers members that did not respond, whose counts are missing
  * @param actualPercent its share with the instances that are healthy now, of the requests that meet no rule's
- *     condition; null from a server of 0.2.0
- * @param analysis the verdict with its evidence; null from a server of 0.2.0, and after a promotion or a user's decision
+ *     condition
+ * @param analysis the verdict with its evidence; null after a promotion or a user's decision
  */
 public record CanaryStatus(String version, @Nullable String baseline, CanaryPhase phase, CanaryReason reason,
         int percent, int step, List<Integer> steps, Duration interval, int minCalls, Instant since, @Nullable String by,
@@ -35,13 +35,5 @@ public record CanaryStatus(String version, @Nullable String baseline, CanaryPhas
     public CanaryStatus {
         steps = List.copyOf(steps);
         unheardMembers = List.copyOf(unheardMembers);
-    }
-
-    /** Creates one without {@code actualPercent} and {@code analysis}. */
-    public CanaryStatus(String version, @Nullable String baseline, CanaryPhase phase, CanaryReason reason, int percent,
-            int step, List<Integer> steps, Duration interval, int minCalls, Instant since, @Nullable String by,
-            CallSummary canaryCalls, CallSummary baselineCalls, List<String> unheardMembers) {
-        this(version, baseline, phase, reason, percent, step, steps, interval, minCalls, since, by, canaryCalls,
-                baselineCalls, unheardMembers, null, null);
     }
 }

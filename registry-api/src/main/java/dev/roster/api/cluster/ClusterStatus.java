@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * @param term Raft term
  * @param revision the last store revision that the responding member has applied
  * @param members all members, ordered by id
- * @param dataVersion newest data version that all members have agreed to write; null from release d517db3
- * @param finalized false after an upgrade, until an operator finalizes it; null from older servers, and from a member
+ * @param dataVersion newest data version that all members have agreed to write
+ * @param finalized false after an upgrade, until an operator finalizes it; null from a member
  *     that has not caught up
  * @param disagreement a difference between the members' data for which no majority agrees, or null
  */
@@ -25,24 +25,6 @@ public record ClusterStatus(@Nullable String cluster, String member, @Nullable S
         members = List.copyOf(members);
     }
 
-    /** Creates a status as release 0.2.0 reports it, whose members do not compare their data. */
-    public ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
-            List<Member> members, @Nullable Integer dataVersion, @Nullable Boolean finalized) {
-        this(cluster, member, leader, term, revision, members, dataVersion, finalized, null);
-    }
-
-    /** Creates a status as release ad65d1c reports it, which has no upgrades to finalize. */
-    public ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
-            List<Member> members, @Nullable Integer dataVersion) {
-        this(cluster, member, leader, term, revision, members, dataVersion, null);
-    }
-
-    /** Creates a status without a data version, as release d517db3 reports it. */
-    public ClusterStatus(@Nullable String cluster, String member, @Nullable String leader, long term, long revision,
-            List<Member> members) {
-        this(cluster, member, leader, term, revision, members, null);
-    }
-
     /**
      * A member.
      *
@@ -51,36 +33,18 @@ public record ClusterStatus(@Nullable String cluster, String member, @Nullable S
      * @param voter whether it has a vote; a learner takes the state from the leader and has none
      * @param reachable whether the responding member hears from it
      * @param version its server version, null if not reported
-     * @param dataVersion newest data version that it knows; null if it is unreachable, or runs release d517db3
-     * @param stalled whether it has been behind, cut off or blocked for 10 s, or has diverged; null from older servers
-     * @param replica whether it is a read replica, which never gets a vote; null from older servers
+     * @param dataVersion newest data version that it knows; null if it is unreachable
+     * @param stalled whether it has been behind, cut off or blocked for 10 s, or has diverged
+     * @param replica whether it is a read replica, which never gets a vote
      * @param divergence how its data differs from the majority's, so that it serves no client; otherwise null
      */
     public record Member(String id, @Nullable String address, boolean voter, boolean reachable,
             @Nullable String version, @Nullable Integer dataVersion, @Nullable Boolean stalled,
             @Nullable Boolean replica, @Nullable String divergence) {
 
-        /** Creates a member that has not diverged. */
-        public Member(String id, @Nullable String address, boolean voter, boolean reachable, @Nullable String version,
-                @Nullable Integer dataVersion, @Nullable Boolean stalled, @Nullable Boolean replica) {
-            this(id, address, voter, reachable, version, dataVersion, stalled, replica, null);
-        }
-
-        /** Creates a member as servers without read replicas report it. */
-        public Member(String id, @Nullable String address, boolean voter, boolean reachable, @Nullable String version,
-                @Nullable Integer dataVersion, @Nullable Boolean stalled) {
-            this(id, address, voter, reachable, version, dataVersion, stalled, null);
-        }
-
-        /** Creates a member as older servers report it, which do not know whether it is stalled. */
-        public Member(String id, @Nullable String address, boolean voter, boolean reachable, @Nullable String version,
-                @Nullable Integer dataVersion) {
-            this(id, address, voter, reachable, version, dataVersion, null);
-        }
-
         /** Creates a member that reports no version information. */
         public Member(String id, @Nullable String address, boolean voter, boolean reachable) {
-            this(id, address, voter, reachable, null, null);
+            this(id, address, voter, reachable, null, null, null, null, null);
         }
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * How near the members are to their limits.
  *
- * @param members those that have responded, ordered by id; one that is unreachable or runs d517db3 is left out
+ * @param members those that have responded, ordered by id; one that is unreachable is left out
  */
 public record ClusterUsage(List<MemberUsage> members) {
 

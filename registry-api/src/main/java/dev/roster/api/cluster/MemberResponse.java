@@ -12,7 +12,7 @@ public record MemberResponse(String member, Status status) {
     public enum Status {
         /** The listing includes what it knows. */
         RESPONDED,
-        /** It is unreachable, did not respond in time, or runs release d517db3, which reports no version. */
+        /** It is unreachable, or did not respond in time. */
         NO_RESPONSE,
         /** Its version does not support the request. */
         TOO_OLD

@@ -17,19 +17,12 @@ import org.jspecify.annotations.Nullable;
  * @param maxStateBytes the size of the state from which it rejects new data
  * @param streams open streams of changes
  * @param maxStreams the number of streams from which it rejects new ones
- * @param missingMasterKeys ids of the master keys that stored secrets need and it lacks; null before 0.3.0
+ * @param missingMasterKeys ids of the master keys that stored secrets need and it lacks
  * @param keyServiceFailure why a key management service fails for one of them, or null
  */
 public record MemberUsage(String member, @Nullable Long behind, long heapBytes, long maxHeapBytes, long diskFreeBytes,
         boolean diskFull, long stateBytes, long maxStateBytes, long streams, long maxStreams,
         @Nullable List<String> missingMasterKeys, @Nullable String keyServiceFailure) {
-
-    /** Creates the usage of a member that does not report its master keys. */
-    public MemberUsage(String member, @Nullable Long behind, long heapBytes, long maxHeapBytes, long diskFreeBytes,
-            boolean diskFull, long stateBytes, long maxStateBytes, long streams, long maxStreams) {
-        this(member, behind, heapBytes, maxHeapBytes, diskFreeBytes, diskFull, stateBytes, maxStateBytes, streams,
-                maxStreams, null, null);
-    }
 
     /** Returns whether it is known to lack a master key that stored secrets need. */
     public boolean lacksMasterKey() {

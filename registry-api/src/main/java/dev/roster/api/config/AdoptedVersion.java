@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param failed how many of these report errors
  * @param unhealthy how many of those that use it are unhealthy, according to their own reports or the registry
  * @param applied how many of those that use it report no errors, do not wait for a restart, and override no property
- *     that it changed; null from an older server
- * @param states the states of those that use it without errors; null in a timeline and from an older server
+ *     that it changed
+ * @param states the states of those that use it without errors; null in a timeline
  */
 public record AdoptedVersion(long version, int clients, int fetched, int failed, int unhealthy,
         @Nullable Integer applied, @Nullable ClientStates states) {

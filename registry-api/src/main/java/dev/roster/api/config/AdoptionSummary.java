@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param applied how many of them have applied the current version or that of the gray release, as {@link ConfigAdoption} counts
  * @param failed how many report errors
  * @param example one that reports errors, null if none does
- * @param states the states of those that use one of these versions without errors, null from an older server
+ * @param states the states of those that use one of these versions without errors
  * @param stateExample the most urgent of them that reports a property that is not in effect, null if none is known
  */
 public record AdoptionSummary(String namespace, String name, ConfigFormat format, long version,
@@ -31,15 +31,6 @@ public record AdoptionSummary(String namespace, String name, ConfigFormat format
         @Nullable ItemClient example, @Nullable ClientStates states, @Nullable ItemClient stateExample) {
     public AdoptionSummary {
         labels = Map.copyOf(labels);
-    }
-
-    /** Creates a summary without states. */
-    public AdoptionSummary(String namespace, String name, ConfigFormat format, long version, @Nullable String comment,
-            Instant publishedAt, String publishedBy, @Nullable Long grayVersion, @Nullable String owner,
-            Map<String, String> labels, Status status, int clients, int applied, int failed,
-            @Nullable ItemClient example) {
-        this(namespace, name, format, version, comment, publishedAt, publishedBy, grayVersion, owner, labels, status,
-                clients, applied, failed, example, null, null);
     }
 
     /**

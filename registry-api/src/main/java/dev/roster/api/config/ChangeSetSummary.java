@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param updatedAt when it was changed last
  * @param drafts how many items are to be changed
  * @param publishAt when it is published automatically, null if it is not; in review, only if it is approved before
- * @param items names of the items that it is to change or has changed; null in responses from older members
- * @param approvals how many reviewers have approved; null in responses from older members
+ * @param items names of the items that it is to change or has changed
+ * @param approvals how many reviewers have approved
  * @param failure why it was not published at its scheduled time, null if that did not happen since it was changed
  */
 public record ChangeSetSummary(String namespace, long id, long number, String title, ChangeSet.Status status,
@@ -25,11 +25,5 @@ public record ChangeSetSummary(String namespace, long id, long number, String ti
         @Nullable Integer approvals, @Nullable String failure) {
     public ChangeSetSummary {
         items = items == null ? null : List.copyOf(items);
-    }
-
-    /** Creates a summary without items and review results. */
-    public ChangeSetSummary(String namespace, long id, long number, String title, ChangeSet.Status status,
-            String author, Instant updatedAt, int drafts, @Nullable Instant publishAt) {
-        this(namespace, id, number, title, status, author, updatedAt, drafts, publishAt, null, null, null);
     }
 }

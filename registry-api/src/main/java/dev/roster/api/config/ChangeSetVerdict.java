@@ -14,10 +14,4 @@ import org.jspecify.annotations.Nullable;
  *     {@code blocked}, or the {@code same_person} as an author or an earlier approver; otherwise null
  */
 public record ChangeSetVerdict(String reviewer, boolean approved, @Nullable String comment, Instant at,
-        @Nullable String held) {
-
-    /** Creates a verdict that is not held. */
-    public ChangeSetVerdict(String reviewer, boolean approved, @Nullable String comment, Instant at) {
-        this(reviewer, approved, comment, at, null);
-    }
-}
+        @Nullable String held) {}

@@ -15,18 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param failed how many have fetched it and report errors
  * @param versions the adoption of each version that one of them uses or has fetched, the newest version first
  * @param pending those that have not applied it, at most 100: by state, the most urgent first, then by id
- * @param states the states of those that use it without errors, null from an older server
+ * @param states the states of those that use it without errors
  */
 public record ConfigAdoption(String namespace, String name, long version, int clients, int fetched, int applied,
         int failed, List<AdoptedVersion> versions, List<PendingClient> pending, @Nullable ClientStates states) {
     public ConfigAdoption {
         versions = List.copyOf(versions);
         pending = List.copyOf(pending);
-    }
-
-    /** Creates an adoption without states. */
-    public ConfigAdoption(String namespace, String name, long version, int clients, int fetched, int applied,
-            int failed, List<AdoptedVersion> versions, List<PendingClient> pending) {
-        this(namespace, name, version, clients, fetched, applied, failed, versions, pending, null);
     }
 }

@@ -21,13 +21,6 @@ public record ConfigCheck(boolean publishable, List<ConfigFinding> findings, Lis
         @Nullable ConfigComparison comparison, List<ConfigOverride> overrides, List<Integer> uncertainLines,
         List<PropertyForecast> forecasts, @Nullable List<ClientRejection> rejections) {
 
-    /** Creates one without {@code rejections}. */
-    public ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints,
-            @Nullable ConfigComparison comparison, List<ConfigOverride> overrides, List<Integer> uncertainLines,
-            List<PropertyForecast> forecasts) {
-        this(publishable, findings, hints, comparison, overrides, uncertainLines, forecasts, null);
-    }
-
     public ConfigCheck {
         findings = List.copyOf(findings);
         hints = hints == null ? List.of() : List.copyOf(hints);
@@ -36,19 +29,8 @@ public record ConfigCheck(boolean publishable, List<ConfigFinding> findings, Lis
         forecasts = forecasts == null ? List.of() : List.copyOf(forecasts);
     }
 
-    /** Creates one without overrides. */
-    public ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints,
-            @Nullable ConfigComparison comparison) {
-        this(publishable, findings, hints, comparison, List.of(), List.of(), List.of());
-    }
-
     /** Creates one without hints. */
     public ConfigCheck(boolean publishable, List<ConfigFinding> findings) {
-        this(publishable, findings, List.of());
-    }
-
-    /** Creates one without a comparison. */
-    public ConfigCheck(boolean publishable, List<ConfigFinding> findings, List<ConfigHint> hints) {
-        this(publishable, findings, hints, null);
+        this(publishable, findings, List.of(), null, List.of(), List.of(), List.of(), null);
     }
 }

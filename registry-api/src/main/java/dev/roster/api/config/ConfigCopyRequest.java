@@ -14,12 +14,6 @@ import org.jspecify.annotations.Nullable;
 public record ConfigCopyRequest(@Nullable String from, @Nullable Conflict conflict, @Nullable Boolean preview,
         @Nullable String comment, @Nullable String changeSet) {
 
-    /** Creates a request that publishes the copy directly. */
-    public ConfigCopyRequest(@Nullable String from, @Nullable Conflict conflict, @Nullable Boolean preview,
-            @Nullable String comment) {
-        this(from, conflict, preview, comment, null);
-    }
-
     /** What to do with items that exist with different content; on the wire in lower case. */
     public enum Conflict {
         FAIL, SKIP, NEW_VERSION, OVERWRITE

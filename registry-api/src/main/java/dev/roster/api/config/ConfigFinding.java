@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param problem what is wrong
  * @param expected what would be right
  * @param replacement the name to write instead of a misspelt or deprecated one, null if none is known
- * @param rejects whether it prevents publishing, null from an older server
+ * @param rejects whether it prevents publishing
  * @param applications the applications that it is about, if the item is shared or this is a leftover; otherwise null.
  *     None of them uses a property of the kind {@link Kind#UNKNOWN}
  * @param formerClient the product, such as {@code Eureka}, whose client the applications no longer have; null unless
@@ -25,17 +25,6 @@ public record ConfigFinding(Kind kind, int line, int column, String path, String
 
     public ConfigFinding {
         applications = applications == null ? null : List.copyOf(applications);
-    }
-
-    /** Creates a finding that names no application. */
-    public ConfigFinding(Kind kind, int line, int column, String path, String problem, String expected,
-            @Nullable String replacement, @Nullable Boolean rejects) {
-        this(kind, line, column, path, problem, expected, replacement, rejects, null, null);
-    }
-
-    /** Creates a finding as older servers send it. */
-    public ConfigFinding(Kind kind, int line, int column, String path, String problem, String expected) {
-        this(kind, line, column, path, problem, expected, null, null);
     }
 
     /** The kind of finding; on the wire in lower case. */

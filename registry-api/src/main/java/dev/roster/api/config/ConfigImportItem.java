@@ -32,13 +32,6 @@ public record ConfigImportItem(String entry, @Nullable String name, Outcome outc
         this(entry, name, outcome, format, encoding, takenFor, version, problem, expected, line, column, null, null);
     }
 
-    /** Creates an entry in the older form, which does not report how it was interpreted. */
-    public ConfigImportItem(String entry, @Nullable String name, Outcome outcome, @Nullable ConfigFormat format,
-            @Nullable Long version, @Nullable String problem, @Nullable String expected, @Nullable Integer line,
-            @Nullable Integer column) {
-        this(entry, name, outcome, format, null, null, version, problem, expected, line, column);
-    }
-
     /** The outcome of an entry; on the wire in lower case. */
     public enum Outcome {
         CREATED, CHANGED, UNCHANGED, SKIPPED, CONFLICT, MALFORMED, IGNORED

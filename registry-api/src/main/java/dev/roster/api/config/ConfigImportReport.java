@@ -28,33 +28,8 @@ public record ConfigImportReport(String namespace, Source source, @Nullable Stri
         int skipped, int conflicting, int malformed, int ignored, List<ConfigImportItem> items,
         @Nullable Long changeSet, @Nullable List<ClientRejection> rejections) {
 
-    /** Creates one without {@code rejections}. */
-    public ConfigImportReport(String namespace, Source source, @Nullable String recognizedBy,
-            @Nullable String outerFolder, boolean preview, long revision, int created, int changed, int unchanged,
-            int skipped, int conflicting, int malformed, int ignored, List<ConfigImportItem> items,
-            @Nullable Long changeSet) {
-        this(namespace, source, recognizedBy, outerFolder, preview, revision, created, changed, unchanged, skipped,
-                conflicting, malformed, ignored, items, changeSet, null);
-    }
-
     public ConfigImportReport {
         items = List.copyOf(items);
-    }
-
-    /** Creates one of an import that made no change set. */
-    public ConfigImportReport(String namespace, Source source, @Nullable String recognizedBy,
-            @Nullable String outerFolder,
-            boolean preview, long revision, int created, int changed, int unchanged, int skipped, int conflicting,
-            int malformed, int ignored, List<ConfigImportItem> items) {
-        this(namespace, source, recognizedBy, outerFolder, preview, revision, created, changed, unchanged, skipped,
-                conflicting, malformed, ignored, items, null);
-    }
-
-    /** Creates a report in the older form, which does not state how the source was detected. */
-    public ConfigImportReport(String namespace, Source source, boolean preview, long revision, int created, int changed,
-            int unchanged, int skipped, int conflicting, int malformed, int ignored, List<ConfigImportItem> items) {
-        this(namespace, source, null, null, preview, revision, created, changed, unchanged, skipped, conflicting,
-                malformed, ignored, items);
     }
 
     /** The system that an archive was exported from; on the wire in lower case. */

@@ -12,10 +12,4 @@ import org.jspecify.annotations.Nullable;
  * @param supplied what the application itself has supplied; null from a server that does not accept that
  */
 public record ConfigMetadata(String application, long number, int properties, boolean refuse,
-        @Nullable SuppliedMetadata supplied) {
-
-    /** Creates one without supplied metadata. */
-    public ConfigMetadata(String application, long number, int properties, boolean refuse) {
-        this(application, number, properties, refuse, null);
-    }
-}
+        @Nullable SuppliedMetadata supplied) {}

@@ -21,13 +21,6 @@ public record ConfigVersion(long version, Action action, ConfigFormat format, St
         @Nullable Long restoredVersion, @Nullable String comment, Instant publishedAt, String publishedBy,
         long revision, @Nullable EmergencyPublication emergency) {
 
-    /** Creates a version that is not an emergency publication. */
-    public ConfigVersion(long version, Action action, ConfigFormat format, String contentHash,
-            @Nullable Long restoredVersion, @Nullable String comment, Instant publishedAt, String publishedBy,
-            long revision) {
-        this(version, action, format, contentHash, restoredVersion, comment, publishedAt, publishedBy, revision, null);
-    }
-
     /** The action that created a version; on the wire in lower case. */
     public enum Action {
         PUBLISHED, ROLLED_BACK, DELETED, STAGED, PROMOTED

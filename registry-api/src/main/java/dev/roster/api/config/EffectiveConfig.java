@@ -27,10 +27,4 @@ public record EffectiveConfig(String namespace, String application, List<String>
         otherSpringBoot = otherSpringBoot == null ? List.of() : List.copyOf(otherSpringBoot);
         documents = documents == null ? List.of() : List.copyOf(documents);
     }
-
-    /** Creates one without further details. */
-    public EffectiveConfig(String namespace, String application, List<String> profiles, long revision,
-            List<EffectiveItem> items, List<EffectiveProperty> properties, boolean complete) {
-        this(namespace, application, profiles, revision, items, properties, complete, "", List.of(), List.of());
-    }
 }

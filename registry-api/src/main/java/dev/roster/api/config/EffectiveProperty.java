@@ -16,9 +16,4 @@ public record EffectiveProperty(String name, PropertyOrigin chosen, List<Propert
         overridden = List.copyOf(overridden);
         open = open == null ? List.of() : List.copyOf(open);
     }
-
-    /** Creates one whose value is fully resolved. */
-    public EffectiveProperty(String name, PropertyOrigin chosen, List<PropertyOrigin> overridden) {
-        this(name, chosen, overridden, List.of());
-    }
 }

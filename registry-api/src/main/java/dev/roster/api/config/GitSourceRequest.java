@@ -31,14 +31,6 @@ public record GitSourceRequest(@Nullable String url, @Nullable String branch, @N
         @Nullable String privateKey, @Nullable List<String> hostKeys, @Nullable String webhookSecret,
         @Nullable List<String> include, @Nullable List<String> exclude, @Nullable Boolean allOrNothing,
         @Nullable Boolean tagsAndCommits) {
-    /** Without the fields that version 0.2.0 added. */
-    public GitSourceRequest(@Nullable String url, @Nullable String branch, @Nullable String folder,
-            @Nullable List<String> searchPaths, @Nullable Duration pollInterval, GitStatus.@Nullable Edits edits,
-            @Nullable String username, @Nullable String password, @Nullable String privateKey,
-            @Nullable List<String> hostKeys, @Nullable String webhookSecret) {
-        this(url, branch, folder, searchPaths, pollInterval, edits, username, password, privateKey, hostKeys,
-                webhookSecret, null, null, null, null);
-    }
 
     /** Omits the secrets, and the URL, which may contain one. */
     @Override

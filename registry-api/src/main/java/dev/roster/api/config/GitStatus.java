@@ -44,36 +44,12 @@ public record GitStatus(String url, String branch, String folder, List<String> s
         boolean pending, @Nullable GitFailure failure, List<String> include, List<String> exclude, Boolean allOrNothing,
         Boolean tagsAndCommits, @Nullable List<GitOverride> overrides, @Nullable List<GitRollout> rollouts) {
 
-    /** Creates one without {@code overrides} and {@code rollouts}. */
-    public GitStatus(String url, String branch, String folder, List<String> searchPaths, Duration pollInterval,
-            Edits edits, String username, boolean hasPassword, @Nullable String publicKey, List<String> hostKeys,
-            boolean hasWebhook, long number, @Nullable GitCommit commit, @Nullable Instant publishedAt, long files,
-            List<GitRemark> notes, @Nullable Instant fetchedAt, boolean pending, @Nullable GitFailure failure,
-            List<String> include, List<String> exclude, Boolean allOrNothing, Boolean tagsAndCommits) {
-        this(url, branch, folder, searchPaths, pollInterval, edits, username, hasPassword, publicKey, hostKeys,
-                hasWebhook, number, commit, publishedAt, files, notes, fetchedAt, pending, failure, include, exclude,
-                allOrNothing, tagsAndCommits, null, null);
-    }
-
-    /** Without the fields that version 0.2.0 added. */
-    public GitStatus(String url, String branch, String folder, List<String> searchPaths, Duration pollInterval,
-            Edits edits, String username, boolean hasPassword, @Nullable String publicKey, List<String> hostKeys,
-            boolean hasWebhook, long number, @Nullable GitCommit commit, @Nullable Instant publishedAt, long files,
-            List<GitRemark> notes, @Nullable Instant fetchedAt, boolean pending, @Nullable GitFailure failure) {
-        this(url, branch, folder, searchPaths, pollInterval, edits, username, hasPassword, publicKey, hostKeys,
-                hasWebhook, number, commit, publishedAt, files, notes, fetchedAt, pending, failure, List.of(),
-                List.of(), true, false);
-    }
-
     public GitStatus {
         searchPaths = List.copyOf(searchPaths);
         hostKeys = List.copyOf(hostKeys);
         notes = List.copyOf(notes);
-        // An older server sends none of these.
-        include = include == null ? List.of() : List.copyOf(include);
-        exclude = exclude == null ? List.of() : List.copyOf(exclude);
-        allOrNothing = allOrNothing == null || allOrNothing;
-        tagsAndCommits = tagsAndCommits != null && tagsAndCommits;
+        include = List.copyOf(include);
+        exclude = List.copyOf(exclude);
     }
 
     /** How changes made in Roster are handled. */

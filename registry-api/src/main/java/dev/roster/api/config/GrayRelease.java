@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param maxUnhealthyPercentage the percentage of clients that may be unhealthy
  * @param adoption the current adoption of the version
  * @param timeline its events, oldest first
- * @param warnings reasons to doubt that it tests its version; empty once it has ended, null from an older server
- * @param analysis what the served requests show; null once it has ended, in an overview, and from an older server
+ * @param warnings reasons to doubt that it tests its version; empty once it has ended
+ * @param analysis what the served requests show; null once it has ended, and in an overview
  * @param together the other items whose releases advance and end with this one; null if there are none, and in an overview
  */
 public record GrayRelease(String namespace, String name, long version, long baseVersion, long number, Status status,
@@ -44,24 +44,5 @@ public record GrayRelease(String namespace, String name, long version, long base
         steps = List.copyOf(steps);
         timeline = List.copyOf(timeline);
         warnings = warnings == null ? null : List.copyOf(warnings);
-    }
-
-    /** Creates a gray release without an analysis. */
-    public GrayRelease(String namespace, String name, long version, long baseVersion, long number, Status status,
-            String startedBy, Instant startedAt, int step, Instant stepSince, List<GrayStep> steps, boolean automatic,
-            int minClients, int maxErrorPercentage, int maxUnhealthyPercentage, AdoptedVersion adoption,
-            List<GrayEvent> timeline, @Nullable List<GrayWarning> warnings) {
-        this(namespace, name, version, baseVersion, number, status, startedBy, startedAt, step, stepSince, steps,
-                automatic, minClients, maxErrorPercentage, maxUnhealthyPercentage, adoption, timeline, warnings, null,
-                null);
-    }
-
-    /** Creates a gray release without warnings. */
-    public GrayRelease(String namespace, String name, long version, long baseVersion, long number, Status status,
-            String startedBy, Instant startedAt, int step, Instant stepSince, List<GrayStep> steps, boolean automatic,
-            int minClients, int maxErrorPercentage, int maxUnhealthyPercentage, AdoptedVersion adoption,
-            List<GrayEvent> timeline) {
-        this(namespace, name, version, baseVersion, number, status, startedBy, startedAt, step, stepSince, steps,
-                automatic, minClients, maxErrorPercentage, maxUnhealthyPercentage, adoption, timeline, null);
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  *     list of an item's clients
  * @param service the service that it is registered as in this namespace, null if not reported
  * @param instance its id in the registry, null if not reported
- * @param state the most urgent state of its properties, null from an older server
+ * @param state the most urgent state of its properties
  * @param properties the properties that changed since its start or are overridden, the most urgent first; possibly only
  *     the first of them; null if it does not report on properties
  * @param propertyCount how many properties it has reported
@@ -33,22 +33,5 @@ public record ItemClient(String client, @Nullable String application, long fetch
         errors = List.copyOf(errors);
         profiles = profiles == null ? null : List.copyOf(profiles);
         properties = properties == null ? null : List.copyOf(properties);
-    }
-
-    /** Creates a client that reports no revision. */
-    public ItemClient(String client, @Nullable String application, long fetchedVersion, long appliedVersion,
-            List<BindingError> errors, Instant reportedAt, @Nullable List<String> profiles, @Nullable String service,
-            @Nullable String instance, @Nullable ClientState state, @Nullable List<PropertyReport> properties,
-            @Nullable Integer propertyCount) {
-        this(client, application, fetchedVersion, appliedVersion, errors, reportedAt, profiles, service, instance,
-                state,
-                properties, propertyCount, null, null);
-    }
-
-    /** Creates a client without a registry id and property states. */
-    public ItemClient(String client, @Nullable String application, long fetchedVersion, long appliedVersion,
-            List<BindingError> errors, Instant reportedAt, @Nullable List<String> profiles) {
-        this(client, application, fetchedVersion, appliedVersion, errors, reportedAt, profiles, null, null, null, null,
-                null);
     }
 }

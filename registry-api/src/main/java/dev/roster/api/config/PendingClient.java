@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param reportedAt when it reported this
  * @param service the service that it is registered as in this namespace, null if not reported
  * @param instance its id in the registry, null if not reported
- * @param state the most urgent state of its properties, null from an older server
+ * @param state the most urgent state of its properties
  * @param properties the properties that changed since its start or are overridden, the most urgent first; possibly only
  *     the first of them; null if it does not report on properties
  * @param propertyCount how many properties it has reported
@@ -26,11 +26,5 @@ public record PendingClient(String client, @Nullable String application, long fe
     public PendingClient {
         errors = List.copyOf(errors);
         properties = properties == null ? null : List.copyOf(properties);
-    }
-
-    /** Creates a client without a registry id and property states. */
-    public PendingClient(String client, @Nullable String application, long fetchedVersion, long appliedVersion,
-            List<BindingError> errors, Instant reportedAt) {
-        this(client, application, fetchedVersion, appliedVersion, errors, reportedAt, null, null, null, null, null);
     }
 }

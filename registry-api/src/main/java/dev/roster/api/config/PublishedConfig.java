@@ -27,14 +27,6 @@ public record PublishedConfig(String namespace, String name, ConfigFormat format
         hints = hints == null || hints.isEmpty() ? null : List.copyOf(hints);
     }
 
-    /** Creates one that all clients get at once. */
-    public PublishedConfig(String namespace, String name, ConfigFormat format, String content, long version,
-            String contentHash, @Nullable String comment, Instant publishedAt, String publishedBy, long revision,
-            @Nullable List<ConfigHint> hints) {
-        this(namespace, name, format, content, version, contentHash, comment, publishedAt, publishedBy, revision, hints,
-                null);
-    }
-
     /** Returns it as the version of a gray release. */
     public PublishedConfig asStaged() {
         return new PublishedConfig(namespace, name, format, content, version, contentHash, comment, publishedAt,
@@ -44,6 +36,7 @@ public record PublishedConfig(String namespace, String name, ConfigFormat format
     /** Adds hints to a version. */
     public static PublishedConfig of(ConfigItem item, List<ConfigHint> hints) {
         return new PublishedConfig(item.namespace(), item.name(), item.format(), item.content(), item.version(),
-                item.contentHash(), item.comment(), item.publishedAt(), item.publishedBy(), item.revision(), hints);
+                item.contentHash(), item.comment(), item.publishedAt(), item.publishedBy(), item.revision(), hints,
+                null);
     }
 }

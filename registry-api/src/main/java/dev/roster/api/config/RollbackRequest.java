@@ -10,10 +10,4 @@ import org.jspecify.annotations.Nullable;
  * @param emergency why it cannot wait for the review that the namespace requires, in one line of 1 to 200 characters;
  *     for its admins. Null if it can
  */
-public record RollbackRequest(@Nullable Long toVersion, @Nullable String comment, @Nullable String emergency) {
-
-    /** Creates a request without an emergency reason, so any required review applies. */
-    public RollbackRequest(@Nullable Long toVersion, @Nullable String comment) {
-        this(toVersion, comment, null);
-    }
-}
+public record RollbackRequest(@Nullable Long toVersion, @Nullable String comment, @Nullable String emergency) {}

@@ -10,16 +10,11 @@ import org.jspecify.annotations.Nullable;
  * @param limit how many permits there are in all, 1 for locks and elections
  * @param held how many are held
  * @param waiting how many claims wait
- * @param claims the first five claims, those that are held first; null in responses from older members
+ * @param claims the first five claims, those that are held first
  */
 public record ClaimSummary(String namespace, String name, int limit, int held, int waiting,
         @Nullable List<Claim> claims) {
     public ClaimSummary {
         claims = claims == null ? null : List.copyOf(claims);
-    }
-
-    /** Creates one that names no claims. */
-    public ClaimSummary(String namespace, String name, int limit, int held, int waiting) {
-        this(namespace, name, limit, held, waiting, null);
     }
 }

@@ -14,9 +14,4 @@ import org.jspecify.annotations.Nullable;
  * @param oldestOfferedAt when the oldest item was offered, taken or not; null if there is none
  */
 public record QueueState(String namespace, String name, int size, int taken, int capacity, long revision,
-        @Nullable Instant oldestOfferedAt) {
-    /** Creates a state without the time of the oldest item. */
-    public QueueState(String namespace, String name, int size, int taken, int capacity, long revision) {
-        this(namespace, name, size, taken, capacity, revision, null);
-    }
-}
+        @Nullable Instant oldestOfferedAt) {}

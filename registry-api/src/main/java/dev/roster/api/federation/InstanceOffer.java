@@ -31,11 +31,4 @@ public record InstanceOffer(String host, int port, boolean secure, Map<String, I
         allTags = allTags == null ? null : List.copyOf(allTags);
         longMetadata = longMetadata == null ? null : Map.copyOf(longMetadata);
     }
-
-    /** Creates an offer without long tags and metadata. */
-    public InstanceOffer(String host, int port, boolean secure, Map<String, Integer> ports, boolean warning,
-            @Nullable String zone, @Nullable String cluster, @Nullable String version, List<String> tags, double weight,
-            Map<String, String> metadata) {
-        this(host, port, secure, ports, warning, zone, cluster, version, tags, weight, metadata, null, null);
-    }
 }

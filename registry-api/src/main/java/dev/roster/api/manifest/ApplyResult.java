@@ -10,7 +10,7 @@ import java.util.List;
  * @param unowned how many declared objects are not part of the set, and so would never be pruned
  * @param obsolete the objects of the set that are no longer declared, and stay because pruning was not requested
  * @param undeclared the access to the declared namespaces that the files do not declare and that stays, as
- *     human-readable text; empty from servers before 0.3.0
+ *     human-readable text
  */
 public record ApplyResult(List<ManifestChange> changes, int unchanged, int unowned, List<String> obsolete,
         List<String> undeclared) {
@@ -19,10 +19,5 @@ public record ApplyResult(List<ManifestChange> changes, int unchanged, int unown
         changes = List.copyOf(changes);
         obsolete = List.copyOf(obsolete);
         undeclared = undeclared == null ? List.of() : List.copyOf(undeclared);
-    }
-
-    /** Creates a result without undeclared access. */
-    public ApplyResult(List<ManifestChange> changes, int unchanged, int unowned, List<String> obsolete) {
-        this(changes, unchanged, unowned, obsolete, List.of());
     }
 }

@@ -32,21 +32,9 @@ public record Finding(String namespace, String name, @Nullable ServiceConcern co
         @Nullable ChangeRegression regression, @Nullable RequestFailure failure, @Nullable RolloutEvent rollback,
         @Nullable ExpiringToken token, @Nullable FailingStore store, @Nullable GitFailure gitFailure) {
 
-    /** Creates one that is not about a regression. */
-    public Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
-            @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock, @Nullable String originalName) {
-        this(namespace, name, concern, item, changeSet, lock, originalName, null, null, null, null, null, null);
-    }
-
-    /** Creates one that involves no other protocol. */
-    public Finding(String namespace, String name, @Nullable ServiceConcern concern, @Nullable AdoptionSummary item,
-            @Nullable ChangeSet changeSet, @Nullable ClaimSummary lock) {
-        this(namespace, name, concern, item, changeSet, lock, null);
-    }
-
     /** Returns the finding about a service. */
     public static Finding of(String namespace, String service, @Nullable ServiceConcern concern) {
-        return new Finding(namespace, service, concern, null, null, null);
+        return new Finding(namespace, service, concern, null, null, null, null, null, null, null, null, null, null);
     }
 
     /** Returns a copy with the original name of its service. */
@@ -57,12 +45,12 @@ public record Finding(String namespace, String name, @Nullable ServiceConcern co
 
     /** Returns the finding about an item. */
     public static Finding of(String namespace, AdoptionSummary item) {
-        return new Finding(namespace, item.name(), null, item, null, null);
+        return new Finding(namespace, item.name(), null, item, null, null, null, null, null, null, null, null, null);
     }
 
     /** Returns the finding about a change set. */
     public static Finding of(String namespace, ChangeSet set) {
-        return new Finding(namespace, set.title(), null, null, set, null);
+        return new Finding(namespace, set.title(), null, null, set, null, null, null, null, null, null, null, null);
     }
 
     /** Returns the finding about a publication. */
@@ -101,6 +89,7 @@ public record Finding(String namespace, String name, @Nullable ServiceConcern co
 
     /** Returns the finding about a lock. */
     public static Finding of(ClaimSummary lock) {
-        return new Finding(lock.namespace(), lock.name(), null, null, null, lock);
+        return new Finding(lock.namespace(), lock.name(), null, null, null, lock, null, null, null, null, null, null,
+                null);
     }
 }

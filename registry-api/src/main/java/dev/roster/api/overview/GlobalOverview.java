@@ -19,12 +19,6 @@ import org.jspecify.annotations.Nullable;
 public record GlobalOverview(long revision, int total, int inNeed, OverviewCounts counts, List<Finding> findings,
         List<NamespaceStatus> namespaces, @Nullable ClusterSpace space, @Nullable ApplicationListing applications) {
 
-    /** Creates one of a store that has room. */
-    public GlobalOverview(long revision, int total, int inNeed, OverviewCounts counts, List<Finding> findings,
-            List<NamespaceStatus> namespaces) {
-        this(revision, total, inNeed, counts, findings, namespaces, null, null);
-    }
-
     public GlobalOverview {
         findings = List.copyOf(findings);
         namespaces = List.copyOf(namespaces);

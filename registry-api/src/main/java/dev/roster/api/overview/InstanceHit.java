@@ -15,10 +15,4 @@ import org.jspecify.annotations.Nullable;
  * @param originalName the service's name in another protocol, null unless it differs
  */
 public record InstanceHit(String namespace, String service, String id, InstanceStatus status, String host, int port,
-        @Nullable String originalName) {
-
-    /** Creates one that involves no other protocol. */
-    public InstanceHit(String namespace, String service, String id, InstanceStatus status, String host, int port) {
-        this(namespace, service, id, status, host, port, null);
-    }
-}
+        @Nullable String originalName) {}

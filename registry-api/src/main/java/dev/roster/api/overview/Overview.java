@@ -27,16 +27,16 @@ import org.jspecify.annotations.Nullable;
  * @param maintenance hosts in maintenance, by host
  * @param owners how much needs attention per owner, regardless of the owner filter
  * @param ineffectiveItems items without errors of which a client reports a property that is not known to be in effect,
- *     first the {@link OverviewCounts#untriedItems}; null from an older server
- * @param regressions publications after which requests began to fail, the newest first; null from an older server
- * @param failures services whose requests fail, the worst first; null from an older server
+ *     first the {@link OverviewCounts#untriedItems}
+ * @param regressions publications after which requests began to fail, the newest first
+ * @param failures services whose requests fail, the worst first
  * @param rollbacks rollouts that the analysis has rolled back within a day, and running gray releases whose selected
- *     instances are all gone; null from an older server
+ *     instances are all gone
  * @param application the one that was asked for; null if none was, or if the namespace has nothing of it
- * @param tokens those that are in use and about to expire, the next first; null from an older server
- * @param stores secret stores that fail, the oldest failure first; null from an older server
- * @param gitFailure why the namespace is not in sync with its Git branch; null if it is or has none, if an owner or application
- *     was asked for, and from an older server
+ * @param tokens those that are in use and about to expire, the next first
+ * @param stores secret stores that fail, the oldest failure first
+ * @param gitFailure why the namespace is not in sync with its Git branch; null if it is or has none, or if an owner or
+ *     application was asked for
  */
 public record Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
         List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
@@ -58,22 +58,5 @@ public record Overview(String namespace, long revision, OverviewCounts counts, L
         rollbacks = rollbacks == null ? null : List.copyOf(rollbacks);
         tokens = tokens == null ? null : List.copyOf(tokens);
         stores = stores == null ? null : List.copyOf(stores);
-    }
-
-    /** Creates an overview without regressions. */
-    public Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
-            List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
-            List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners,
-            @Nullable List<AdoptionSummary> ineffectiveItems) {
-        this(namespace, revision, counts, services, items, changeSets, approvals, grayReleases, locks, maintenance,
-                owners, ineffectiveItems, null, null, null, null, null, null, null);
-    }
-
-    /** Creates an overview without property states. */
-    public Overview(String namespace, long revision, OverviewCounts counts, List<ServiceHealth> services,
-            List<AdoptionSummary> items, List<ChangeSet> changeSets, int approvals, List<GrayRelease> grayReleases,
-            List<ClaimSummary> locks, List<HostMaintenance> maintenance, ValueCounts owners) {
-        this(namespace, revision, counts, services, items, changeSets, approvals, grayReleases, locks, maintenance,
-                owners, null);
     }
 }

@@ -30,23 +30,6 @@ public record OverviewCounts(int services, int servicesInNeed, int instances, in
         int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems, int regressions,
         int failingServices, int rollbacks, int expiringTokens, int failingStores, int failingGitSources) {
 
-    /** Creates counts without regressions. */
-    public OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
-            int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
-            int emergencies, int hostsInMaintenance, int ineffectiveItems, int untriedItems) {
-        this(services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets,
-                waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, ineffectiveItems,
-                untriedItems, 0, 0, 0, 0, 0, 0);
-    }
-
-    /** Creates counts without property states. */
-    public OverviewCounts(int services, int servicesInNeed, int instances, int healthyInstances, int items,
-            int failedItems, int failedChangeSets, int waitingChangeSets, int grayReleases, int longHeldLocks,
-            int emergencies, int hostsInMaintenance) {
-        this(services, servicesInNeed, instances, healthyInstances, items, failedItems, failedChangeSets,
-                waitingChangeSets, grayReleases, longHeldLocks, emergencies, hostsInMaintenance, 0, 0);
-    }
-
     /** Returns how many {@linkplain Finding findings} need attention. */
     public int attention() {
         return servicesInNeed + failedItems + untriedItems + failedChangeSets + longHeldLocks + regressions

@@ -15,11 +15,4 @@ import org.jspecify.annotations.Nullable;
  * @param originalName the service's name in another protocol, null unless it differs
  */
 public record ServiceHit(String namespace, String name, ServiceNeed need, int instances, int healthy,
-        @Nullable String owner, @Nullable String originalName) {
-
-    /** Creates one that involves no other protocol. */
-    public ServiceHit(String namespace, String name, ServiceNeed need, int instances, int healthy,
-            @Nullable String owner) {
-        this(namespace, name, need, instances, healthy, owner, null);
-    }
-}
+        @Nullable String owner, @Nullable String originalName) {}

@@ -16,11 +16,4 @@ import org.jspecify.annotations.Nullable;
  */
 public record BulkRequest(@Nullable String filter, @Nullable String service, @Nullable List<String> ids,
         @Nullable BulkAction action, @Nullable OverrideRequest override, @Nullable String reason,
-        @Nullable Boolean preview) {
-
-    /** Creates a request for all instances that match a filter. */
-    public BulkRequest(@Nullable String filter, @Nullable BulkAction action, @Nullable OverrideRequest override,
-            @Nullable Boolean preview) {
-        this(filter, null, null, action, override, null, preview);
-    }
-}
+        @Nullable Boolean preview) {}

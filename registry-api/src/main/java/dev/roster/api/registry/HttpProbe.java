@@ -9,10 +9,4 @@ import org.jspecify.annotations.Nullable;
  * @param port which port, 1 to 65535; null for the main one
  * @param tls how the member verifies the instance; null without TLS
  */
-public record HttpProbe(@Nullable String path, @Nullable Integer port, @Nullable ProbeTls tls) {
-
-    /** Creates a probe without TLS. */
-    public HttpProbe(@Nullable String path, @Nullable Integer port) {
-        this(path, port, null);
-    }
-}
+public record HttpProbe(@Nullable String path, @Nullable Integer port, @Nullable ProbeTls tls) {}

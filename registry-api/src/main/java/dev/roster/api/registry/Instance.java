@@ -45,7 +45,7 @@ public record Instance(String namespace, String service, String id, String host,
         long revision, @Nullable InstanceOrigin origin, @Nullable List<FailingIndicator> failing) {
     public Instance {
         if (statusSource == null) {
-            // As servers told it, and clients kept it on disk, before there were checks and weights.
+            // A last good copy on disk may be from before there were checks and weights.
             statusSource = StatusSource.REGISTERED;
             status = status == null ? InstanceStatus.UP : status;
             statusSince = statusSince == null ? registeredAt : statusSince;
@@ -58,35 +58,11 @@ public record Instance(String namespace, String service, String id, String host,
         failing = failing == null ? null : List.copyOf(failing);
     }
 
-    /** Creates an instance without failing indicators. */
-    public Instance(String namespace, String service, String id, String host, int port, boolean secure,
-            Map<String, Integer> ports, @Nullable Duration ttl, InstanceStatus status, StatusSource statusSource,
-            Instant statusSince, boolean flapping, int statusChanges, @Nullable String zone, @Nullable String cluster,
-            @Nullable String version, List<String> tags, double weight, Map<String, String> metadata,
-            List<Check> checks, @Nullable InstanceOverride override, @Nullable HostMaintenance maintenance,
-            Instant registeredAt, long revision, @Nullable InstanceOrigin origin) {
-        this(namespace, service, id, host, port, secure, ports, ttl, status, statusSource, statusSince, flapping,
-                statusChanges, zone, cluster, version, tags, weight, metadata, checks, override, maintenance,
-                registeredAt, revision, origin, null);
-    }
-
-    /** Creates an instance without an origin. */
-    public Instance(String namespace, String service, String id, String host, int port, boolean secure,
-            Map<String, Integer> ports, @Nullable Duration ttl, InstanceStatus status, StatusSource statusSource,
-            Instant statusSince, boolean flapping, int statusChanges, @Nullable String zone, @Nullable String cluster,
-            @Nullable String version, List<String> tags, double weight, Map<String, String> metadata,
-            List<Check> checks, @Nullable InstanceOverride override, @Nullable HostMaintenance maintenance,
-            Instant registeredAt, long revision) {
-        this(namespace, service, id, host, port, secure, ports, ttl, status, statusSource, statusSince, flapping,
-                statusChanges, zone, cluster, version, tags, weight, metadata, checks, override, maintenance,
-                registeredAt, revision, null);
-    }
-
     /** Creates an instance that is up and has only the basic attributes. */
     public Instance(String namespace, String service, String id, String host, int port, boolean secure, Duration ttl,
             @Nullable String zone, Map<String, String> metadata, Instant registeredAt, long revision) {
         this(namespace, service, id, host, port, secure, Map.of(), ttl, InstanceStatus.UP, StatusSource.REGISTERED,
                 registeredAt, false, 0, zone, null, null, List.of(), 1, metadata, List.of(), null, null, registeredAt,
-                revision);
+                revision, null, null);
     }
 }

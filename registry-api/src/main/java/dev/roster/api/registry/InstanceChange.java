@@ -24,13 +24,6 @@ public record InstanceChange(Instant at, String id, Kind kind, @Nullable Instanc
         StatusSource source, double weight, @Nullable String version, @Nullable String check, String detail,
         @Nullable String by, long revision, @Nullable Cause cause) {
 
-    /** Creates a change without a cause. */
-    public InstanceChange(Instant at, String id, Kind kind, @Nullable InstanceStatus before, InstanceStatus status,
-            StatusSource source, double weight, @Nullable String version, @Nullable String check, String detail,
-            @Nullable String by, long revision) {
-        this(at, id, kind, before, status, source, weight, version, check, detail, by, revision, null);
-    }
-
     /** Why an instance left or went down; on the wire in lower case. */
     public enum Cause {
         /** It stopped gracefully, or was removed. */

@@ -27,17 +27,4 @@ public record ServiceConcern(ConcernKind kind, int instances, int total, @Nullab
         shared = List.copyOf(shared);
         callers = callers == null ? null : List.copyOf(callers);
     }
-
-    /** Creates the concern of a service without known callers. */
-    public ServiceConcern(ConcernKind kind, int instances, int total, @Nullable String check, String detail,
-            @Nullable String by, @Nullable Instant since, List<SharedTrait> shared, String text,
-            @Nullable Boolean lost) {
-        this(kind, instances, total, check, detail, by, since, shared, text, lost, null);
-    }
-
-    /** Creates the concern of a service that is not lost. */
-    public ServiceConcern(ConcernKind kind, int instances, int total, @Nullable String check, String detail,
-            @Nullable String by, @Nullable Instant since, List<SharedTrait> shared, String text) {
-        this(kind, instances, total, check, detail, by, since, shared, text, null);
-    }
 }

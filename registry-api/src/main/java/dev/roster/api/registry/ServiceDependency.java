@@ -17,10 +17,4 @@ import org.jspecify.annotations.Nullable;
  */
 public record ServiceDependency(String follower, boolean registered, String service, int streams,
         @Nullable String followerOriginalName, @Nullable String serviceOriginalName, @Nullable Long callsPerMinute,
-        @Nullable Long errorsPerMinute) {
-
-    /** Creates one that involves no other protocol. */
-    public ServiceDependency(String follower, boolean registered, String service, int streams) {
-        this(follower, registered, service, streams, null, null, null, null);
-    }
-}
+        @Nullable Long errorsPerMinute) {}

@@ -20,12 +20,4 @@ import org.jspecify.annotations.Nullable;
  */
 public record ServiceHealth(String name, ServiceNeed need, @Nullable ServiceConcern concern, int instances, int healthy,
         ValueCounts versions, ValueCounts zones, int subscribers, @Nullable Instant changedAt,
-        @Nullable String owner, @Nullable String originalName) {
-
-    /** Creates one that involves no other protocol. */
-    public ServiceHealth(String name, ServiceNeed need, @Nullable ServiceConcern concern, int instances, int healthy,
-            ValueCounts versions, ValueCounts zones, int subscribers, @Nullable Instant changedAt,
-            @Nullable String owner) {
-        this(name, need, concern, instances, healthy, versions, zones, subscribers, changedAt, owner, null);
-    }
-}
+        @Nullable String owner, @Nullable String originalName) {}

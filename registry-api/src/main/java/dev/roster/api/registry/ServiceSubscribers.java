@@ -18,12 +18,6 @@ import org.jspecify.annotations.Nullable;
 public record ServiceSubscribers(String namespace, String service, long revision, int acknowledging, int silent,
         List<Subscriber> subscribers, List<String> unheardMembers, @Nullable Boolean incomplete) {
 
-    /** Creates a list from which no protocol client was left out. */
-    public ServiceSubscribers(String namespace, String service, long revision, int acknowledging, int silent,
-            List<Subscriber> subscribers, List<String> unheardMembers) {
-        this(namespace, service, revision, acknowledging, silent, subscribers, unheardMembers, null);
-    }
-
     public ServiceSubscribers {
         subscribers = List.copyOf(subscribers);
         unheardMembers = List.copyOf(unheardMembers);

@@ -14,16 +14,4 @@ import org.jspecify.annotations.Nullable;
  * @param originalName the service's name in another protocol, null unless it differs
  */
 public record ServiceSummary(String namespace, String name, int instances, int healthy, boolean protectionActive,
-        @Nullable String owner, @Nullable String originalName) {
-
-    /** Creates one that involves no other protocol. */
-    public ServiceSummary(String namespace, String name, int instances, int healthy, boolean protectionActive,
-            @Nullable String owner) {
-        this(namespace, name, instances, healthy, protectionActive, owner, null);
-    }
-
-    /** Creates the summary of a service with only healthy instances and no owner. */
-    public ServiceSummary(String namespace, String name, int instances) {
-        this(namespace, name, instances, instances, false, null);
-    }
-}
+        @Nullable String owner, @Nullable String originalName) {}

@@ -35,13 +35,4 @@ public record AuditRecord(long number, long revision, Instant at, String member,
         target = Map.copyOf(target);
         changes = List.copyOf(changes);
     }
-
-    /** Creates a record without the role or grant that allowed the action. */
-    public AuditRecord(long number, long revision, Instant at, String member, String caller, boolean known,
-            @Nullable String role, @Nullable String token, String address, @Nullable String requestId, String action,
-            Map<String, String> target, String outcome, List<AuditRecordChange> changes, String previousHash,
-            String hash) {
-        this(number, revision, at, member, caller, known, role, token, address, requestId, action, target, outcome,
-                changes, previousHash, hash, null);
-    }
 }

@@ -20,7 +20,7 @@ public record Grant(Role role, @Nullable Kind kind, @Nullable String name) {
         this(role, null, null);
     }
 
-    /** Replaces each grant on {@link Kind#ALL} with one grant per kind, which servers of earlier releases accept too. */
+    /** Replaces each grant on {@link Kind#ALL} with one grant per kind. */
     public static List<Grant> expand(List<Grant> grants) {
         return grants.stream().flatMap(grant -> grant.kind == Kind.ALL && grant.name != null
                 ? grant.onEachKind()

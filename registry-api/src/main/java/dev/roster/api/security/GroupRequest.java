@@ -11,10 +11,4 @@ import org.jspecify.annotations.Nullable;
  * @param revision the expected revision of the group, 0 if there was none; it is not replaced if that differs. Null
  *     replaces it unconditionally
  */
-public record GroupRequest(@Nullable Role role, @Nullable List<String> members, @Nullable Long revision) {
-
-    /** Creates a request that creates or updates a group unconditionally. */
-    public GroupRequest(@Nullable Role role, @Nullable List<String> members) {
-        this(role, members, null);
-    }
-}
+public record GroupRequest(@Nullable Role role, @Nullable List<String> members, @Nullable Long revision) {}

@@ -12,15 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param grants the caller's grants in namespaces
  */
 public record Identity(String name, Role role, @Nullable Role everywhere, List<NamespaceGrants> grants) {
-
-    /** Treats a response without grants as that of an older server, where every role is global. */
     public Identity {
-        everywhere = grants == null ? role : everywhere;
         grants = grants == null ? List.of() : List.copyOf(grants);
-    }
-
-    /** Creates the identity of a caller with a global role. */
-    public Identity(String name, Role role) {
-        this(name, role, role, List.of());
     }
 }

@@ -29,16 +29,4 @@ public record Token(String id, String user, Role role, String description, Insta
         secretNamespaces = secretNamespaces == null ? List.of() : List.copyOf(secretNamespaces);
         grants = grants == null ? List.of() : List.copyOf(grants);
     }
-
-    /** Creates a token of a user, which is valid wherever the user has access. */
-    public Token(String id, String user, Role role, String description, Instant createdAt, Instant expiresAt,
-            boolean secrets, List<String> secretNamespaces) {
-        this(id, user, role, description, createdAt, expiresAt, secrets, secretNamespaces, null, List.of(), null,
-                null);
-    }
-
-    /** Creates a token that may read no secrets. */
-    public Token(String id, String user, Role role, String description, Instant createdAt, Instant expiresAt) {
-        this(id, user, role, description, createdAt, expiresAt, false, List.of());
-    }
 }

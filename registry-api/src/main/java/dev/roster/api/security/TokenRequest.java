@@ -18,14 +18,8 @@ import org.jspecify.annotations.Nullable;
 public record TokenRequest(@Nullable String description, @Nullable Role role, @Nullable Duration ttl,
         @Nullable Boolean secrets, @Nullable List<String> secretNamespaces, @Nullable List<NamespaceGrants> grants) {
 
-    /** Asks for a token that is valid wherever the caller has access. */
-    public TokenRequest(@Nullable String description, @Nullable Role role, @Nullable Duration ttl,
-            @Nullable Boolean secrets, @Nullable List<String> secretNamespaces) {
-        this(description, role, ttl, secrets, secretNamespaces, null);
-    }
-
     /** Asks for a token that may read no secrets. */
     public TokenRequest(@Nullable String description, @Nullable Role role, @Nullable Duration ttl) {
-        this(description, role, ttl, null, null);
+        this(description, role, ttl, null, null, null);
     }
 }

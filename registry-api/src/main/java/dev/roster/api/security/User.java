@@ -20,9 +20,4 @@ public record User(String name, @Nullable Role role, Instant createdAt, boolean 
     public User {
         secretNamespaces = secretNamespaces == null ? List.of() : List.copyOf(secretNamespaces);
     }
-
-    /** Creates a user who may read no secrets. */
-    public User(String name, @Nullable Role role, Instant createdAt) {
-        this(name, role, createdAt, false, List.of());
-    }
 }

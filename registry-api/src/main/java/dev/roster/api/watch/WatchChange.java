@@ -25,17 +25,6 @@ public record WatchChange(long revision, List<ServiceChange> services, List<Inst
         keys = keys == null ? List.of() : List.copyOf(keys);
     }
 
-    /** Creates a change without keys. */
-    public WatchChange(long revision, List<ServiceChange> services, List<InstanceChange> instances,
-            List<ConfigState> configs) {
-        this(revision, services, instances, configs, List.of(), null);
-    }
-
-    /** Creates a change without service definitions. */
-    public WatchChange(long revision, List<InstanceChange> instances, List<ConfigState> configs) {
-        this(revision, List.of(), instances, configs);
-    }
-
     /**
      * A changed definition of a service.
      *

@@ -59,10 +59,11 @@ class RollingUpgradeTest {
             }
             List<ClusterStatus.Member> all = members.entrySet().stream()
                     .map(one -> new ClusterStatus.Member(one.getKey(), null, one.getValue().voter,
-                            one.getValue().backAt <= millis, one.getValue().version, 4))
+                            one.getValue().backAt <= millis, one.getValue().version, 4, null, null, null))
                     .toList();
             // A revision every millisecond: nobody is ever asked at the same one twice.
-            return new Seen(new ClusterStatus("id", name, leader, 1, 1_000_000 + millis - member.lag, all, 2),
+            return new Seen(
+                    new ClusterStatus("id", name, leader, 1, 1_000_000 + millis - member.lag, all, 2, null, null),
                     member.ready, member.process + "/" + (member.crashes ? millis / 4000 : 0));
         }
 
@@ -242,7 +243,7 @@ class RollingUpgradeTest {
     void includesAReadReplicaOnlyIfItIsNamed() throws Exception {
         URI asked = URI.create("http://a:7400");
         ClusterStatus cluster = new ClusterStatus("c", "a", "a", 1, 1, List.of(cluster().members().get(0),
-                new ClusterStatus.Member("r", null, false, false, null, null, false, true)));
+                new ClusterStatus.Member("r", null, false, false, null, null, false, true, null)), null, null, null);
 
         assertThat(HttpFleet.addresses(cluster, asked, Map.of())).containsOnlyKeys("a");
         assertThat(HttpFleet.addresses(cluster, asked, Map.of("r", asked))).containsOnlyKeys("a", "r");
@@ -267,6 +268,6 @@ class RollingUpgradeTest {
         for (int i = 0; i < others.length; i += 2) {
             members.add(new ClusterStatus.Member(others[i], others[i + 1], true, true));
         }
-        return new ClusterStatus("id", "a", "a", 1, 1, members);
+        return new ClusterStatus("id", "a", "a", 1, 1, members, null, null, null);
     }
 }

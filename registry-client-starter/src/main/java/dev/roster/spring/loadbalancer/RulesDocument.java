@@ -2,8 +2,8 @@ package dev.roster.spring.loadbalancer;
 
 import dev.roster.api.config.ConfigFormat;
 import dev.roster.api.config.ConfigItem;
+import dev.roster.internal.JsonAsYaml;
 import dev.roster.routing.RoutingRules;
-import dev.roster.spring.config.JsonAsYaml;
 import java.util.Map;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;

@@ -190,7 +190,8 @@ class InstanceChoiceModelIT {
         } else if (kind < 7) {
             long earlier = pick(List.copyOf(history.keySet()));
             document = history.get(earlier);
-            itemVersion = admin.configs().rollback(item, itemVersion, new RollbackRequest(earlier, null)).version();
+            itemVersion = admin.configs().rollback(item, itemVersion, new RollbackRequest(earlier, null, null))
+                    .version();
         } else {
             admin.configs().delete(item, itemVersion);
             document = Document.NONE;

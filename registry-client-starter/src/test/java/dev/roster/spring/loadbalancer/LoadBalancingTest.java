@@ -181,7 +181,7 @@ class LoadBalancingTest {
                 Duration.ofSeconds(30), InstanceStatus.UP, StatusSource.REGISTERED, NOW, false, 0, null, null, null,
                 List.of(), weight, metadata, List.of(),
                 override == null ? null : new InstanceOverride(null, override, Map.of(), "", "eve", NOW), null, NOW,
-                1));
+                1, null, null));
     }
 
     @Test

@@ -111,7 +111,8 @@ class AgentProgramTest extends ServerTest {
     private IssuedToken token(boolean secrets) {
         // A token of the admin cannot pass on the right to read secrets.
         return (secrets ? admin.as(() -> Credentials.user("admin", adminPassword())) : admin).security()
-                .issueToken(new TokenRequest(name, Role.APPLICATION, null, null, secrets ? List.of("default") : null));
+                .issueToken(new TokenRequest(name, Role.APPLICATION, null, null, secrets ? List.of("default") : null,
+                        null));
     }
 
     private HttpRequest.Builder atAgent(String path) {

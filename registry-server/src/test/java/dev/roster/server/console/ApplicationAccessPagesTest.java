@@ -60,7 +60,7 @@ class ApplicationAccessPagesTest extends AdministrationTest {
 
     @Test
     void listsOnlyItsOwnTeamGrantsAndTokens() {
-        admin.grants().putGroup("payments", new GroupRequest(null, List.of("mira")));
+        admin.grants().putGroup("payments", new GroupRequest(null, List.of("mira"), null));
         putGrants("shop", "user:mira", List.of(new Grant(Role.EDITOR, Grant.Kind.ALL, "ord*")));
         putGrants("shop", "user:reader", List.of(new Grant(Role.EDITOR, Grant.Kind.OWNER, "stock")));
         putGrants("shop", "group:payments", List.of(new Grant(Role.EDITOR, Grant.Kind.OWNER, "orders")));

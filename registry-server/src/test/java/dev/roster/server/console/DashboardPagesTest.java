@@ -76,7 +76,8 @@ class DashboardPagesTest extends ConsoleTest {
         assertThat(all.namespaces()).containsExactly(new NamespaceStatus(namespace, all.counts(), 1, 0));
         assertThat(all.findings()).extracting(Finding::name).containsExactly("orders", "limits");
         assertThat(overview("&findings=1&limit=0")).usingRecursiveComparison().ignoringFields("revision")
-                .isEqualTo(new GlobalOverview(0, 1, 1, all.counts(), all.findings().subList(0, 1), List.of()));
+                .isEqualTo(
+                        new GlobalOverview(0, 1, 1, all.counts(), all.findings().subList(0, 1), List.of(), null, null));
     }
 
     @ParameterizedTest

@@ -97,7 +97,7 @@ class OnboardingPagesTest extends AdministrationTest {
 
     @Test
     void addsNoMembersToAnExistingGroup() {
-        admin.grants().putGroup("payments", new GroupRequest(Role.ADMIN, List.of("mira")));
+        admin.grants().putGroup("payments", new GroupRequest(Role.ADMIN, List.of("mira"), null));
         browser.signIn("admin");
 
         submit(Map.of());

@@ -28,9 +28,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** What is made of the answers of members, here of some that the test plays. */
 class MemberCheckTest {
-    private static final Member A = new Member("a", null, true, true, "0.1.0", 4);
-    private static final Member B = new Member("b", null, true, true, "0.1.0", 4);
-    private static final Member C = new Member("c", null, true, true, "0.1.0", 4);
+    private static final Member A = new Member("a", null, true, true, "0.1.0", 4, null, null, null);
+    private static final Member B = new Member("b", null, true, true, "0.1.0", 4, null, null, null);
+    private static final Member C = new Member("c", null, true, true, "0.1.0", 4, null, null, null);
 
     private final List<HttpServer> servers = new ArrayList<>();
     private final AtomicInteger requests = new AtomicInteger();
@@ -41,7 +41,7 @@ class MemberCheckTest {
     }
 
     private static ClusterStatus status(@Nullable String leader, int dataVersion, Member... members) {
-        return new ClusterStatus("one", "a", leader, 1, 1, List.of(members), dataVersion);
+        return new ClusterStatus("one", "a", leader, 1, 1, List.of(members), dataVersion, null, null);
     }
 
     private URI serve(int status, String body) throws IOException {
@@ -85,7 +85,7 @@ class MemberCheckTest {
 
     @Test
     void warnsOfAnUpgradeThatIsNotFinalized() {
-        Finding finding = MemberCheck.versions(new ClusterStatus("one", "a", "a", 1, 1, List.of(A, B), 1, false));
+        Finding finding = MemberCheck.versions(new ClusterStatus("one", "a", "a", 1, 1, List.of(A, B), 1, false, null));
 
         assertThat(finding.line()).startsWith("warning").contains("cluster finalize");
     }
@@ -125,7 +125,7 @@ class MemberCheckTest {
                 .allSatisfy(line -> assertThat(line).startsWith("bad").contains("does not respond like a member"));
 
         assertThat(ask(Duration.ZERO, serve(status("a", 1, A)),
-                serve(new ClusterStatus("two", "b", "b", 1, 1, List.of(B), 1))))
+                serve(new ClusterStatus("two", "b", "b", 1, 1, List.of(B), 1, null, null))))
                 .anyMatch(line -> line.startsWith("bad members b at ") && line.contains("is of the cluster two"));
     }
 
@@ -135,7 +135,8 @@ class MemberCheckTest {
 
         assertThat(MemberCheck.presence(status("a", 1, A, B, away)).line()).startsWith("warning")
                 .contains("not from c");
-        assertThat(MemberCheck.presence(status("a", 1, A, B, new Member("c", null, true, true, null, 1, true))).line())
+        assertThat(MemberCheck
+                .presence(status("a", 1, A, B, new Member("c", null, true, true, null, 1, true, null, null))).line())
                 .startsWith("warning").contains("stalled: c");
         assertThat(MemberCheck.presence(status("a", 1, A, B)).line()).startsWith("warning").contains("odd number");
         assertThat(MemberCheck.presence(status(null, 1, A, B, away)).line()).startsWith("bad").contains("2 of the 3");
@@ -147,15 +148,15 @@ class MemberCheckTest {
                 .startsWith("warning").contains("c runs one of the first servers", "Finish the upgrade");
         assertThat(MemberCheck.versions(status("a", 99, A)).level()).isEqualTo(Level.BAD);
 
-        assertThat(MemberCheck.room(new MemberUsage("a", 0L, 1, 1, 1 << 20, true, 90, 100, 0, 1), false))
+        assertThat(MemberCheck.room(new MemberUsage("a", 0L, 1, 1, 1 << 20, true, 90, 100, 0, 1, null, null), false))
                 .extracting(Finding::level).containsExactly(Level.BAD, Level.WARNING);
-        assertThat(MemberCheck.room(new MemberUsage("a", 0L, 1, 1, 1L << 40, false, 97, 100, 0, 1), true))
+        assertThat(MemberCheck.room(new MemberUsage("a", 0L, 1, 1, 1L << 40, false, 97, 100, 0, 1, null, null), true))
                 .extracting(Finding::level).containsExactly(Level.GOOD, Level.BAD);
     }
 
     @Test
     void reportsReadReplicasApartFromTheQuorum() {
-        var status = status("a", 1, A, new Member("r", null, false, false, null, null, false, true));
+        var status = status("a", 1, A, new Member("r", null, false, false, null, null, false, true, null));
 
         assertThat(MemberCheck.presence(status).level()).isEqualTo(Level.GOOD);
         assertThat(MemberCheck.replicas(status).orElseThrow().line()).startsWith("warning")

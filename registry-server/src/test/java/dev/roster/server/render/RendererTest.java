@@ -274,7 +274,7 @@ class RendererTest extends ServerTest {
     private String command(boolean secrets, String option) throws IOException {
         Path token = Files.writeString(directory.resolve("token"),
                 admin.as(() -> Credentials.user("admin", adminPassword())).security()
-                        .issueToken(new TokenRequest("render", Role.READER, null, secrets, null)).secret());
+                        .issueToken(new TokenRequest("render", Role.READER, null, secrets, null, null)).secret());
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(said, true, StandardCharsets.UTF_8);
         int code = new OperatorCommand(out, out).run(new String[]{"render", folder.path().toString(), option,

@@ -110,7 +110,7 @@ final class Company implements AutoCloseable {
         ROLES.forEach((user, role) -> admin.client().api()
                 .tell(ApiCall.put("/users/{user}", user).body(Map.of("role", role, "password", PASSWORD))));
         admin.client().grants().putGroup("reviewers",
-                new GroupRequest(Role.READER, List.of("orders-lead", "checkout-team")));
+                new GroupRequest(Role.READER, List.of("orders-lead", "checkout-team"), null));
         admin.client().grants().putGrants(PRODUCTION, "user:cart-team", new GrantsRequest(
                 List.of(new Grant(Role.EDITOR, Grant.Kind.SERVICES, "cart*"),
                         new Grant(Role.EDITOR, Grant.Kind.ITEMS, "cart*")),

@@ -130,7 +130,7 @@ class TenTasksIT {
 
         ConfigOperations staging = production.in(Company.STAGING).client().configs();
         ConfigItem published = staging.get("orders");
-        staging.rollback("orders", published.version(), new RollbackRequest(1L, "as it was"));
+        staging.rollback("orders", published.version(), new RollbackRequest(1L, "as it was", null));
         assertThat(published.content()).contains("timeout: 9s");
         assertThat(console.main()).containsText("is published as version " + published.version());
     }

@@ -98,7 +98,7 @@ class DemoIT {
         await("the finding about " + name).atMost(PATIENCE).pollInterval(Duration.ofSeconds(1))
                 .until(() -> client.api().ask(ApiCall.get("/namespaces/{ns}/overview", namespace), Overview.class)
                         .regressions().stream().anyMatch(found -> found.item().equals(name)));
-        client.configs().rollback(name, 2, new RollbackRequest(1L, null));
+        client.configs().rollback(name, 2, new RollbackRequest(1L, null, null));
         awaitFailures(namespace, 0, Duration.ZERO);
     }
 

@@ -118,7 +118,7 @@ final class WatchedCluster implements AutoCloseable {
                 .requestTimeout(Duration.ofSeconds(30))
                 .credentials(Credentials.user("admin", cluster.adminPassword())).build()) {
             return admin.security().issueToken(
-                    new TokenRequest("test", role, valid, null, role == Role.EDITOR ? List.of("default") : null))
+                    new TokenRequest("test", role, valid, null, role == Role.EDITOR ? List.of("default") : null, null))
                     .secret();
         }
     }

@@ -60,7 +60,7 @@ record MemberApi(RosterProcess member, String token) {
         try (RosterClient admin = RosterClient.builder().address(member.address().toString())
                 .credentials(Credentials.user("admin", adminPassword)).build()) {
             return new MemberApi(member,
-                    admin.security().issueToken(new TokenRequest("test", Role.ADMIN, null, true, null)).secret());
+                    admin.security().issueToken(new TokenRequest("test", Role.ADMIN, null, true, null, null)).secret());
         }
     }
 

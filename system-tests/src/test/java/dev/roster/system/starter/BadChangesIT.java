@@ -225,7 +225,7 @@ class BadChangesIT {
         assertThat(endOfCanary().phase()).isEqualTo(CanaryPhase.ROLLED_BACK);
         begin(visitor);
 
-        kiosks.client.configs().rollback(ROUTING, before + 1, new RollbackRequest(before, null));
+        kiosks.client.configs().rollback(ROUTING, before + 1, new RollbackRequest(before, null, null));
         Kiosks.SOON.until(this::canary, one -> one.version().equals("1"));
 
         assertThat(endOfRouting("item rolled back after a failed canary", visitor)).isZero();

@@ -218,7 +218,7 @@ class ConsoleIT {
             assertAccessible(console, "sign-in");
             console.signIn("admin", roster.adminPassword());
             console.publish("accessible", true, "a: 1\n", "");
-            roster.client().grants().putGroup("payments", new GroupRequest(Role.READER, List.of("admin")));
+            roster.client().grants().putGroup("payments", new GroupRequest(Role.READER, List.of("admin"), null));
             roster.client().grants().putApplication("default", "orders", new ApplicationRequest(List.of("production")));
             roster.client().grants().putGrants("default", "group:payments",
                     new GrantsRequest(List.of(new Grant(Role.EDITOR), new Grant(Role.READER, Kind.ITEMS, "a*")), null));

@@ -1,7 +1,7 @@
 package dev.roster.spring.config.load;
 
 import dev.roster.api.config.ConfigItem;
-import dev.roster.spring.config.JsonAsYaml;
+import dev.roster.internal.JsonAsYaml;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;

@@ -85,7 +85,7 @@ class CheckApiTest extends ServerTest {
                 ConfigCheck.class);
         assertThat(check.publishable()).isTrue();
         assertThat(check.findings()).containsExactly(new ConfigFinding(ConfigFinding.Kind.UNKNOWN, 3, 3, "server.prot",
-                "server.prot is unknown", "perhaps server.port", "server.port", false));
+                "server.prot is unknown", "perhaps server.port", "server.port", false, null, null));
 
         set("check-1/config-metadata/orders?append=true&refuse=true", "{\"properties\":[{\"name\":\"a\"}]}");
         Problem refused = assertProblem(send(put("check-1/configs/orders", WRONG)), 400, "invalid-document");

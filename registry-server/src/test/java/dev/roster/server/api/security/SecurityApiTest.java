@@ -114,7 +114,8 @@ class SecurityApiTest extends ServerTest {
         HttpResponse<String> after = send(withToken(get("/api/v1/identity"), issued.secret()));
 
         assertThat(made.statusCode()).isEqualTo(201);
-        assertThat(read(used, Identity.class)).isEqualTo(new Identity("tina", Role.APPLICATION));
+        assertThat(read(used, Identity.class))
+                .isEqualTo(new Identity("tina", Role.APPLICATION, Role.APPLICATION, List.of()));
         assertThat(listed.body()).contains(issued.token().id(), "laptop").doesNotContain(issued.secret());
         assertThat(revoked.statusCode()).isEqualTo(204);
         assertThat(after.statusCode()).isEqualTo(401);
