@@ -69,13 +69,6 @@ class ApplicationsController {
         return page(ns, cursor, api, model);
     }
 
-    /** Takes the form of an earlier release's page to the one that replaced it. */
-    @PostMapping
-    String create(@PathVariable String ns, @RequestParam String name, RedirectAttributes redirect) {
-        redirect.addAttribute("environments", ns).addAttribute("name", name);
-        return "redirect:/console/onboarding";
-    }
-
     @GetMapping("/{application}")
     String application(@PathVariable String ns, @PathVariable String application, Rights rights, Api api, Model model) {
         return tab(ns, application, rights, api, model);

@@ -34,10 +34,9 @@ record Held(List<Grant> grants, long revision) {
     /** Replaces the grants of a revision; rejected with {@code conflict} if they have changed since. */
     static void replace(Api api, String namespace, String holder, List<Grant> grants, long revision) {
         String path = "/namespaces/{ns}/grants/{holder}";
-        // Members of earlier releases do not know the kind ALL.
         api.tell(grants.isEmpty()
                 ? ApiCall.delete(path, namespace, holder).query("revision", revision)
-                : ApiCall.put(path, namespace, holder).body(new GrantsRequest(Grant.expand(grants), revision)));
+                : ApiCall.put(path, namespace, holder).body(new GrantsRequest(grants, revision)));
     }
 
     /** Returns the grants as pages list them: those that cover all kinds as one. */
@@ -62,8 +61,8 @@ record Held(List<Grant> grants, long revision) {
     }
 
     /**
-     * Returns the position of a {@linkplain #shown shown} grant in the stored list, which is what older members count;
-     * for one on all kinds, that of one of its parts.
+     * Returns the position of a {@linkplain #shown shown} grant in the stored list; for one on all kinds, that of one of
+     * its parts. Members of 0.3.0 expect this position, and may get the form during a rolling upgrade.
      */
     public int indexOf(Grant shown) {
         return grants.indexOf(Grant.expand(List.of(shown)).getFirst());

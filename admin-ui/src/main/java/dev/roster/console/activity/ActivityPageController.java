@@ -39,11 +39,11 @@ class ActivityPageController {
                 .with("q", q.strip()).with("range", range);
         model.addAttribute("app", app).addAttribute("here", here).addAttribute("topics", TOPICS).addAttribute("older",
                 cursor != null || until != null);
-        api.askIfSupported(ApiCall.get(ActivityRows.PATH, ns).query("application", app).query("topics", topic)
+        Activity page = api.ask(ApiCall.get(ActivityRows.PATH, ns).query("application", app).query("topics", topic)
                 .query("contains", q.strip())
-                .query("until", until).query("before", cursor).query("limit", PAGE_SIZE), Activity.class)
-                .ifPresent(page -> model.addAttribute("page", page).addAttribute("rows",
-                        page.entries().stream().map(entry -> rows.of(entry, rights, ns, app)).toList()));
+                .query("until", until).query("before", cursor).query("limit", PAGE_SIZE), Activity.class);
+        model.addAttribute("page", page).addAttribute("rows",
+                page.entries().stream().map(entry -> rows.of(entry, rights, ns, app)).toList());
         model.addAttribute("requests", app == null ? null : RequestsCard.of(api, rights, ns, app, range));
         model.addAttribute("restores", app == null ? rights.may(Role.EDITOR, ns) : rights.mayUndo(ns, app));
         return "console/activity/activity";

@@ -42,16 +42,13 @@ public class ActivityRows {
     }
 
     /**
-     * Returns the latest entries; none with a server that is too old.
+     * Returns the latest entries.
      *
      * @param application null for those of the whole namespace
      */
     public List<ActivityRow> latest(Api api, Rights rights, String namespace, @Nullable String application, int limit) {
-        return api
-                .askIfSupported(ApiCall.get(PATH, namespace).query("application", application).query("limit", limit),
-                        Activity.class)
-                .stream().flatMap(page -> page.entries().stream())
-                .map(entry -> of(entry, rights, namespace, application)).toList();
+        return api.ask(ApiCall.get(PATH, namespace).query("application", application).query("limit", limit),
+                Activity.class).entries().stream().map(entry -> of(entry, rights, namespace, application)).toList();
     }
 
     /** Returns the row of an entry. Its undo returns to the application, or without one to the namespace. */

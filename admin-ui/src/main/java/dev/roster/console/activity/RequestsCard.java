@@ -32,28 +32,23 @@ public record RequestsCard(RequestChart chart, boolean hour, List<Mark> marks, b
     /** The changes of one point of the chart; {@code at} is the time of the last. */
     public record Mark(long x, Instant at, int count, String names) {}
 
-    /** Returns null if the user may not read the service, or if the server is too old. */
+    /** Returns null if the user may not read the service. */
     public static @Nullable RequestsCard of(Api api, Rights rights, String namespace, String application,
             String range) {
         if (!rights.may(Role.READER, namespace, Grant.Kind.SERVICES, application)) {
             return null;
         }
-        return api
-                .askIfSupported(
-                        ApiCall.get("/namespaces/{namespace}/services/{service}/requests", namespace, application),
-                        RequestCharts.class)
-                .map(charts -> {
-                    // A day's chart of a few minutes would show nothing.
-                    boolean hour = range.equals("hour") || (range.isEmpty()
-                            && sum(charts.day(), CallSummary::calls) <= sum(charts.hour(), CallSummary::calls));
-                    RequestChart chart = hour ? charts.hour() : charts.day();
-                    Activity changes = api
-                            .ask(ApiCall.get(ActivityRows.PATH, namespace).query("application", application)
-                                    .query("topics", "configuration,flags,routing,deployments,log_levels")
-                                    .query("since", chart.start())
-                                    .query("details", false).query("limit", MAX_CHANGES), Activity.class);
-                    return new RequestsCard(chart, hour, marks(chart, changes.entries()), changes.nextCursor() == null);
-                }).orElse(null);
+        RequestCharts charts = api.ask(
+                ApiCall.get("/namespaces/{namespace}/services/{service}/requests", namespace, application),
+                RequestCharts.class);
+        // A day's chart of a few minutes would show nothing.
+        boolean hour = range.equals("hour")
+                || (range.isEmpty() && sum(charts.day(), CallSummary::calls) <= sum(charts.hour(), CallSummary::calls));
+        RequestChart chart = hour ? charts.hour() : charts.day();
+        Activity changes = api.ask(ApiCall.get(ActivityRows.PATH, namespace).query("application", application)
+                .query("topics", "configuration,flags,routing,deployments,log_levels").query("since", chart.start())
+                .query("details", false).query("limit", MAX_CHANGES), Activity.class);
+        return new RequestsCard(chart, hour, marks(chart, changes.entries()), changes.nextCursor() == null);
     }
 
     private static List<Mark> marks(RequestChart chart, List<ActivityEntry> newestFirst) {

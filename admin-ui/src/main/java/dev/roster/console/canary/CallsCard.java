@@ -27,14 +27,14 @@ public record CallsCard(ServiceCalls calls, @Nullable CanaryStatus canary, boole
     /** The style sheet has so many line styles. */
     private static final int MAX_LINES = 4;
 
-    /** Returns the card; null if there is nothing to show, or if the server is too old. */
+    /** Returns the card; null if there is nothing to show. */
     public static @Nullable CallsCard of(String ns, String service, Rights rights, Api api) {
-        return api.askIfSupported(ApiCall.get(API_PATH + "/calls", ns, service), ServiceCalls.class)
-                .map(calls -> new CallsCard(calls,
-                        api.find(ApiCall.get(API_PATH + "/canary", ns, service), CanaryStatus.class, "not-found")
-                                .orElse(null),
-                        rights.may(Role.EDITOR, ns, Kind.ITEMS, RoutingRules.itemName(service))))
-                .filter(card -> card.canary != null || !card.calls.versions().isEmpty()).orElse(null);
+        ServiceCalls calls = api.ask(ApiCall.get(API_PATH + "/calls", ns, service), ServiceCalls.class);
+        CanaryStatus canary = api.find(ApiCall.get(API_PATH + "/canary", ns, service), CanaryStatus.class, "not-found")
+                .orElse(null);
+        return canary == null && calls.versions().isEmpty()
+                ? null
+                : new CallsCard(calls, canary, rights.may(Role.EDITOR, ns, Kind.ITEMS, RoutingRules.itemName(service)));
     }
 
     /** Returns the versions; the canary comes first, so that it is always drawn. */
@@ -43,7 +43,7 @@ public record CallsCard(ServiceCalls calls, @Nullable CanaryStatus canary, boole
                 Comparator.comparing(one -> canary == null || !one.version().equals(canary.version()))).toList();
     }
 
-    /** Returns the canary's share of the requests; an older server reports only that of the plan. */
+    /** Returns the canary's share of the requests, or that of the plan if the server reports none. */
     public double percent() {
         return canary == null ? 0 : Objects.requireNonNullElse(canary.actualPercent(), (double) canary.percent());
     }

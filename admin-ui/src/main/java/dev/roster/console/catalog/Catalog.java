@@ -72,7 +72,7 @@ record Catalog(Api api, String namespace) {
                 .query("limit", MAX_LISTED), ItemClients.class);
     }
 
-    /** The first clients of other protocols; null if the server is too old to know them. */
+    /** The first clients of other protocols; null if the item is gone or the user may not see them. */
     @Nullable
     ItemProtocolClients protocolClients(String item, String contains, int limit) {
         return ifVisible(() -> api.ask(get(item, "/protocol-clients").query("contains", contains).query("limit", limit),

@@ -88,7 +88,7 @@ class ChangesController {
         model.addAttribute("failed", all.stream().filter(set -> set.failure() != null).count());
         Overview overview = api.ask(ApiCall.get("/namespaces/{namespace}/overview", ns).query("limit", Slice.ROWS),
                 Overview.class);
-        RolloutList rollouts = RolloutRow.read(ns, overview, api);
+        RolloutList rollouts = RolloutRow.read(ns, api);
         model.addAttribute("rollouts", RolloutRow.of(ns, rollouts, overview, api));
         model.addAttribute("active", rollouts.active());
         model.addAttribute("unreviewed", overview.counts().emergencies());

@@ -25,16 +25,9 @@ record RolloutRow(Rollout rollout, @Nullable ReleaseView gray, @Nullable Ending 
     /** @param by the user who ended a rollout, null if the server did */
     record Ending(@Nullable String by, @Nullable String detail) {}
 
-    /** Reads the rollouts. A server of 0.2.0 has only the gray releases of its overview. */
-    static RolloutList read(String ns, Overview overview, Api api) {
-        return api
-                .askIfSupported(ApiCall.get("/namespaces/{namespace}/rollouts", ns).query("limit", MAX_ACTIVE),
-                        RolloutList.class)
-                .orElseGet(() -> new RolloutList(overview.counts().grayReleases(), overview.grayReleases().stream()
-                        .map(one -> new Rollout("gray_release", one.name(), Long.toString(one.version()),
-                                one.status().name().toLowerCase(Locale.ROOT), one.step(), one.steps().size(), null,
-                                one.stepSince(), null))
-                        .toList()));
+    static RolloutList read(String ns, Api api) {
+        return api.ask(ApiCall.get("/namespaces/{namespace}/rollouts", ns).query("limit", MAX_ACTIVE),
+                RolloutList.class);
     }
 
     static List<RolloutRow> of(String ns, RolloutList rollouts, Overview overview, Api api) {

@@ -57,10 +57,8 @@ class ClusterController {
     String show(@RequestParam(defaultValue = "") String backups, Rights rights, Api api, Model model) {
         rights.requireEverywhere(Role.READER);
         ClusterStatus cluster = api.ask(ApiCall.get("/cluster"), ClusterStatus.class);
-        // Release d517db3 does not know the operation.
         List<MemberRow> rows = MemberRow.of(cluster,
-                api.find(ApiCall.get("/cluster/usage"), ClusterUsage.class, "not-found")
-                        .map(ClusterUsage::members).orElse(List.of()));
+                api.ask(ApiCall.get("/cluster/usage"), ClusterUsage.class).members());
         Quorum quorum = Quorum.of(cluster.members());
         boolean led = cluster.leader() != null && quorum.spare() >= 0;
         boolean admin = rights.mayEverywhere(Role.ADMIN);
@@ -111,10 +109,10 @@ class ClusterController {
         }
     }
 
-    /** Null if the cluster keeps none, or is of a version that can't. */
+    /** Null if the cluster keeps none. */
     private static @Nullable KeptBackups keptBackups(Api api, boolean all) {
-        return api.find(ApiCall.get("/cluster/backups"), BackupStatus.class, "not-found")
-                .filter(status -> status.to() != null).map(status -> KeptBackups.of(status, all)).orElse(null);
+        BackupStatus status = api.ask(ApiCall.get("/cluster/backups"), BackupStatus.class);
+        return status.to() == null ? null : KeptBackups.of(status, all);
     }
 
     /** Of backups that were downloaded only the audit log knows. An empty page has a cursor if older entries may have one. */

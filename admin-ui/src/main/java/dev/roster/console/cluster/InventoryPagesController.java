@@ -8,8 +8,8 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.layout.Slice;
 import dev.roster.console.session.Rights;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.ToIntFunction;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -26,7 +26,7 @@ class InventoryPagesController {
         rights.requireEverywhere(Role.READER);
         ApiCall call = ApiCall.get("/protocols").query("protocol", protocol).query("contains", q).query("limit",
                 Slice.ROWS);
-        addPage(model, from, offset -> api.askIfSupported(call.query("offset", offset), ProtocolListing.class),
+        addPage(model, from, offset -> api.ask(call.query("offset", offset), ProtocolListing.class),
                 ProtocolListing::total, ProtocolListing::clients);
         model.addAttribute("protocol", protocol).addAttribute("q", q);
         return "console/inventory/protocols";
@@ -37,21 +37,20 @@ class InventoryPagesController {
             Api api, Model model) {
         rights.requireEverywhere(Role.READER);
         ApiCall call = ApiCall.get("/agents").query("contains", q).query("limit", Slice.ROWS);
-        addPage(model, from, offset -> api.askIfSupported(call.query("offset", offset), AgentListing.class),
+        addPage(model, from, offset -> api.ask(call.query("offset", offset), AgentListing.class),
                 AgentListing::total, AgentListing::agents);
         model.addAttribute("q", q);
         return "console/inventory/agents";
     }
 
-    /** Adds nothing if the server is too old. If the list has become shorter, shows its last page. */
-    private static <T> void addPage(Model model, int from, Function<Integer, Optional<T>> listing,
+    /** If the list has become shorter, shows its last page. */
+    private static <T> void addPage(Model model, int from, IntFunction<T> listing,
             ToIntFunction<T> total, Function<T, List<?>> rows) {
         int wanted = Math.max(0, from);
-        listing.apply(wanted).ifPresent(first -> {
-            int start = Slice.start(wanted, Slice.ROWS, total.applyAsInt(first));
-            T page = start == wanted ? first : listing.apply(start).orElse(first);
-            model.addAttribute("all", page);
-            model.addAttribute("found", new Slice<>(rows.apply(page), start, total.applyAsInt(page)));
-        });
+        T first = listing.apply(wanted);
+        int start = Slice.start(wanted, Slice.ROWS, total.applyAsInt(first));
+        T page = start == wanted ? first : listing.apply(start);
+        model.addAttribute("all", page);
+        model.addAttribute("found", new Slice<>(rows.apply(page), start, total.applyAsInt(page)));
     }
 }

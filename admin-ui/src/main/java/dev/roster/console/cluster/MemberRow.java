@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param task {@code leads}, {@code follows}, {@code learns} or {@code replica}
  * @param here whether it has answered the console
- * @param load null if it has not told: it is away, or of an older version
+ * @param load null if the member has not responded
  * @param changes what an admin can do to it now
  */
 record MemberRow(ClusterStatus.Member member, String task, boolean here, @Nullable Load load,

@@ -20,9 +20,7 @@ class DataCenterController {
     @GetMapping("/console/datacenters")
     String show(Rights rights, Api api, Model model) {
         rights.requireEverywhere(Role.READER);
-        // An older server does not know the operation.
-        DataCenters centers = api.find(ApiCall.get("/datacenters"), DataCenters.class, "not-found")
-                .orElseGet(() -> new DataCenters(null, List.of(), List.of()));
+        DataCenters centers = api.ask(ApiCall.get("/datacenters"), DataCenters.class);
         List<DataCenterLink> followed = centers.follows().stream().map(FollowedDataCenter::link).toList();
         List<DataCenterLink> links = Stream.concat(followed.stream(), centers.followers().stream()).toList();
         model.addAttribute("centers", centers).addAttribute("followed", followed).addAttribute("links", links.size())

@@ -27,7 +27,7 @@ public record StateCounts(Map<ClientState, Integer> byState) {
         return of(version.states(), Math.max(0, version.clients() - version.failed()));
     }
 
-    /** An older server sends no states, so all that it counts have only loaded the version. */
+    /** Without states, as in a timeline, all clients count as having only loaded the version. */
     private static StateCounts of(@Nullable ClientStates states, int otherwise) {
         return NONE.plus(new StateCounts(states == null
                 ? Map.of(ClientState.LOADED, otherwise)

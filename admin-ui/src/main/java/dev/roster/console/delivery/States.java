@@ -19,7 +19,7 @@ public final class States {
         return Objects.requireNonNullElse(client.instance(), client.client());
     }
 
-    /** Returns a client's state, which an older server does not send. */
+    /** Returns a client's state; without one, whether it has loaded or rejected the version. */
     public static ClientState state(ItemClient client) {
         return Objects.requireNonNullElse(client.state(),
                 client.errors().isEmpty() ? ClientState.LOADED : ClientState.REJECTED);

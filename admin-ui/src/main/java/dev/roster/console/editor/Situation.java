@@ -13,7 +13,6 @@ import dev.roster.api.config.PublishRules;
 import dev.roster.api.rollout.RolloutSettings;
 import dev.roster.client.ApiCall;
 import dev.roster.console.gateway.Api;
-import dev.roster.console.gateway.RefusedException;
 import dev.roster.routing.RoutingRules;
 import java.util.List;
 import java.util.Objects;
@@ -67,22 +66,10 @@ record Situation(String name, @Nullable ConfigItem current, PublishRules rules, 
                 api.ask(ApiCall.get("/namespaces/{namespace}/publish-rules", item.namespace()), PublishRules.class),
                 release, clients, pending.stream().anyMatch(each -> each.id() == setId) ? item.getSet(setId) : null,
                 pending.stream().filter(each -> each.id() != setId).toList(),
-                findGit(item),
-                api.askIfSupported(ApiCall.get("/namespaces/{namespace}/rollout-policy", item.namespace()),
-                        RolloutSettings.class)
-                        .filter(policy -> !policy.defaultSteps().isEmpty()).isPresent());
-    }
-
-    /** An older server does not know the path, and says so with another code. */
-    private static @Nullable GitStatus findGit(Item item) {
-        try {
-            return item.api().ask(ApiCall.get("/namespaces/{namespace}/git", item.namespace()), GitStatus.class);
-        } catch (RefusedException e) {
-            if (e.status() == 404) {
-                return null;
-            }
-            throw e;
-        }
+                api.find(ApiCall.get("/namespaces/{namespace}/git", item.namespace()), GitStatus.class,
+                        "git-source-not-found").orElse(null),
+                !api.ask(ApiCall.get("/namespaces/{namespace}/rollout-policy", item.namespace()), RolloutSettings.class)
+                        .defaultSteps().isEmpty());
     }
 
     /** The current version, 0 if there is none. */

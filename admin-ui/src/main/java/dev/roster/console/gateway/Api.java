@@ -48,23 +48,6 @@ public final class Api {
         }
     }
 
-    /** Returns the response to a call whose path names no object; empty if the server is too old to know the path. */
-    public <T> Optional<T> askIfSupported(ApiCall call, Class<T> type) {
-        return find(call, type, "not-found");
-    }
-
-    /** Returns the response to a call; empty if the server is too old to know its path, or one of its parameters. */
-    public <T> Optional<T> askIfKnown(ApiCall call, Class<T> type) {
-        try {
-            return askIfSupported(call, type);
-        } catch (RefusedException e) {
-            if (e.is("invalid-argument")) {
-                return Optional.empty();
-            }
-            throw e;
-        }
-    }
-
     /** Returns a page of a list. */
     public <T> Page<T> list(ApiCall call, Class<T> type) {
         return Calls.answer(() -> operations.list(call, type));

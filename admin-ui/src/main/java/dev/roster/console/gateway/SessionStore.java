@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /**
  * The encrypted sessions that the server keeps for all consoles. Every method blocks and throws
- * {@link GatewayException}. A server of an earlier release refuses each with a status below 500.
+ * {@link GatewayException}.
  */
 public interface SessionStore {
 

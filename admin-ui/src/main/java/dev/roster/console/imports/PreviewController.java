@@ -176,8 +176,9 @@ class PreviewController {
         Set<String> written = report.items().stream()
                 .filter(item -> item.outcome() == Outcome.CHANGED || item.outcome() == Outcome.CREATED)
                 .map(ConfigImportItem::name).collect(Collectors.toSet());
-        return api.askIfSupported(ApiCall.get("/namespaces/{namespace}/rollouts", report.namespace()),
-                RolloutList.class).stream().flatMap(list -> list.items().stream().limit(list.active()))
+        RolloutList rollouts = api.ask(ApiCall.get("/namespaces/{namespace}/rollouts", report.namespace()),
+                RolloutList.class);
+        return rollouts.items().stream().limit(rollouts.active())
                 .anyMatch(one -> one.kind().equals("gray_release") && written.contains(one.name()));
     }
 

@@ -17,10 +17,8 @@ public record KubernetesView(List<ControllerStatus> controllers) {
 
     /** Adds the view to a model as {@code kubernetes}. */
     public static void addTo(Model model, String ns, Api api) {
-        model.addAttribute("kubernetes",
-                new KubernetesView(
-                        api.askIfSupported(ApiCall.get("/namespaces/{ns}/controllers", ns), ControllerListing.class)
-                                .map(ControllerListing::controllers).orElse(List.of())));
+        model.addAttribute("kubernetes", new KubernetesView(
+                api.ask(ApiCall.get("/namespaces/{ns}/controllers", ns), ControllerListing.class).controllers()));
     }
 
     /** Returns the controllers that are silent or cannot reach their cluster. */

@@ -40,12 +40,13 @@ class AdministrationController {
     private static boolean isInUse(Area area, Api api) {
         try {
             return switch (area) {
-                case PROTOCOLS -> api.askIfSupported(ApiCall.get("/protocols").query("limit", 1), ProtocolListing.class)
-                        .filter(all -> !all.protocols().isEmpty()).isPresent();
-                case AGENTS -> api.askIfSupported(ApiCall.get("/agents").query("limit", 1), AgentListing.class)
-                        .filter(all -> all.total() > 0).isPresent();
-                case DATACENTERS -> api.askIfSupported(ApiCall.get("/datacenters"), DataCenters.class)
-                        .filter(all -> all.name() != null || !all.followers().isEmpty()).isPresent();
+                case PROTOCOLS ->
+                    !api.ask(ApiCall.get("/protocols").query("limit", 1), ProtocolListing.class).protocols().isEmpty();
+                case AGENTS -> api.ask(ApiCall.get("/agents").query("limit", 1), AgentListing.class).total() > 0;
+                case DATACENTERS -> {
+                    DataCenters all = api.ask(ApiCall.get("/datacenters"), DataCenters.class);
+                    yield all.name() != null || !all.followers().isEmpty();
+                }
                 default -> true;
             };
         } catch (GatewayException e) {

@@ -9,10 +9,7 @@ import dev.roster.console.gateway.Api;
 import dev.roster.console.session.Rights;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.SortedSet;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -30,11 +27,11 @@ class NamespaceController {
      *
      * @param role that of the user in all of it, {@code NONE} if they have grants on some things only
      * @param services whether the user may read any services in it
-     * @param status null if the server is too old to report it
      */
-    record Row(String name, Role role, boolean services, boolean items, @Nullable NamespaceStatus status) {
+    record Row(String name, Role role, boolean services, boolean items, NamespaceStatus status) {
 
-        static Row of(String name, @Nullable NamespaceStatus status, Rights rights) {
+        static Row of(NamespaceStatus status, Rights rights) {
+            String name = status.name();
             Role role = Stream.of(Role.ADMIN, Role.EDITOR, Role.READER).filter(each -> rights.may(each, name))
                     .findFirst().orElse(Role.NONE);
             return new Row(name, role, rights.maySome(Role.READER, name, Kind.SERVICES),
@@ -54,25 +51,15 @@ class NamespaceController {
         int first = Math.max(0, from);
         ApiCall call = ApiCall.get("/overview").query("contains", wanted).query("order", byName ? "name" : "need")
                 .query("limit", Slice.ROWS).query("findings", 0);
-        Optional<GlobalOverview> all = api.askIfSupported(call.query("offset", first), GlobalOverview.class);
-        int start = all.map(found -> Slice.start(first, Slice.ROWS, found.total())).orElse(first);
+        GlobalOverview all = api.ask(call.query("offset", first), GlobalOverview.class);
+        int start = Slice.start(first, Slice.ROWS, all.total());
         if (start != first) {
-            all = api.askIfSupported(call.query("offset", start), GlobalOverview.class);
+            all = api.ask(call.query("offset", start), GlobalOverview.class);
         }
-        Slice<Row> rows = all
-                .map(found -> new Slice<>(
-                        found.namespaces().stream().map(one -> Row.of(one.name(), one, rights)).toList(), start,
-                        found.total()))
-                .orElseGet(() -> Slice.of(withoutStatus(wanted, api, rights), first, Slice.ROWS));
-        model.addAttribute("all", all.orElse(null)).addAttribute("found", rows);
+        List<Row> rows = all.namespaces().stream().map(one -> Row.of(one, rights)).toList();
+        model.addAttribute("all", all).addAttribute("found", new Slice<>(rows, start, all.total()));
         model.addAttribute("q", wanted).addAttribute("byName", byName);
         return "console/layout/namespaces";
-    }
-
-    private static List<Row> withoutStatus(String wanted, Api api, Rights rights) {
-        SortedSet<String> names = Shells.known(rights);
-        names.addAll(api.list(ApiCall.get("/namespaces"), String.class).items());
-        return names.stream().filter(name -> name.contains(wanted)).map(name -> Row.of(name, null, rights)).toList();
     }
 
     @GetMapping("/console/namespaces/go")

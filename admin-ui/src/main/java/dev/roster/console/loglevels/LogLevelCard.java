@@ -21,15 +21,17 @@ public record LogLevelCard(String path, InstanceLogLevels found, boolean permitt
     static final String API_PATH = "/namespaces/{namespace}/services/{service}/instances/{id}/log-levels";
 
     /**
-     * Returns the card; null if the user is no editor of the service, or if the server is too old to have log levels. An
-     * instance that is not registered may still run, so it has one as long as it has levels.
+     * Returns the card; null if the user is no editor of the service. An instance that is not registered may still run,
+     * so it has one as long as it has levels.
      */
     public static @Nullable LogLevelCard of(String ns, String service, String id, Rights rights, Api api) {
-        return rights.may(Role.EDITOR, ns, Kind.SERVICES, service)
-                ? api.find(ApiCall.get(API_PATH, ns, service, id), InstanceLogLevels.class, "not-found")
-                        .filter(found -> found.support() != LogLevelSupport.UNREGISTERED || !found.levels().isEmpty())
-                        .map(found -> of(ns, service, id, rights, found)).orElse(null)
-                : null;
+        if (!rights.may(Role.EDITOR, ns, Kind.SERVICES, service)) {
+            return null;
+        }
+        InstanceLogLevels found = api.ask(ApiCall.get(API_PATH, ns, service, id), InstanceLogLevels.class);
+        return found.support() == LogLevelSupport.UNREGISTERED && found.levels().isEmpty()
+                ? null
+                : of(ns, service, id, rights, found);
     }
 
     /** @param found the server's response, so the names are valid and need no escaping in a path */

@@ -20,7 +20,6 @@ import dev.roster.console.layout.Address;
 import dev.roster.console.layout.Shell;
 import dev.roster.console.services.ReferenceAdoption;
 import dev.roster.console.session.Rights;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.MessageSource;
 import org.springframework.stereotype.Controller;
@@ -51,31 +50,25 @@ class OverviewController {
         return "redirect:/console";
     }
 
-    /** With an older server, goes to the namespace that was viewed last. */
     @GetMapping({"/console", "/console/"})
     String dashboard(@ModelAttribute("shell") Shell shell, @RequestParam(defaultValue = "") String q,
             @RequestParam(defaultValue = "0") int from, Rights rights, Api api, Model model) {
         if (rights.highest() == Role.NONE) {
             return "console/overview/nothing";
         }
-        ApiCall call = ApiCall.get("/overview").query("limit", NAMESPACES).query("findings", FINDINGS);
-        Optional<GlobalOverview> all = api
-                .askIfKnown(call.query("applications", ApplicationTable.ROWS).query("applicationContains", q.strip())
-                        .query("applicationOffset", Math.max(0, from)), GlobalOverview.class)
-                .or(() -> api.askIfSupported(call, GlobalOverview.class));
-        if (all.isEmpty()) {
-            return "redirect:/console/ns/" + shell.namespace();
-        }
+        GlobalOverview all = api.ask(ApiCall.get("/overview").query("limit", NAMESPACES).query("findings", FINDINGS)
+                .query("applications", ApplicationTable.ROWS).query("applicationContains", q.strip())
+                .query("applicationOffset", Math.max(0, from)), GlobalOverview.class);
         ClusterStatus cluster = cluster(rights, api);
-        model.addAttribute("all", all.get()).addAttribute("cluster", cluster).addAttribute("keyless",
+        model.addAttribute("all", all).addAttribute("cluster", cluster).addAttribute("keyless",
                 withoutMasterKey(cluster, api));
-        model.addAttribute("findings", FindingRow.of(all.get().findings(), activity, rights));
-        model.addAttribute("table", all.map(GlobalOverview::applications)
-                .map(listing -> ApplicationTable.of(listing, messages)).orElse(null));
+        model.addAttribute("findings", FindingRow.of(all.findings(), activity, rights));
+        model.addAttribute("table",
+                all.applications() == null ? null : ApplicationTable.of(all.applications(), messages));
         model.addAttribute("q", q.strip());
-        all.get().namespaces().stream().filter(one -> one.name().equals(shell.namespace())).findFirst()
+        all.namespaces().stream().filter(one -> one.name().equals(shell.namespace())).findFirst()
                 .ifPresent(one -> shell.use(one.counts()));
-        ClusterSpace space = all.get().space();
+        ClusterSpace space = all.space();
         model.addAttribute("purges", space != null && space.namespaces().stream().limit(1).anyMatch(
                 top -> top.historyBytes() > 0 && rights.may(Role.ADMIN, String.valueOf(top.namespace()))));
         return "console/overview/dashboard";
@@ -91,8 +84,8 @@ class OverviewController {
                 || cluster.members().stream().anyMatch(one -> one.reachable() && Boolean.TRUE.equals(one.stalled()))) {
             return 0;
         }
-        return api.askIfSupported(ApiCall.get("/cluster/usage"), ClusterUsage.class).stream()
-                .flatMap(usage -> usage.members().stream()).filter(MemberUsage::lacksMasterKey).count();
+        return api.ask(ApiCall.get("/cluster/usage"), ClusterUsage.class).members().stream()
+                .filter(MemberUsage::lacksMasterKey).count();
     }
 
     @GetMapping("/console/ns/{ns}")
@@ -124,10 +117,7 @@ class OverviewController {
         if (!rights.may(Role.READER, ns, Kind.ITEMS, app)) {
             rights.require(Role.READER, ns, Kind.SERVICES, app);
         }
-        Overview state = api.askIfKnown(overviewOf(ns).query("application", app), Overview.class).orElse(null);
-        if (state == null) {
-            return "redirect:" + Address.of(ns, "services", app);
-        }
+        Overview state = api.ask(overviewOf(ns).query("application", app), Overview.class);
         OverviewPage page = new OverviewPage(state, null, 0);
         ApplicationStatus status = state.application();
         model.addAttribute("app", app).addAttribute("page", page).addAttribute("address", Address.of(ns, "apps", app));

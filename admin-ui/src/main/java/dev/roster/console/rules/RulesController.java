@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -98,13 +97,12 @@ class RulesController {
         model.addAttribute("rules", rules).addAttribute("history", history);
         model.addAttribute("wantedRules", change == Subject.REVIEW ? wish.rules() : rules);
         model.addAttribute("wantedHistory", change == Subject.HISTORY ? wish.history() : history);
-        Optional<RolloutSettings> rollouts = api.askIfSupported(ApiCall.get(ROLLOUTS, ns), RolloutSettings.class);
-        rollouts.ifPresent(policy -> model.addAttribute("rollouts", policy).addAttribute("wantedRollouts",
-                change == Subject.ROLLOUTS ? wish.rollouts() : policy));
+        RolloutSettings rollouts = api.ask(ApiCall.get(ROLLOUTS, ns), RolloutSettings.class);
+        model.addAttribute("rollouts", rollouts);
+        model.addAttribute("wantedRollouts", change == Subject.ROLLOUTS ? wish.rollouts() : rollouts);
         if (rights.may(Role.ADMIN, ns)) {
             model.addAttribute("keys", api.ask(ApiCall.get(KEYS, ns), SecretKeys.class));
-            if (change != null && (change != Subject.ROLLOUTS || rollouts.isPresent())
-                    && (change != Subject.MASTER_KEY || rights.mayEverywhere(Role.ADMIN))) {
+            if (change != null && (change != Subject.MASTER_KEY || rights.mayEverywhere(Role.ADMIN))) {
                 model.addAttribute("question", change.name());
             }
         }

@@ -128,18 +128,9 @@ public record ReferenceAdoption(String item, List<ReferenceStatus> references,
     }
 
     private static List<ReferenceStatus> references(String ns, Rights rights, Api api) {
-        try {
-            return rights.maySome(Role.READER, ns, Kind.ITEMS)
-                    ? api.all(ApiCall.get("/namespaces/{namespace}/secret-references", ns), ReferenceStatus.class)
-                            .toList()
-                    : List.of();
-        } catch (RefusedException e) {
-            // An older server.
-            if (e.is("not-found")) {
-                return List.of();
-            }
-            throw e;
-        }
+        return rights.maySome(Role.READER, ns, Kind.ITEMS)
+                ? api.all(ApiCall.get("/namespaces/{namespace}/secret-references", ns), ReferenceStatus.class).toList()
+                : List.of();
     }
 
     /** Returns what one instance imports from its own namespace. */

@@ -37,7 +37,7 @@ public final class Services {
                 Instance.class, "instance-not-found");
     }
 
-    /** What an instance reports about itself; empty parts if it has just left, or if the server is older. */
+    /** What an instance reports about itself; empty parts if it has just left. */
     static InstanceReport report(String ns, String service, String id, Api api) {
         try {
             return api.ask(

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * server, and the answer may arrive at another member. It is worth nothing without the code that the provider gives.
  */
 final class AttemptCookie {
-    /** Followed by the state, so that each tab has its own. Earlier releases set this name alone. */
-    private static final String NAME = "ROSTER_SIGN_IN";
+    /** Followed by the state, so that each tab has its own. */
+    private static final String PREFIX = "ROSTER_SIGN_IN_";
     private static final String PATH = "/console/sign-in";
     /** Long enough for a password and a second factor. */
     private static final Duration LIFETIME = Duration.ofMinutes(10);
@@ -47,7 +47,7 @@ final class AttemptCookie {
     static void write(Begun begun, HttpServletRequest request, HttpServletResponse response) {
         Attempt attempt = begun.attempt();
         String to = URLEncoder.encode(begun.to(), StandardCharsets.UTF_8);
-        String name = NAME + '_' + attempt.state();
+        String name = PREFIX + attempt.state();
         String value = String.join("~", attempt.state(), attempt.nonce(), attempt.verifier(),
                 to.length() > MAX_PAGE ? "" : to);
         int count = 1;
@@ -80,7 +80,7 @@ final class AttemptCookie {
         Cookie[] cookies = request.getCookies();
         return cookies == null
                 ? List.of()
-                : Arrays.stream(cookies).filter(cookie -> cookie.getName().startsWith(NAME)).toList();
+                : Arrays.stream(cookies).filter(cookie -> cookie.getName().startsWith(PREFIX)).toList();
     }
 
     private static Begun read(Matcher parts) {

@@ -99,7 +99,7 @@ final class Sessions {
             if (isTemporary(e)) {
                 throw e;
             }
-            // An earlier release cannot tell, but it refuses a revoked token.
+            // A proxy may have rejected the lookup. The server revokes the token of a session that has ended.
             return known.filter(session -> session.user().tokenId() != null);
         }
         Optional<Copy> copy = stored.flatMap(
@@ -268,7 +268,6 @@ final class Sessions {
         return !clock.instant().isBefore(end);
     }
 
-    /** Other refusals come from a server of a release that stores no sessions. */
     private static boolean isTemporary(GatewayException failure) {
         return !(failure instanceof RefusedException refused) || refused.status() >= 500 || refused.status() == 429;
     }

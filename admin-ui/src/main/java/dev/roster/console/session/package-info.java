@@ -32,8 +32,8 @@
  * <li>A provider may take a refresh token only once. So a console locks the session for the refresh. Without a quorum
  *     it refreshes anyway and stores the result later; if two members do that, such a provider ends the session.
  * <li>The console process keeps a copy for when the server cannot be reached, and repeats a sign-in or sign-out until
- *     the server confirms it. If the server refuses to store a session, as an earlier release does, the session works
- *     in that process only. Until a session is stored, only that process can end it.
+ *     the server confirms it. If the server refuses to store a session, as it does when the limits below are
+ *     reached, the session works in that process only. Until a session is stored, only that process can end it.
  * <li>sessions of one user: 100 and 256 KiB; beyond that the least recently used end
  * <li>one session, all sessions: 48 KiB, 24 MiB; open ones may grow to 32 MiB
  * <li>age of a session: 7 days; 12 hours with a password, as its token

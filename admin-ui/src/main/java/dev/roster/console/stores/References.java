@@ -20,7 +20,7 @@ public record References(List<ReferenceStatus> all) {
                     ? api.all(ApiCall.get(PATH, namespace).query("item", item), ReferenceStatus.class).toList()
                     : List.of());
         } catch (GatewayException e) {
-            // An older server lacks the route, and a page with unpublished work must not fail for a chip.
+            // A page with unpublished work must not fail for a chip.
             return new References(List.of());
         }
     }

@@ -2,7 +2,10 @@ package dev.roster.console.fake;
 
 import dev.roster.api.Problem;
 import dev.roster.api.cluster.ClusterStatus;
+import dev.roster.api.cluster.ClusterUsage;
+import dev.roster.api.kubernetes.ControllerListing;
 import dev.roster.api.kv.KeyTrees;
+import dev.roster.api.overview.Activity;
 import dev.roster.api.overview.GlobalOverview;
 import dev.roster.api.overview.NamespaceStatus;
 import dev.roster.api.overview.Overview;
@@ -43,7 +46,7 @@ import org.springframework.web.util.UriComponents;
 import org.springframework.web.util.UriComponentsBuilder;
 
 /**
- * A stub for what a real server cannot be made to do: be unreachable, fail in a chosen way, or be of an older release.
+ * A stub for what a real server cannot be made to do: be unreachable, or fail in a chosen way.
  * It signs users in and has empty namespaces; any other path is {@code not-found}. Test pages against the real server
  * instead ({@code ConsoleTest} in its module).
  */
@@ -59,8 +62,6 @@ public final class FakeRoster implements Gateway {
 
     /** Namespaces that hold something. */
     public final Set<String> namespaces = new HashSet<>();
-    /** Whether it responds as a release that has no overview of all namespaces. */
-    public volatile boolean withoutGlobalOverview;
     private final Map<String, Map<String, NamespaceGrants>> grants = new TreeMap<>();
     private final Map<String, Object> responses = new TreeMap<>();
     private final FakeSessions sessions = new FakeSessions(this);
@@ -79,6 +80,9 @@ public final class FakeRoster implements Gateway {
                 List.of(new ClusterStatus.Member("member-1", "127.0.0.1:7401", true, true)), null, null, null));
         respond("GET /namespaces/*/key-trees", new KeyTrees(1, List.of()));
         respond("GET /namespaces/*/recent-changes", new RecentChanges(1, Instant.EPOCH, List.of()));
+        respond("GET /namespaces/*/activity", new Activity(1, Instant.EPOCH, List.of(), null, null));
+        respond("GET /namespaces/*/controllers", new ControllerListing(List.of()));
+        respond("GET /cluster/usage", new ClusterUsage(List.of()));
         respond("GET /namespaces/*/grants", List.of());
         respond("GET /groups", List.of());
         respond("GET /tokens", List.of());
@@ -193,17 +197,19 @@ public final class FakeRoster implements Gateway {
         return sessions;
     }
 
-    /** From now on it answers as a release that stores no sessions. */
+    /** From now on it rejects new sessions, as a server does whose sessions take all of their space. */
     public synchronized void storeNoSessions() {
         withoutSessions = true;
     }
 
     synchronized void checkSessions() {
-        if (failure != null) {
-            throw failure;
-        }
+        fail();
+    }
+
+    synchronized void checkRoomForSession() {
+        fail();
         if (withoutSessions) {
-            throw refused(401, "unauthenticated", "Send a token or name and password.", null);
+            throw refused(409, "conflict", "The console sessions take all of their space.", null);
         }
     }
 
@@ -246,8 +252,7 @@ public final class FakeRoster implements Gateway {
             case "GET /namespaces/*/overview" -> new Overview(target.getPathSegments().get(1), 1, NONE, List.of(),
                     List.of(), List.of(), 0, List.of(), List.of(), List.of(), new ValueCounts(0, List.of()), null, null,
                     null, null, null, null, null, null);
-            case "GET /overview" ->
-                withoutGlobalOverview ? null : overview(rights, target.getQueryParams().toSingleValueMap());
+            case "GET /overview" -> overview(rights, target.getQueryParams().toSingleValueMap());
             default -> null;
         });
         if (response == null) {

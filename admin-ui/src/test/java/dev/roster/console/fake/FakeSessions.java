@@ -24,7 +24,7 @@ final class FakeSessions implements SessionStore {
 
     @Override
     public synchronized void open(AccessToken token, String handle, ConsoleSessionRequest session) {
-        server.checkSessions();
+        server.checkRoomForSession();
         sessions.put(handle, new Stored(token, new ConsoleSessionState(session.data(), 1), false));
     }
 

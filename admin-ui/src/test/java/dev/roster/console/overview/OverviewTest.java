@@ -29,17 +29,6 @@ class OverviewTest extends PageTest {
     }
 
     @Test
-    void showsNoCountsThatAnOlderServerDoesNotReport() {
-        server.withoutGlobalOverview = true;
-        browser.signIn("reader");
-
-        assertThat(browser.location()).isEqualTo("/console/ns/default");
-        assertThat(browser.open("/console/namespaces").select(".band").text()).contains("too old");
-        assertThat(browser.page().select("#namespaces tbody tr > *").eachText()).hasSize(3).startsWith("default",
-                "Reader");
-    }
-
-    @Test
     void showsTheMembersAndWhoLeads() {
         server.setCluster(new ClusterStatus("0c8d9f61-3b3c-4f0e-9a55-6f1b2f9f3d10", "member-2", "member-1", 7, 4711,
                 List.of(new ClusterStatus.Member("member-1", "10.0.0.1:7401", true, true),

@@ -128,7 +128,7 @@ class SessionsTest {
     }
 
     @Test
-    void keepsSessionsItselfInFrontOfAnEarlierRelease() {
+    void keepsASessionItselfThatTheServerHasNoRoomFor() {
         server.storeNoSessions();
         SessionSecret signedOut = one.open(byPassword()).secret();
         SessionSecret idle = one.open(byPassword()).secret();

@@ -67,19 +67,9 @@ class GrantPagesTest extends AdministrationTest {
                 .containsExactly("Reader on all kinds of resources named orders-*", "Editor on items orders-*");
         browser.click("Edit");
         assertThat(browser.page().select("button[name=index]").eachAttr("value"))
-                .as("older members count the stored list").containsExactly("0", "4");
+                .as("positions in the stored list, as members of 0.3.0 expect them").containsExactly("0", "4");
         browser.press(browser.page().select("button[aria-label='Revoke grant 1']").first(), Map.of());
         assertThat(granted("user:eve")).containsExactly(new Grant(Role.EDITOR, Kind.ITEMS, "orders-*"));
-    }
-
-    @Test
-    void revokesOnlyTheStoredGrantThatThePageOfAnOlderMemberNames() {
-        grant("user:eve", Grant.expand(List.of(new Grant(Role.READER, Kind.ALL, "a"))).toArray(Grant[]::new));
-        browser.signIn("admin").open(PAGE + "/user:eve");
-
-        browser.press(browser.page().selectFirst("button[name=index]").removeAttr("formaction").val("1"), Map.of());
-
-        assertThat(granted("user:eve")).extracting(Grant::kind).containsExactly(Kind.SERVICES, Kind.KEYS, Kind.KV);
     }
 
     @Test

@@ -72,7 +72,7 @@ class LogLevelPagesTest extends ConsoleTest {
     @Test
     void saysWhyNoLevelCanBeSet() {
         browser.signIn(userWith("{\"role\":\"editor\"}"));
-        Map.of("disabled", "has opted out", "", "older Roster starter or another client").forEach((support, text) -> {
+        Map.of("disabled", "has opted out", "", "client does not receive them").forEach((support, text) -> {
             registerWith(support);
             open(INSTANCE);
             assertThat(card()).contains(text).doesNotContain("Set log level");
