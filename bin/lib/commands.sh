@@ -9,16 +9,6 @@ absolute() {
   esac
 }
 
-# credentials_file PATH: relative to the caller. Version 0.1.0 looked in the clone, so a file that is only there still works.
-credentials_file() {
-  if [ ! -e "$caller/$1" ] && [ -f "$root/$1" ]; then
-    say "there is no $1 in $caller; using the one in $root" >&2
-    absolute "$root" "$1"
-  else
-    absolute "$caller" "$1"
-  fi
-}
-
 # jar_command COMMAND ARGUMENT…: becomes the command's JVM, with the defaults that depend on where the data is.
 jar_command() {
   build_server >&2

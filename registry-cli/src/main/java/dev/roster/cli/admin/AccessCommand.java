@@ -5,7 +5,6 @@ import dev.roster.api.security.AccessReport;
 import dev.roster.api.security.Grant;
 import dev.roster.api.security.HolderGrants;
 import dev.roster.api.security.Quota;
-import dev.roster.api.security.Role;
 import dev.roster.cli.command.Json;
 import dev.roster.cli.command.Refused;
 import dev.roster.cli.connection.ServerConnection;
@@ -31,7 +30,6 @@ public final class AccessCommand {
     static final String EXAMPLE = "%nExample: bin/roster access grant shop --to=user:eve --role=editor --on=items/orders-*";
     /** Constants are in lower case on the wire. */
     private static final int PAGE = 1000;
-    private static final String ALL_KINDS = "all/";
 
     @Mixin
     private final ServerConnection server = new ServerConnection();
@@ -54,7 +52,7 @@ public final class AccessCommand {
         HolderGrants before = all(namespace).stream().filter(one -> one.holder().equals(holder)).findFirst()
                 .orElse(null);
         List<Object> grants = new ArrayList<>(before == null ? List.of() : before.grants());
-        grants.addAll(kindByKind(role, on));
+        grants.add(described(role, on));
         String body = Json.MAPPER.writeValueAsString(
                 Map.of("grants", grants, "revision", before == null ? 0 : before.revision()));
         try (InputStream answer = server.call("PUT", path(namespace) + "/grants/" + encode(holder), body)) {
@@ -141,15 +139,6 @@ public final class AccessCommand {
             cursor = page.nextCursor() == null ? "" : "&cursor=" + encode(page.nextCursor());
         } while (!cursor.isEmpty());
         return all;
-    }
-
-    /** Expands {@code all/NAME}, which members of earlier releases do not know. */
-    private static List<Map<String, String>> kindByKind(String role, @Nullable String on) {
-        if (on == null || !on.startsWith(ALL_KINDS)) {
-            return List.of(described(role, on));
-        }
-        Grant all = new Grant(Role.READER, Grant.Kind.ALL, on.substring(ALL_KINDS.length()));
-        return Grant.expand(List.of(all)).stream().map(one -> described(role, target(one))).toList();
     }
 
     /** Does not validate: the server does, as for any client. */

@@ -26,7 +26,6 @@ import picocli.CommandLine.IExitCodeGenerator;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import tools.jackson.databind.node.ObjectNode;
 
 /** Sends manifests to a server, and prints the changes or the mistakes. */
 @Command(name = "apply", description = "Makes namespaces, access, Git sources and service definitions match YAML files.", footer = "%nExample: bin/roster apply platform --preview")
@@ -89,18 +88,15 @@ public final class ApplyCommand implements Callable<String>, IExitCodeGenerator 
     }
 
     private ApplyResult send(ApplyRequest request) throws IOException, Refused, InterruptedException {
-        // Servers before 0.3.0 reject the field 'strict', even if it is null.
-        ObjectNode body = Json.MAPPER.valueToTree(request);
-        body.removeNulls();
+        String body = Json.MAPPER.writeValueAsString(request);
         long start = System.nanoTime();
         while (true) {
             try (InputStream response = server.call("POST", "/api/v1/manifests" + (preview || check ? "/preview" : ""),
-                    body.toString())) {
+                    body)) {
                 return Json.MAPPER.readValue(response, ApplyResult.class);
             } catch (Refused e) {
-                // A new cluster responds with 401 until it has its first admin, and an older member with 404 or 400.
-                boolean permanent = e.problem().filter(
-                        problem -> Set.of(400, 403, 413).contains(problem.status()) && !lacksStrictMode(problem))
+                // A new cluster responds with 401 until it has its first admin.
+                boolean permanent = e.problem().filter(problem -> Set.of(400, 403, 413).contains(problem.status()))
                         .isPresent();
                 if (permanent || System.nanoTime() - start >= Duration.ofSeconds(wait).toNanos()) {
                     throw explained(e);
@@ -111,10 +107,6 @@ public final class ApplyCommand implements Callable<String>, IExitCodeGenerator 
         }
     }
 
-    private static boolean lacksStrictMode(Problem problem) {
-        return problem.status() == 400 && problem.detail().startsWith("strict: there is no such field");
-    }
-
     /** Rewrites the server's problem with a line for each mistake, in the form that editors and CI systems link. */
     static Refused explained(Refused refused) {
         Problem problem = refused.problem().orElse(null);
@@ -122,10 +114,7 @@ public final class ApplyCommand implements Callable<String>, IExitCodeGenerator 
             return refused;
         }
         if (problem.status() == 404) {
-            return new Refused("The server does not support manifests. Check --url, or upgrade the server.");
-        }
-        if (lacksStrictMode(problem)) {
-            return new Refused("The server does not support --strict. Upgrade it to 0.3.0 or later.");
+            return new Refused("The server does not support manifests. Check --url.");
         }
         return new Refused(problem.detail() + "." + problem.violations().stream()
                 .filter(one -> !problem.detail().contains(one.expected()))

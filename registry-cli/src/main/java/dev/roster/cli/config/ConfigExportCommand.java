@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -34,13 +33,6 @@ final class ConfigExportCommand implements Callable<String> {
 
     @Option(names = "--overwrite", arity = "0..1", fallbackValue = "true", paramLabel = "true|false", description = "Write to the target even if it exists.")
     private boolean overwrite;
-
-    /** Accepted and ignored: released versions allow the import options here too. */
-    @Option(names = {"--preview", "--conflict", "--source", "--format", "--encoding", "--skip-malformed",
-            "--keep-extensions", "--keep-folder", "--environment", "--prefix", "--data-key", "--search-paths",
-            "--label", "--comment"}, arity = "0..1", hidden = true)
-    @Nullable
-    String ofImports;
 
     @Override
     public String call() throws IOException, Refused {

@@ -106,23 +106,9 @@ final class ConfigImportCommand implements Callable<String> {
     @Option(names = "--change-set", paramLabel = "TITLE", description = "Request the review of a change set instead of publishing.")
     private @Nullable String changeSet;
 
-    /** Accepted and ignored: released versions allow the export option here too. */
-    @Option(names = "--overwrite", arity = "0..1", hidden = true)
-    @Nullable
-    String ofExports;
-
     @Override
     public String call() throws IOException, Refused {
-        byte[] archive = archive(source);
-        ConfigImportReport report;
-        try {
-            report = send(archive, preview);
-        } catch (Refused e) {
-            if (!has(e, "invalid-document")) {
-                throw e;
-            }
-            report = withoutRejected(archive, e);
-        }
+        ConfigImportReport report = send(archive(source));
         if (report.malformed() > 0 && !Boolean.TRUE.equals(skipMalformed)) {
             config.server.terminal().out().println(table(report));
             throw new Refused("The import would fail. Correct the malformed documents, or add --skip-malformed.");
@@ -140,17 +126,6 @@ final class ConfigImportCommand implements Callable<String> {
 
     private static boolean has(Refused failure, String code) {
         return failure.problem().filter(problem -> code.equals(problem.code())).isPresent();
-    }
-
-    /** Treats the entries for which an older server has rejected the whole archive as malformed. */
-    private ConfigImportReport withoutRejected(byte[] archive, Refused rejection) throws IOException, Refused {
-        ConfigImportReport planned = send(archive, true);
-        RejectedEntries rejected = RejectedEntries.find(config.open(), archive, planned);
-        if (rejected.isEmpty()) {
-            throw rejection;
-        }
-        boolean dryRun = Boolean.TRUE.equals(preview) || !Boolean.TRUE.equals(skipMalformed);
-        return rejected.explain(send(rejected.rest(), dryRun));
     }
 
     private boolean requiresReview() throws IOException, Refused {
@@ -171,10 +146,10 @@ final class ConfigImportCommand implements Callable<String> {
                 "Nothing is published yet. Change set " + id + " is waiting for review: " + api.link(id));
     }
 
-    private ConfigImportReport send(byte[] archive, @Nullable Boolean dryRun) throws IOException, Refused {
+    private ConfigImportReport send(byte[] archive) throws IOException, Refused {
         String id = "cli-" + UUID.randomUUID();
         StringBuilder path = new StringBuilder(config.path()).append("/config-imports?id=").append(id);
-        told(dryRun).forEach((name, value) -> {
+        told().forEach((name, value) -> {
             if (value != null) {
                 path.append('&').append(name).append('=')
                         .append(URLEncoder.encode(value.toString(), StandardCharsets.UTF_8));
@@ -195,9 +170,9 @@ final class ConfigImportCommand implements Callable<String> {
     }
 
     /** Returns the API parameters; null for those not given. */
-    private Map<String, @Nullable Object> told(@Nullable Boolean dryRun) {
+    private Map<String, @Nullable Object> told() {
         Map<String, @Nullable Object> told = new LinkedHashMap<>();
-        told.put("preview", dryRun);
+        told.put("preview", preview);
         told.put("conflict", conflict);
         told.put("source", origin);
         told.put("format", format);

@@ -26,9 +26,6 @@ import tools.jackson.core.JacksonException;
  */
 record Contexts(int format, @Nullable String current, SortedMap<String, Context> contexts) {
     private static final int FORMAT = 3;
-    /** Written if it suffices, so that an older command line can share the file. */
-    private static final int FORMAT_WITHOUT_SSO = 2;
-
     /**
      * @param issued whether {@code login} created the token, which {@code logout} then revokes
      * @param user who signed in with a password; null after a token
@@ -99,10 +96,8 @@ record Contexts(int format, @Nullable String current, SortedMap<String, Context>
     }
 
     private void write(Path file) throws IOException, Refused {
-        boolean sso = contexts.values().stream().anyMatch(context -> context.sso() != null);
-        Contexts stored = new Contexts(sso ? FORMAT : FORMAT_WITHOUT_SSO, current, contexts);
         PrivateFile.write(file,
-                out -> out.write(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(stored)));
+                out -> out.write(Json.MAPPER.writerWithDefaultPrettyPrinter().writeValueAsBytes(this)));
     }
 
     Context get(String name) throws Refused {

@@ -11,7 +11,6 @@ import dev.roster.cli.command.Terminal;
 import dev.roster.client.ApiCall;
 import dev.roster.client.Credentials;
 import dev.roster.client.RosterException;
-import dev.roster.client.RosterRejectedException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -93,12 +92,6 @@ final class SingleSignOn {
             }
             return found;
         } catch (RosterException e) {
-            // A server asks for credentials before it looks for the path.
-            if (e instanceof RosterRejectedException rejected
-                    && (rejected.is("unauthenticated") || rejected.is("not-found"))) {
-                throw new Refused(server.addresses() + " is too old for single sign-on from the command line. Upgrade"
-                        + " it and set " + SETTING + ", or sign in with --user=… or --token-file=….");
-            }
             throw server.failure(e);
         }
     }

@@ -88,7 +88,7 @@ class EverydayCommandsTest extends CommandTest {
         roster(0, "login prod --password-file=- -n " + namespace + " --url=http://127.0.0.1:1," + url);
         Path file = folder.resolve("home/contexts.json");
         String saved = Files.readString(file);
-        assertThat(saved).contains("\"format\" : 2").doesNotContain(adminPassword());
+        assertThat(saved).contains("\"format\" : 3").doesNotContain(adminPassword());
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file))).isEqualTo("rw-------");
         assertThat(roster(0, "config get orders")).isEqualTo("a: 1");
         roster(0, "members");

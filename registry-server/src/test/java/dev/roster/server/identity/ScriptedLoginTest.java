@@ -168,12 +168,10 @@ class ScriptedLoginTest {
     }
 
     @Test
-    void explainsARejectedTokenAndAnOlderServer() {
+    void explainsARejectedToken() {
         String denial = "401 {'type':'about:blank','title':'No','status':401,'detail':'No','instance':'/','code':'unauthenticated'}";
         respond("/api/v1/identity", denial);
         assertThat(login(1)).contains("the same audience");
-        respond(OPTIONS, denial);
-        assertThat(login(1)).contains("too old", "roster.security.oidc.cli.client-id");
         assertThat(shell.file()).doesNotExist();
     }
 }

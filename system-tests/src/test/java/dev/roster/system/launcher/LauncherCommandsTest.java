@@ -103,14 +103,6 @@ class LauncherCommandsTest {
     }
 
     @Test
-    void stillFindsCredentialsThatAreOnlyInTheClone() {
-        project.write("data/member-2/admin-password", "");
-
-        assertThat(call("members --password-file=data/member-2/admin-password")).contains("using the one in CLONE",
-                "members --password-file=CLONE/data/member-2/admin-password\n");
-    }
-
-    @Test
     void meansTheSameDataDirectoryInEveryCommand() {
         assertThat(call("start --roster.data-dir=new")).contains("--roster.data-dir=new\nin CLONE.");
         assertThat(call("doctor --roster.data-dir=new")).contains("--roster.data-dir=CLONE/new\nin CLONE.");
